@@ -18,24 +18,27 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the cells of one id say: a function of them alone, so nodes with the same cells say the
- * same, in whatever order they came. Only whether it is expired depends on the time too.
+ * A checkpoint, derived only from the cells of its id. Nodes with the same cells agree, in whatever
+ * order the cells arrived. Only expiry also depends on the time.
  *
- * <p>Openings with equal contents are one, with the latest of their deadlines. A header counts if
- * it belongs to that opening, its node is expected, and its timestamp is not after the deadline.
- * Complete is final but for a conflict: two openings or two counting headers of a node that differ,
- * or an abort that was written before the last header that was needed (one side was told that it is
- * complete, the other that it is aborted). Immutable.
+ * <p>Openings with equal contents count as one, with the latest of their deadlines. A header counts
+ * if it belongs to that opening, its node is expected, and its timestamp is not after the deadline.
+ * A complete checkpoint stays complete unless there is a conflict: two openings or two counting
+ * headers of a node that differ, or an abort that was written before the last header that was
+ * needed (one side was told that it is complete, the other that it is aborted). Immutable.
  */
 public final class Checkpoint {
 
-  /** How a checkpoint stands. */
+  /** The status of a checkpoint. */
   public enum Status {
-    /** Some nodes are missing, and there is time. */
+    /** Some nodes are missing, and the deadline has not passed. */
     COLLECTING,
     /** All expected nodes are in. */
     COMPLETE,
-    /** The deadline has passed, some are missing. A header written in time may still arrive. */
+    /**
+     * The deadline has passed and some nodes are missing. A header written in time may still
+     * arrive.
+     */
     EXPIRED,
     /** Given up before it was complete. */
     ABORTED,
@@ -93,7 +96,7 @@ public final class Checkpoint {
     }
   }
 
-  /** Whatever came first here: all nodes must see the same one as the first. */
+  /** Sorts the cells, so that all nodes agree on the first one regardless of arrival order. */
   private static List<CheckpointCell> sorted(List<CheckpointCell> cells) {
     List<CheckpointCell> sorted = new ArrayList<>(cells);
     sorted.sort(ORDER);
@@ -146,29 +149,31 @@ public final class Checkpoint {
     return barrier.opened();
   }
 
-  /** A removal with this extent covers all of it that is here. */
+  /** The timestamp that a removal needs to cover all local cells of this checkpoint. */
   public long latestOpened() {
     return latestOpened;
   }
 
-  /** The last timestamp with which a header counts. */
+  /** The latest timestamp at which a header still counts. */
   public long deadline() {
     return deadline;
   }
 
-  /** The nodes that must be in, ascending. */
+  /** The nodes that must submit, ascending. */
   public SortedSet<String> expected() {
     return barrier.expected();
   }
 
-  /** The expected nodes that are not in, ascending. */
+  /** The expected nodes that have not submitted, ascending. */
   public SortedSet<String> missing() {
     TreeSet<String> missing = new TreeSet<>(barrier.expected());
     missing.removeAll(headers.keySet());
     return missing;
   }
 
-  /** The header that counts for each node that is in, the earliest where several say the same. */
+  /**
+   * The header that counts for each node that has submitted. If several agree, the earliest counts.
+   */
   public SortedMap<String, HeaderCell> headers() {
     return Collections.unmodifiableSortedMap(headers);
   }
@@ -184,7 +189,7 @@ public final class Checkpoint {
   }
 
   /**
-   * How it stands.
+   * The status at the given time.
    *
    * @param nowMicros matters only between collecting and expired
    */
@@ -201,7 +206,7 @@ public final class Checkpoint {
     return nowMicros > deadline ? Status.EXPIRED : Status.COLLECTING;
   }
 
-  /** Whether it is complete, at whatever time. */
+  /** Whether it is complete. This does not depend on the time. */
   public boolean complete() {
     return allIn() && conflicts.isEmpty();
   }
@@ -220,22 +225,22 @@ public final class Checkpoint {
     return headers.values().stream().max(ORDER).orElseThrow();
   }
 
-  /** The tree over the headers of all nodes that are in; at least one must be. */
+  /** The tree over the headers of all nodes that have submitted; requires at least one. */
   public CombinedTree combined() {
     return new CombinedTree(headers.values().stream().map(NodeHeader::of).toList());
   }
 
-  /** The least logical time of the nodes that are in; at least one must be. */
+  /** The least logical time of the nodes that have submitted; requires at least one. */
   public long minLogicalTime() {
     return headers.values().stream().mapToLong(HeaderCell::logicalTime).min().orElseThrow();
   }
 
-  /** The greatest logical time of the nodes that are in; at least one must be. */
+  /** The greatest logical time of the nodes that have submitted; requires at least one. */
   public long maxLogicalTime() {
     return headers.values().stream().mapToLong(HeaderCell::logicalTime).max().orElseThrow();
   }
 
-  /** The states' bytes of the nodes that are in. */
+  /** The total size of the submitted states in bytes. */
   public long stateBytes() {
     return headers.values().stream().mapToLong(HeaderCell::size).sum();
   }

@@ -9,17 +9,17 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * When checkpoints are opened by themselves, and how long they are kept; the same for all nodes.
+ * When checkpoints are opened automatically, and how long they are kept; the same for all nodes.
  *
  * @param interval from one opening to the next, {@link #MIN_INTERVAL} to {@link #MAX_INTERVAL};
  *     empty: only when asked
- * @param timeout how long headers may be written, where an opening does not say it, {@link
+ * @param timeout how long headers may be written, unless an opening sets its own timeout, {@link
  *     #MIN_TIMEOUT} to a week
  * @param retain how many complete checkpoints are kept, and how many that did not become complete,
  *     1 to {@link #MAX_RETAIN}
  */
 public record CheckpointPolicy(Optional<Duration> interval, Duration timeout, int retain) {
-  /** Shorter ones would overtake the gossip that completes them. */
+  /** With a shorter interval, checkpoints would open faster than gossip completes them. */
   public static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
   /** A year. */
@@ -28,24 +28,27 @@ public record CheckpointPolicy(Optional<Duration> interval, Duration timeout, in
   /** So short that only tests and very small clusters want it. */
   public static final Duration MIN_TIMEOUT = Duration.ofMillis(100);
 
-  /** Beyond it nobody collects any more. */
+  /** The longest time that a checkpoint may collect states. */
   public static final Duration MAX_TIMEOUT = Duration.ofNanos(Limits.MAX_TIMEOUT_MICROS * 1000);
 
-  /** All of them are in memory, and their states on each node's disk. */
+  /**
+   * Limited because each node keeps all retained checkpoints in memory and their states on disk.
+   */
   public static final int MAX_RETAIN = 100;
 
-  /** What holds until somebody changes it. */
+  /** The policy until somebody changes it. */
   public static final CheckpointPolicy DEFAULT =
       new CheckpointPolicy(Optional.empty(), Duration.ofMinutes(1), 5);
 
   /**
-   * The name of the register that held all of it in releases before there was one for each field;
-   * what it says is what a field is as long as its own register was never written.
+   * The register in which older releases kept the whole policy. A field takes its value from here
+   * until its own register is written.
    */
   public static final String REGISTER = "parley.checkpoint.policy";
 
   /**
-   * What may be changed by itself: each has a register, so that no change undoes another field's.
+   * A field that can be changed separately. Each has its own register, so that changing one never
+   * undoes a change to another.
    */
   public enum Field {
     INTERVAL,
@@ -98,7 +101,7 @@ public record CheckpointPolicy(Optional<Duration> interval, Duration timeout, in
   }
 
   /**
-   * The same with one field as {@link #text} writes it.
+   * A copy with one field set from text in the format of {@link #text}.
    *
    * @throws IllegalArgumentException if the value is not allowed
    */
@@ -115,8 +118,8 @@ public record CheckpointPolicy(Optional<Duration> interval, Duration timeout, in
   }
 
   /**
-   * The same with those fields that the lines {@code name=value} of {@link #REGISTER} have; a line
-   * that is not known is passed over.
+   * A copy with fields set from the {@code name=value} lines of {@link #REGISTER}. Skips unknown
+   * lines.
    *
    * @throws IllegalArgumentException if a value is not allowed
    */

@@ -4,7 +4,7 @@ package io.parley.checkpoint;
 public final class CheckpointRefusedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  /** Why. */
+  /** Why a request was refused. */
   public enum Reason {
     /** No checkpoint of this id is here. */
     UNKNOWN,
@@ -20,13 +20,13 @@ public final class CheckpointRefusedException extends RuntimeException {
 
   private final Reason reason;
 
-  /** With a message that names what was got and what would be right. */
+  /** Takes a message that names the actual and the expected value. */
   public CheckpointRefusedException(Reason reason, String message) {
     super(message);
     this.reason = reason;
   }
 
-  /** Why. */
+  /** Why the request was refused. */
   public Reason reason() {
     return reason;
   }

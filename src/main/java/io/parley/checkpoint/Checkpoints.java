@@ -17,44 +17,47 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What may be done to checkpoints: each call stages it on a batch, or throws {@link
+ * The operations on checkpoints. Each call stages its change on a batch, or throws {@link
  * CheckpointRefusedException} and stages nothing.
  */
 public final class Checkpoints {
-  /** Checkpoints at once that callers opened, of all statuses: all of them are in memory. */
+  /**
+   * The most checkpoints opened by callers that may exist at once, in any status. All are in
+   * memory.
+   */
   public static final int MAX = 1000;
 
   /**
-   * Those that the policy opened have a share of their own, so that neither keeps the other from
-   * opening: as many as it may retain, complete and not, and some that collect.
+   * The policy's checkpoints have their own limit, so that callers and the policy cannot block each
+   * other. It covers all retained checkpoints, complete or not, and some that are collecting.
    */
   public static final int MAX_BY_POLICY = 2 * CheckpointPolicy.MAX_RETAIN + 100;
 
   /**
-   * Nodes that the checkpoints of callers expect, all together: each is a header in memory. As many
-   * checkpoints as may be, each of 64 nodes.
+   * The limit on expected nodes over all checkpoints of callers. Each node means a header in
+   * memory. It allows the maximum number of checkpoints with 64 nodes each.
    */
   static final int MAX_EXPECTED = 64 * MAX;
 
   /**
-   * Removals of single checkpoints that are in memory; see {@link SharedRemovals}. So many take
-   * five openings a second, for an hour.
+   * The most removals of single checkpoints in memory; see {@link SharedRemovals}. Enough for five
+   * openings a second for an hour.
    */
   static final int MAX_REMOVED = 20_000;
 
-  /** How the ids begin of those that the policy opens, and no others. */
+  /** The id prefix reserved for checkpoints that the policy opens. */
   static final String POLICY_PREFIX = "policy-";
 
-  /** Words that stand in the place of an id in paths. */
+  /** Words that paths use in place of an id. */
   private static final Set<String> RESERVED = Set.of("latest", "policy");
 
   private Checkpoints() {}
 
   /**
-   * What came of a submission.
+   * The result of a submission.
    *
-   * @param header what counts for the node
-   * @param completed whether this one made the checkpoint complete
+   * @param header the header that counts for the node
+   * @param completed whether this submission made the checkpoint complete
    */
   public record Submitted(HeaderCell header, boolean completed) {}
 
@@ -67,7 +70,7 @@ public final class Checkpoints {
   }
 
   /**
-   * Opens a checkpoint. One of this id with the same contents is answered as it is.
+   * Opens a checkpoint. If one exists with this id and the same contents, returns it unchanged.
    *
    * @param id null: a fresh one
    * @return the first opening of this id
@@ -172,7 +175,7 @@ public final class Checkpoints {
   }
 
   /**
-   * Submits a node's state. The same once more is answered as the first time.
+   * Submits a node's state. Repeating a submission gives the same answer.
    *
    * @param head of bytes that are stored already
    */
@@ -208,8 +211,8 @@ public final class Checkpoints {
   }
 
   /**
-   * What can be refused before the bytes have come; what the node submitted before is not looked
-   * at.
+   * Runs the checks that are possible before the bytes arrive. Does not compare with the node's
+   * earlier submission.
    */
   public static void checkSubmission(
       CheckpointCells cells, String id, String node, long logicalTime, long nowMicros) {
@@ -253,8 +256,9 @@ public final class Checkpoints {
 
   /**
    * The logical time of a node in the last complete checkpoint that expected it; 0: none. Automatic
-   * ones and others apart: the position in the log and an application's own measure do not compare.
-   * So of automatic ones only those count to which the node itself submitted.
+   * checkpoints count separately, because a log position and an application's own measure are not
+   * comparable. For the same reason, an automatic checkpoint counts only if the node itself
+   * submitted to it.
    */
   public static long floor(CheckpointCells cells, String node, boolean automatic) {
     return Checkpoint.all(cells).stream()
@@ -266,7 +270,7 @@ public final class Checkpoints {
         .orElse(0L);
   }
 
-  /** That of a complete checkpoint's expected node. */
+  /** The header of an expected node in a complete checkpoint. */
   private static HeaderCell header(Checkpoint complete, String node) {
     return Objects.requireNonNull(complete.headers().get(node), node);
   }

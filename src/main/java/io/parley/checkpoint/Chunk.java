@@ -18,7 +18,7 @@ public record Chunk(Hash name, byte[] bytes) {
   /** 64 KiB: few hashes for a large state, and little to send again for a small change. */
   public static final int SIZE = 64 * 1024;
 
-  /** Refuses bytes that are not 1 to {@link #SIZE}; that the name fits is the caller's to know. */
+  /** Refuses a length outside 1 to {@link #SIZE}. The caller must ensure that the name matches. */
   public Chunk {
     Objects.requireNonNull(name, "name");
     if (bytes.length < 1 || bytes.length > SIZE) {
@@ -27,12 +27,12 @@ public record Chunk(Hash name, byte[] bytes) {
     }
   }
 
-  /** Names these bytes. */
+  /** A chunk of these bytes, named by their hash. */
   public static Chunk of(byte[] bytes) {
     return new Chunk(MerkleTree.leafHash(bytes), bytes);
   }
 
-  /** Whether the bytes are what the name says. */
+  /** Whether the bytes hash to the name. */
   public boolean intact() {
     return MerkleTree.leafHash(bytes).equals(name);
   }

@@ -10,11 +10,11 @@ import java.util.Objects;
 /**
  * The proof that a chunk of a node's state is under a checkpoint's combined root, checked without a
  * server: from the chunk to the root in the node's header, from the header to the combined root.
- * The header is bound to the opening, and the opening says which nodes there are; so the place of a
- * header in the combined tree, and the size of that tree, are not for the proof to choose.
+ * The header is bound to the opening, and the opening says which nodes there are. So a proof cannot
+ * choose a header's position in the combined tree or the size of that tree.
  *
- * <p>Immutable. A proof may hold anything: what does not fit is found by its checks. As JSON:
- * {@link ProofJson}.
+ * <p>Immutable. A proof may hold any values; its checks find the mismatches. As JSON: {@link
+ * ProofJson}.
  *
  * @param opening what was opened
  * @param header what the node submitted
@@ -85,7 +85,7 @@ public record ChunkProof(
    * @param chunks the names of all chunks of that state, in order
    * @param index of the chunk
    * @throws IllegalArgumentException if these do not belong together, or the state has no such
-   *     chunk; no proof that does not hold is made
+   *     chunk; an invalid proof is never returned
    */
   public static ChunkProof of(
       Opening opening, CombinedTree tree, String node, List<Hash> chunks, int index) {
@@ -118,8 +118,7 @@ public record ChunkProof(
    *
    * @param bytes as they were found
    * @param wanted the combined root that the caller trusts
-   * @return what does not match, each a sentence with what was got and what is wanted; empty:
-   *     proved
+   * @return the mismatches, each a sentence with the actual and the expected value; empty: proved
    */
   public List<String> verify(byte[] bytes, Hash wanted) {
     List<String> faults = new ArrayList<>(faults(wanted));

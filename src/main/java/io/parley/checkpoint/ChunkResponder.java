@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Answers peers' requests with what is here and whole. */
+/** Answers peers' requests with the intact chunks and lists that this node has. */
 final class ChunkResponder {
   /**
-   * Per peer between two ticks: what a peer asks between two of its own ticks, and room for ticks
-   * that are not alike.
+   * The most answers to one peer between two ticks. Covers a peer's requests per tick, with a
+   * margin for uneven ticks.
    */
   static final int MAX_ANSWERS = 4 * Transfer.MAX_REQUESTS;
 
@@ -27,7 +27,8 @@ final class ChunkResponder {
   private final Map<String, Integer> answered = new HashMap<>();
 
   /**
-   * @param heal told of what was to be sent, was damaged here, and is forgotten by the store now
+   * @param heal called with each requested chunk or list that was damaged, after the store has
+   *     dropped it
    */
   ChunkResponder(
       ChunkStore store,
@@ -116,7 +117,10 @@ final class ChunkResponder {
     return bytes;
   }
 
-  /** Whatever the disk made of them: none, or more than a chunk has. */
+  /**
+   * Whether the bytes match the name. A damaged disk may return no bytes, or more than a chunk
+   * holds.
+   */
   static boolean isIntact(Hash name, byte[] bytes) {
     return bytes.length >= 1 && bytes.length <= Chunk.SIZE && new Chunk(name, bytes).intact();
   }

@@ -12,30 +12,29 @@ import java.util.Set;
  *
  * <p>Thread-safe. Every method that changes something is one durable transaction: when it returns,
  * a kill of the process loses none of it, and when it throws, nothing was changed. Every method
- * throws {@link io.parley.replica.StoreException} when the store cannot do it now. Bytes come back
- * as they are on the disk: who reads them checks them.
+ * throws {@link io.parley.replica.StoreException} when the store is unavailable. Bytes come back as
+ * they are on the disk, so the caller must check them.
  */
 public interface ChunkStore {
 
-  /** Begins a state whose chunks are about to come in order; gives its number. */
+  /** Begins a state whose chunks are about to come in order; returns its number. */
   long begin();
 
   /**
    * Adds the next chunks to a state that was begun.
    *
    * @param next at most 64; those that are here already are not stored again
-   * @return how many bytes were stored anew
+   * @return how many new bytes were stored
    */
   long append(long begun, List<Chunk> next);
 
   /**
-   * The state that was begun is whole: it is known by its head from now on. If it is known already,
-   * what was begun is dropped in its favour; chunks that it lacked, or that were damaged, are here
-   * now.
+   * Finishes a begun state, which its head identifies from now on. If the state is already known,
+   * the new copy is dropped, but it supplies any missing or damaged chunks.
    */
   void finish(long begun, StateHead head);
 
-  /** Gives up a state that was begun; what only it needs is removed by {@link #sweep}. */
+  /** Abandons a begun state. {@link #sweep} removes the chunks that no other state needs. */
   void abandon(long begun);
 
   /** Makes a state known by the list of its chunks; does nothing if it is known already. */
@@ -48,7 +47,7 @@ public interface ChunkStore {
    * The names of a known state's chunks, in their order; empty if it is not known.
    *
    * @param from the index of the first, inclusive
-   * @param max at most so many
+   * @param max the maximum number of names
    */
   List<Hash> chunks(Hash root, int from, int max);
 
@@ -56,8 +55,7 @@ public interface ChunkStore {
   List<Hash> missing(Hash root, int max);
 
   /**
-   * Stores chunks that some state lacks; others are passed over. The caller has checked their
-   * names.
+   * Stores chunks that some state lacks; others are skipped. The caller has checked their names.
    *
    * @param chunks at most 64
    * @return how many were stored
@@ -77,11 +75,11 @@ public interface ChunkStore {
   void unlist(Hash root);
 
   /**
-   * Removes a little of what nobody needs: states that are neither in {@code keep} nor being
-   * written by this process, and chunks that are in no state.
+   * Removes some unneeded data: states that are neither in {@code keep} nor being written by this
+   * process, and chunks that are in no state.
    *
    * @param keep roots of states that are needed
-   * @param max touches at most so many chunks, to bound the transaction
+   * @param max touches at most this many chunks, to bound the transaction
    * @return whether there may be more to remove
    */
   boolean sweep(Set<Hash> keep, int max);

@@ -10,25 +10,28 @@ import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** How far the fetching of one state is, and whom it asks. */
+/** The progress of fetching one state, and which peer to ask. */
 final class Fetch {
   /** Longer than a busy peer takes to read and send a message full of chunks. */
   static final int TIMEOUT_TICKS = 5;
 
-  /** Silences in a row after which the time-out, doubled by each, grows no more. */
+  /** Each consecutive timeout doubles the next one, up to this many times. */
   private static final int MAX_DOUBLINGS = 3;
 
-  /** Who lacks something is likely to be fetching it just now. */
+  /** How long to avoid a peer that lacks the data. It is probably fetching the data itself. */
   static final int LACKS_TICKS = 5;
 
-  /** Who was silent is likely to be away. */
+  /** How long to avoid a peer that did not answer. It is probably away. */
   static final int SILENT_TICKS = 10;
 
-  /** Who lied is asked again in the end: it may have been repaired, and nobody else may have it. */
+  /**
+   * How long to avoid a peer that sent wrong data. It is retried because it may have been repaired,
+   * and may have the only copy.
+   */
   static final int LIED_TICKS = 60;
 
   /**
-   * What was asked and not answered yet.
+   * A request that has no answer yet.
    *
    * @param names of chunks; empty: for the list
    */
@@ -68,7 +71,10 @@ final class Fetch {
     wholeSince = tick;
   }
 
-  /** One of all chunks is missing again, perhaps one of this state; looks once in a tick. */
+  /**
+   * Schedules a recheck, because a chunk went missing that may belong to this state. Rechecks at
+   * most once per tick.
+   */
   void doubt(long tick) {
     if (whole) {
       whole = false;
@@ -83,7 +89,7 @@ final class Fetch {
     return healing;
   }
 
-  /** Whether it is known what of it is here. */
+  /** Whether the store has been checked for this state. */
   boolean looked() {
     return looked;
   }
@@ -97,7 +103,7 @@ final class Fetch {
     listed = list;
   }
 
-  /** Whether the last chunk is needed to believe the list. */
+  /** Whether the last chunk is needed to verify the list. */
   boolean withLast() {
     return withLast;
   }
@@ -106,7 +112,9 @@ final class Fetch {
     withLast = true;
   }
 
-  /** As many of the missing as fit one message; any, where not all are found in one place. */
+  /**
+   * Picks as many missing chunks as fit one message. Picks at random once a peer has lacked some.
+   */
   List<Hash> pick(List<Hash> missing, Random random) {
     List<Hash> names = new ArrayList<>(missing);
     if (scattered) {
@@ -130,8 +138,8 @@ final class Fetch {
   }
 
   /**
-   * The peer that answered last, else any that is not avoided now; null if there is none, and then
-   * it rests until there may be one.
+   * The peer that answered last, else any that is not avoided now; null if there is none. The fetch
+   * then waits until a peer may be available.
    */
   @Nullable String choose(Set<String> peers, long tick, Random random) {
     avoided.values().removeIf(until -> until <= tick);
@@ -155,7 +163,7 @@ final class Fetch {
     return question;
   }
 
-  /** The question that this is an answer to, which is no longer open then; null if it is none. */
+  /** Closes and returns the open request that this answer matches; null if there is no match. */
   @Nullable Question answered(long number, String from, boolean list) {
     Question open = question;
     if (open == null
@@ -169,7 +177,7 @@ final class Fetch {
     return open;
   }
 
-  /** Gives up the open question, if its time is over or its peer is no longer one. */
+  /** Gives up the open request if it timed out or its node is no longer a peer. */
   boolean silent(Set<String> peers, long tick) {
     if (question == null || (question.until() > tick && peers.contains(question.peer()))) {
       return false;

@@ -4,10 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The latest automatic checkpoint that was ever seen, which may be removed since, and how long ago
- * it was opened. Only how old it is when it is first seen is told by timestamps; from there on
- * elapsed time counts, so that a clock that jumps neither holds up the next one nor brings it
- * early.
+ * Tracks the age of the latest automatic checkpoint ever seen, even after its removal. Timestamps
+ * give only its age when first seen. After that, elapsed time counts, so a clock jump makes the
+ * next checkpoint neither late nor early.
  */
 public final class LastOpening {
   private static final long LONG_AGO = Long.MIN_VALUE / 2;
@@ -16,7 +15,7 @@ public final class LastOpening {
   private long elapsed = LONG_AGO;
 
   /**
-   * Takes note of the latest one, if it is news.
+   * Records the latest automatic checkpoint, if it is new.
    *
    * @param opened its timestamp; 0: there is none
    * @param time the time now, microseconds since the epoch
@@ -34,7 +33,7 @@ public final class LastOpening {
     return timestamp;
   }
 
-  /** How long ago it was opened; without one longer than any interval. */
+  /** How long ago it was opened; longer than any interval if there was none. */
   public Duration age(long now) {
     return Duration.of(now - elapsed, TimeUnit.MICROSECONDS.toChronoUnit());
   }

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * The names of a state's chunks, in their order. It has been checked against the state's root, so
- * whoever has a manifest need not check it again. Immutable; at most 16,384 names.
+ * callers need not check it again. Immutable; at most 16,384 names.
  */
 public final class Manifest {
   private final StateHead head;

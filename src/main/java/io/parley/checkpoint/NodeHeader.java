@@ -8,8 +8,8 @@ import io.parley.replica.HeaderCell;
 import java.util.Objects;
 
 /**
- * What a node submitted to a checkpoint, as the combined root binds it: without who wrote the
- * {@link HeaderCell} and when, so that the root is the same whichever of two equal cells counts.
+ * What a node submitted to a checkpoint, as the combined root binds it. It omits the writer and
+ * time of the {@link HeaderCell}, so that the root is the same whichever of two equal cells counts.
  *
  * @param opening what was opened, {@link Opening#hash}
  * @param node whose state it is
@@ -28,7 +28,7 @@ public record NodeHeader(Hash opening, String node, long logicalTime, StateHead 
     Objects.requireNonNull(state, "state");
   }
 
-  /** What this cell says. */
+  /** The header in this cell. */
   public static NodeHeader of(HeaderCell cell) {
     return new NodeHeader(
         cell.opening(), cell.node(), cell.logicalTime(), new StateHead(cell.size(), cell.root()));

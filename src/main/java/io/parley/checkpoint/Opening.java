@@ -5,7 +5,8 @@ import io.parley.replica.BarrierCell;
 import java.util.SortedSet;
 
 /**
- * What was opened, whoever did it and when: all that a checkpoint's headers are bound to.
+ * The contents of an opening, without its writer and time. A checkpoint's headers are bound to
+ * them.
  *
  * @param id see {@link BarrierCell#requireId}
  * @param expected the nodes that must submit, see {@link BarrierCell#requireExpected}
@@ -28,7 +29,7 @@ public record Opening(
         barrier.id(), barrier.expected(), barrier.timeoutMicros(), barrier.automatic());
   }
 
-  /** Stands for all of it in a header; {@link BarrierCell#opening} says how it is computed. */
+  /** Identifies this opening in a header; {@link BarrierCell#opening} says how it is computed. */
   public Hash hash() {
     return BarrierCell.opening(id, expected, timeoutMicros, automatic);
   }

@@ -12,7 +12,10 @@ import java.util.List;
 public final class Retention {
   private Retention() {}
 
-  /** Those that are too many now, oldest first; automatic ones and others are counted apart. */
+  /**
+   * The checkpoints beyond the retention limit, oldest first. Automatic checkpoints count
+   * separately.
+   */
   public static List<Checkpoint> surplus(CheckpointCells cells, int retain, long nowMicros) {
     Kept automatic = new Kept(retain);
     Kept others = new Kept(retain);
@@ -40,7 +43,7 @@ public final class Retention {
       return switch (status) {
         case COLLECTING -> true;
         case COMPLETE -> ++complete <= retain;
-        // Once enough later ones are complete, nobody asks for what did not become so.
+        // Nobody needs an incomplete checkpoint once enough later ones are complete.
         case EXPIRED, ABORTED, CONFLICTED -> ++others <= retain && complete < retain;
       };
     }
@@ -52,7 +55,7 @@ public final class Retention {
         || !SharedRemovals.of(cells, nowMicros).isEmpty();
   }
 
-  /** Stages the removal of what is too many, a few at a time. */
+  /** Stages the removal of surplus checkpoints, a few at a time. */
   public static void apply(WriteBatch batch, int retain, int max) {
     surplus(batch.checkpoints(), retain, batch.nextTimestamp()).stream()
         .limit(max)

@@ -16,14 +16,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removals that take the place of many. One that covers a single checkpoint has to stay for as long
- * as its opening may still arrive from a node that was cut off; all of them are in memory.
+ * Replaces many single removals with one shared removal. A checkpoint's removal must stay as long
+ * as its opening may still arrive from a node that was cut off. All removals are in memory.
  */
 final class SharedRemovals {
-  /** Removals of single checkpoints that may stay until one removal of many takes their place. */
+  /** How many single removals may accumulate before a shared removal replaces them. */
   private static final int FEW = 64;
 
-  /** Beyond it, those that are older than {@link #SHORT_MICROS} share one as well. */
+  /** Above this many single removals, those older than {@link #SHORT_MICROS} are combined too. */
   private static final int MANY = 4096;
 
   private static final long SHORT_MICROS = TimeUnit.HOURS.toMicros(1);
@@ -38,22 +38,25 @@ final class SharedRemovals {
         .filter(removal -> !removal.ofMany());
   }
 
-  /** What they are to cover, as {@link RemovalCell} names it, and up to which opening. */
+  /**
+   * The shared removals to write. Maps each id pattern of {@link RemovalCell} to the latest opening
+   * that it covers.
+   */
   static Map<String, Long> of(CheckpointCells cells, long nowMicros) {
     List<RemovalCell> singles = singles(cells).toList();
     if (singles.size() <= FEW) {
       return Map.of();
     }
     Map<String, Long> shared = ofPolicy(cells, singles);
-    // A checkpoint that is open behind a partition is not to be removed with the others.
+    // A checkpoint that is open behind a partition must not be removed with the others.
     long open = singles.size() > MANY ? SHORT_MICROS : Limits.MAX_TIMEOUT_MICROS;
     List<RemovalCell> old = singles.stream().filter(r -> r.opened() <= nowMicros - open).toList();
     return !shared.isEmpty() || old.size() <= FEW ? shared : besideThoseKept(cells, old);
   }
 
   /**
-   * Of those that the policy opened, one that is not known here yet is older than those that are
-   * kept: it would be too many as well.
+   * Combines removals of the policy's checkpoints. If the result covers a checkpoint that is still
+   * unknown here, that checkpoint is older than the retained ones and would be surplus anyway.
    */
   private static Map<String, Long> ofPolicy(CheckpointCells cells, List<RemovalCell> singles) {
     long kept =
@@ -74,8 +77,8 @@ final class SharedRemovals {
   }
 
   /**
-   * Checkpoints that are kept for long must not keep the removals of all later ones: what these
-   * share then covers ids alone that begin otherwise.
+   * Combines removals by id prefixes that match no older retained checkpoint. Otherwise a
+   * long-lived checkpoint would keep all later removals in memory.
    */
   private static Map<String, Long> besideThoseKept(CheckpointCells cells, List<RemovalCell> old) {
     TreeSet<String> kept = new TreeSet<>();
@@ -106,7 +109,7 @@ final class SharedRemovals {
     return Map.of();
   }
 
-  /** The shortest beginning of an id with which no other one begins; null if there is none. */
+  /** The shortest prefix of an id that no other id shares; null if there is none. */
   private static @Nullable String beginning(String id, NavigableSet<String> others) {
     if (others.isEmpty()) {
       return "";

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  *
  * <p>A CBOR sequence (RFC 8742): the text {@code parley-snapshot-2}, then for each origin with a
  * version above 0 the fields 18, node, incarnation, version, size and root of its log as {@link
- * CanonicalWriter} writes them, and behind them the {@link NamedCell#canonical} bytes of its own
+ * CanonicalWriter} writes them, and after them the {@link NamedCell#canonical} bytes of its own
  * counter shares, registers and the like that nothing has replaced, ascending by version; deleted
  * registers are not among them. Origins come ascending by node, then by incarnation as an unsigned
  * number. The version counts all cells of the origin; the root is the RFC 9162 root over its
@@ -38,10 +38,10 @@ public final class Snapshot {
   /**
    * Writes the snapshot of a replica in constant memory, piece by piece.
    *
-   * <p>A store gives what is committed at the moment of each read; so the cells of each origin are
-   * held against the hash that {@code state} has of them. Cells of checkpoints, which come and go
-   * while checkpoints are taken, are those of {@code state}. What was written until an exception is
-   * worth nothing.
+   * <p>A store returns what is committed at the moment of each read; so the cells of each origin
+   * are checked against the hash that {@code state} has of them. Cells of checkpoints, which come
+   * and go while checkpoints are taken, are those of {@code state}. After an exception, discard the
+   * output.
    *
    * @param out gets each piece once and may keep it
    * @throws TornSnapshotException if the store does not hold exactly {@code state}, because

@@ -9,12 +9,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a state into chunks and hashes it while its bytes come, in pieces of any size. Where the
+ * Cuts a state into chunks and hashes it as its bytes arrive, in pieces of any size. Where the
  * pieces are cut makes no difference.
  *
  * <p>Keeps the chunk that is not full yet and a {@link Frontier}, whatever the state's size. Each
- * chunk is handed over once, in order, and is not used here again; what the consumer throws comes
- * through, and then the hasher is of no more use. Not safe for use by several threads.
+ * chunk is handed over once, in order, and is not used here again. An exception from the consumer
+ * propagates and leaves the hasher unusable. Not safe for use by several threads.
  */
 public final class StateHasher {
   private final Consumer<Chunk> chunks;
@@ -83,7 +83,7 @@ public final class StateHasher {
   }
 
   /**
-   * Ends the state, handing over its last chunk; a second call only says the same again.
+   * Ends the state, handing over its last chunk; a second call returns the same head.
    *
    * @throws IllegalArgumentException if it is empty
    */

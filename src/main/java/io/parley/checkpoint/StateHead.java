@@ -12,10 +12,10 @@ import java.util.Objects;
  * @param root over the chunks' leaf hashes, in their order
  */
 public record StateHead(long size, Hash root) {
-  /** 1 GiB: the list of its chunks' hashes, 512 KiB, still fits one message of the least size. */
+  /** 1 GiB: the list of its chunks' hashes, 512 KiB, still fits the lowest message size limit. */
   public static final long MAX_SIZE = Limits.MAX_STATE_BYTES;
 
-  /** The number of chunks of the greatest state. */
+  /** The number of chunks of the largest state. */
   public static final int MAX_CHUNKS = (int) (MAX_SIZE / Chunk.SIZE);
 
   /** Refuses sizes out of bounds. */

@@ -1,8 +1,8 @@
 package io.parley.checkpoint;
 
 /**
- * What was read is no replica at one moment: cells were replaced while they were read, or are
- * damaged. Nothing was changed; try again, at last while nothing is written.
+ * The snapshot is inconsistent: cells were replaced while they were read, or are damaged. Nothing
+ * was changed. Retry, as a last resort with writes paused.
  */
 public final class TornSnapshotException extends RuntimeException {
   TornSnapshotException(String message) {

@@ -20,32 +20,32 @@ import java.util.Set;
  * Fetches from peers the bytes of the states that this node should hold, and answers peers that do
  * the same.
  *
- * <p>Of each state first the list of its chunks, then those that are not in the store; what is
- * there is not asked for again, so a node that died goes on where it was. A list is stored only if
- * it gives the state's root and number of chunks and its last chunk has the right length; a chunk
- * only if its bytes give its name. One peer is asked as long as it answers; another, at random,
- * where it is silent, lacks something or lies.
+ * <p>For each state it fetches the list of chunks first, then the missing chunks. It never requests
+ * stored chunks again, so a crashed node resumes where it stopped. A list is stored only if it
+ * gives the state's root and number of chunks and its last chunk has the right length; a chunk only
+ * if its bytes give its name. It keeps asking the same peer, and picks another at random if that
+ * peer is silent, lacks data or lies.
  *
  * <p>Bounds: {@link #MAX_ACTIVE} states at once with one open request each, {@link #MAX_REQUESTS}
  * requests and {@link ChunkResponder#MAX_ANSWERS} answers to a peer between two ticks; no bytes are
- * kept in memory. Where the store fails, the step is given up and tried again at a later tick;
- * {@link StoreException} is never thrown. Messages are handed to the transport within each call;
- * time-outs are counted in ticks. Not thread-safe.
+ * kept in memory. If the store fails, the step is given up and tried again at a later tick; {@link
+ * StoreException} is never thrown. Messages are handed to the transport within each call; timeouts
+ * are counted in ticks. Not thread-safe.
  */
 public final class Transfer {
-  /** One waits for its answer while the other's is stored. */
+  /** One fetch waits for its answer while the other's answer is stored. */
   static final int MAX_ACTIVE = 2;
 
   /**
-   * Between two ticks: with a tick each second some 28 MiB/s, which leaves the better part of a
-   * disk and a line to others.
+   * The most requests between two ticks. At one tick a second this is about 28 MiB/s, which leaves
+   * most disk and network bandwidth for other work.
    */
   static final int MAX_REQUESTS = 64;
 
-  /** Missing chunks that are looked at for a request. */
+  /** How many missing chunks a request chooses from. */
   private static final int WINDOW = 64;
 
-  /** As many damaged ones are known by name; all are healed. */
+  /** How many damaged chunks are tracked by name. Any others are still healed. */
   private static final int MAX_DAMAGED = 4096;
 
   private final ChunkStore store;
@@ -71,7 +71,7 @@ public final class Transfer {
     this.answering = new ChunkResponder(store, transport, counters, this::heal);
   }
 
-  /** What this node should hold from now on, the most urgent first. */
+  /** Sets the states that this node should hold, the most urgent first. */
   public void want(Collection<StateHead> states) {
     Map<StateHead, Fetch> next = new LinkedHashMap<>();
     for (StateHead state : states) {
@@ -82,7 +82,7 @@ public final class Transfer {
     whileBusy(() -> {});
   }
 
-  /** Who may be asked and is answered; from others nothing is taken. */
+  /** Sets the peers to ask and to answer. Messages from other nodes are refused. */
   public void peers(Set<String> nodes) {
     if (!nodes.equals(peers)) {
       peers = Set.copyOf(nodes);
@@ -91,7 +91,7 @@ public final class Transfer {
     }
   }
 
-  /** A beat, each second or so. */
+  /** Advances time by one tick. Call about once a second. */
   public void tick() {
     tick++;
     requests = 0;
@@ -121,7 +121,7 @@ public final class Transfer {
     }
   }
 
-  /** Takes what a node has sent. */
+  /** Processes a message from a node. */
   public void receive(String from, TransferMessage message) {
     if (peers.contains(from)) {
       whileBusy(() -> take(from, message));
@@ -141,13 +141,13 @@ public final class Transfer {
     return fetches.values().stream().filter(f -> !f.whole()).map(Fetch::head).toList();
   }
 
-  /** What was done so far. */
+  /** The statistics so far. */
   public TransferStatistics statistics() {
     int whole = (int) fetches.values().stream().filter(Fetch::whole).count();
     return counters.statistics(fetches.size(), whole);
   }
 
-  /** Does it, and then asks for what can be asked for. */
+  /** Runs the step, then sends any requests that are possible. */
   private void whileBusy(Runnable step) {
     busy = true;
     try {
@@ -188,7 +188,10 @@ public final class Transfer {
     }
   }
 
-  /** What of it is here. Of a root that is here with another size, it never can be. */
+  /**
+   * Checks how much of the state is stored. It cannot be fetched if its root is stored with another
+   * size.
+   */
   private void look(Fetch fetch) {
     Hash root = fetch.head().root();
     Optional<StateHead> known = store.state(root);
@@ -202,12 +205,12 @@ public final class Transfer {
     }
   }
 
-  /** False if there is nothing to ask for, or nobody to ask. */
+  /** Sends the next request; false if there is nothing to ask for, or nobody to ask. */
   private boolean ask(Fetch fetch) {
     Hash root = fetch.head().root();
     List<Hash> missing = fetch.listed() ? store.missing(root, WINDOW) : List.of();
     if (fetch.listed() && missing.isEmpty()) {
-      // What is not known any more lacks nothing either.
+      // A state that the store has forgotten also reports no missing chunks.
       look(fetch);
       return false;
     }
@@ -226,7 +229,7 @@ public final class Transfer {
     return true;
   }
 
-  // ---- taking ----
+  // ---- receiving ----
 
   private void take(String from, TransferMessage message) {
     if (message instanceof ListRequest request) {
@@ -322,7 +325,7 @@ public final class Transfer {
     put(chunks);
   }
 
-  /** A state is cut into chunks of the full size, but for the last. */
+  /** Every chunk of a state except the last must have the full size. */
   private boolean hasItsLength(StateHead head, Chunk chunk) {
     return chunk.bytes().length == Chunk.SIZE
         || store.chunks(head.root(), head.chunks() - 1, 1).contains(chunk.name());

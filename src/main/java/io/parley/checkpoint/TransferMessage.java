@@ -7,16 +7,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What nodes send each other to fetch the bytes of states. Best effort, as all messages; each kind
- * validates its bounds itself, none is trusted before its hashes were checked. Byte arrays are
- * owned by the message and must not be changed by anyone.
+ * The messages that nodes send each other to fetch the bytes of states. Best effort, like all
+ * messages. Each kind validates its bounds itself. None is trusted before its hashes were checked.
+ * Byte arrays are owned by the message and must not be changed by anyone.
  */
 public sealed interface TransferMessage {
 
   /** Chunks that one message asks for or carries: with their framing they fit 512 KiB. */
   int MAX_CHUNKS = 7;
 
-  /** Chosen at random by the one who asks; the answer repeats it. */
+  /** The request number. The requester picks it at random, and the answer repeats it. */
   long request();
 
   /** An upper bound of the bytes of its body, for budgets. */
@@ -42,7 +42,8 @@ public sealed interface TransferMessage {
   /**
    * The whole list of a state's chunks.
    *
-   * @param size the state's bytes; 0 and an empty list: not known here, or not all that was asked
+   * @param size the state's bytes; 0 and an empty list: the state is unknown here, or a requested
+   *     part is missing
    * @param chunks their names, at most {@link StateHead#MAX_CHUNKS}
    * @param last the last chunk's bytes; empty if they were not asked for
    */
@@ -63,7 +64,7 @@ public sealed interface TransferMessage {
       }
     }
 
-    /** Not known here, or not all that was asked. */
+    /** The answer when the state is unknown here, or a requested part is missing. */
     static ListAnswer unknown(ListRequest request) {
       return new ListAnswer(request.request, request.root, 0, List.of(), new byte[0]);
     }
@@ -96,7 +97,7 @@ public sealed interface TransferMessage {
 
   /** Asks for chunks by name: 1 to {@link #MAX_CHUNKS}, none twice. */
   record ChunkRequest(long request, List<Hash> names) implements TransferMessage {
-    /** Refuses none, too many, and doubles. */
+    /** Refuses an empty list, too many names, and duplicates. */
     public ChunkRequest {
       names = List.copyOf(names);
       if (names.isEmpty() || names.size() > MAX_CHUNKS) {
@@ -115,14 +116,14 @@ public sealed interface TransferMessage {
   }
 
   /**
-   * Chunks that were asked for, and the names of those that are not here whole.
+   * Chunks that were asked for, and the names of those that are missing or damaged here.
    *
    * @param chunks in the order in which they were asked for; each 1 to {@link Chunk#SIZE} bytes
    * @param absent together with {@code chunks} at most {@link #MAX_CHUNKS}
    */
   record ChunkAnswer(long request, List<byte[]> chunks, List<Hash> absent)
       implements TransferMessage {
-    /** Refuses none, too many, and chunks out of bounds. */
+    /** Refuses an empty answer, too many chunks, and chunk sizes out of bounds. */
     public ChunkAnswer {
       chunks = List.copyOf(chunks);
       absent = List.copyOf(absent);

@@ -1,12 +1,17 @@
 package io.parley.checkpoint;
 
-/** Why a transfer message was not taken. */
+/** Why a transfer message was refused. */
 public enum TransferRefusal {
   /** From a node that may neither be asked nor answered. */
   NOT_A_PEER,
-  /** An answer to nothing that is asked now: unasked for, doubled, late, or of somebody else. */
+  /**
+   * An answer that matches no open request: unsolicited, duplicate, late, or from the wrong peer.
+   */
   UNASKED,
-  /** A list whose root, number or size is not that of the state, or without what was asked. */
+  /**
+   * A list whose root, chunk count or size does not match the state, or that lacks a requested
+   * part.
+   */
   WRONG_LIST,
   /** Not the bytes of the chunks that were asked for. */
   WRONG_CHUNK,

@@ -6,6 +6,6 @@ package io.parley.checkpoint;
  */
 @FunctionalInterface
 public interface TransferTransport {
-  /** To one node. */
+  /** Sends a message to one node. */
   void send(String node, TransferMessage message);
 }

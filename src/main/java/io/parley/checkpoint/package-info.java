@@ -1,5 +1,5 @@
 /**
- * Global checkpoints: what the cells of one say, how their states' bytes are cut, hashed, proved,
+ * Global checkpoints: what their cells mean, and how their states' bytes are cut, hashed, proved,
  * kept and fetched from peers.
  *
  * <p>From bytes to the combined root, with H for SHA-256 and the RFC 9162 tree (section 2.1.1)
@@ -16,10 +16,10 @@
  *       {@link io.parley.checkpoint.CombinedTree}.
  * </ol>
  *
- * <p>Canonical bytes are a tag, then each field behind its length as 4 bytes, big-endian; numbers
- * are 8 bytes, big-endian, text is UTF-8, a list of nodes is each node id followed by a line feed,
- * a truth is the number 0 or 1. The origins in a {@link io.parley.checkpoint.Snapshot} have the tag
- * 0x12. A worked example is in {@code src/test/resources/vectors/checkpoint.json}.
+ * <p>Canonical bytes are a tag, then each field preceded by its length as 4 bytes, big-endian;
+ * numbers are 8 bytes, big-endian, text is UTF-8, a list of nodes is each node id followed by a
+ * line feed, a boolean is the number 0 or 1. The origins in a {@link io.parley.checkpoint.Snapshot}
+ * have the tag 0x12. A worked example is in {@code src/test/resources/vectors/checkpoint.json}.
  *
  * <p>May use {@code replica}, {@code crdt}, {@code merkle} and {@code java.*}. No threads, clocks
  * or unseeded randomness; where chunks are kept and how messages travel are ports. Nothing here is

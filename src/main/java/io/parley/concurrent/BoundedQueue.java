@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A queue with a greatest number of elements and a greatest sum of their weights. Never blocks
- * longer than it takes to move an element. Thread-safe.
+ * A queue that limits the number of elements and their total weight. Never blocks longer than it
+ * takes to move an element. Thread-safe.
  */
 public final class BoundedQueue<T> {
 
@@ -17,7 +17,7 @@ public final class BoundedQueue<T> {
   private long weight;
   private boolean closed;
 
-  /** An empty one. */
+  /** An empty queue. */
   public BoundedQueue(QueueBounds bounds) {
     this.bounds = bounds;
   }
@@ -25,7 +25,7 @@ public final class BoundedQueue<T> {
   /**
    * Puts an element at the end.
    *
-   * @return false if there is no room, or the queue is closed; what is heavier than the bounds
+   * @return false if there is no room, or the queue is closed; an element heavier than the bounds
    *     never fits
    */
   public synchronized boolean offer(T element, long elementWeight) {
@@ -66,11 +66,11 @@ public final class BoundedQueue<T> {
     return weight;
   }
 
-  /** Takes nothing more; returns what was still waiting, the oldest first. */
+  /** Closes the queue and returns the remaining elements, oldest first. */
   public synchronized List<T> close() {
     closed = true;
-    // No lambda: Payara loads no class for an application that is ending, and an empty queue has
-    // needed none of its own yet.
+    // No lambda here: Payara loads no classes for an application that is stopping, and a queue that
+    // stayed empty has not loaded its own yet.
     List<T> left = new ArrayList<>();
     for (Waiting<T> one : waiting) {
       left.add(one.element());

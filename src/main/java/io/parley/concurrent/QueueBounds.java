@@ -4,7 +4,7 @@ package io.parley.concurrent;
  * How much may wait in a queue.
  *
  * @param count elements, from 1
- * @param bytes the greatest sum of their weights, from 1
+ * @param bytes the maximum total weight, from 1
  */
 public record QueueBounds(int count, long bytes) {
   /** Refuses numbers below 1. */

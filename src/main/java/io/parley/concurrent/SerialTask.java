@@ -8,8 +8,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Runs one piece of work again and again, never twice at once: asked for while it runs, it runs
- * once more. Thread-safe; asking never blocks.
+ * Runs one piece of work on request, never twice at once. A request during a run causes one more
+ * run. Thread-safe; asking never blocks.
  */
 public final class SerialTask {
   private static final System.Logger LOG = System.getLogger(SerialTask.class.getName());
@@ -19,8 +19,8 @@ public final class SerialTask {
   private static final int ASKED_AGAIN = 2;
 
   /**
-   * Runs of one task of the executor: a second one mostly finds nothing to do, and costs less than
-   * a task of its own. After it others have their turn.
+   * Runs per executor task. A second run usually finds nothing to do and costs less than a new
+   * task. After that, other tasks get their turn.
    */
   private static final int RUNS = 2;
 
@@ -40,10 +40,10 @@ public final class SerialTask {
   }
 
   /**
-   * A task whose failures somebody hears of.
+   * A task that reports its failures to a callback.
    *
-   * @param failed given what the work throws, and the executor's {@link
-   *     RejectedExecutionException}; the next one who asks has it tried again
+   * @param failed receives what the work throws, and the executor's {@link
+   *     RejectedExecutionException}; the next request retries the work
    */
   public SerialTask(Executor executor, Runnable work, Consumer<RuntimeException> failed) {
     this.executor = executor;
@@ -75,7 +75,7 @@ public final class SerialTask {
     if (!state.compareAndSet(IDLE, RUNNING)) {
       return false;
     }
-    // Looked at once the turn is taken: who stops this task waits for that.
+    // Check only after taking the turn, because stop() waits for the turn to end.
     boolean may = !stopped;
     if (may) {
       run(instead);
@@ -93,7 +93,7 @@ public final class SerialTask {
       state.set(IDLE);
       failed.accept(e);
     } catch (RuntimeException | Error e) {
-      // As when there is no thread to be had: the next one who asks may have more luck.
+      // For example, no thread could be created. The next request may succeed.
       state.set(IDLE);
       throw e;
     }
@@ -126,7 +126,9 @@ public final class SerialTask {
     }
   }
 
-  /** False if somebody has asked meanwhile: then the task is still running. */
+  /**
+   * Tries to go idle. False if another run was requested meanwhile; the task then stays running.
+   */
   private boolean ended() {
     if (state.compareAndSet(RUNNING, IDLE)) {
       return true;
@@ -136,7 +138,7 @@ public final class SerialTask {
   }
 
   /**
-   * Begins no run any more, and waits for the one that is under way.
+   * Prevents new runs and waits for the current one.
    *
    * @return whether it has ended within the deadline
    */

@@ -1,4 +1,4 @@
-/** What threads of a node need to work together: tasks that never overlap, and bounded queues. */
+/** Concurrency tools for a node's threads: tasks that never overlap, and bounded queues. */
 @NullMarked
 package io.parley.concurrent;
 

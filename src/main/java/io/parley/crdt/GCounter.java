@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * A counter that only grows: each origin counts its own share.
  *
  * <p>Immutable; a share of 0 is the same as none. Merges by the maximum of each share, so it has no
- * ties. An increment never takes a share or the total beyond {@link Long#MAX_VALUE}; increments
- * made apart may, and the value stays exact.
+ * ties. An increment never takes a share or the total beyond {@link Long#MAX_VALUE}; concurrent
+ * increments may, and the value stays exact.
  *
  * <p>Source: Shapiro et al., "A comprehensive study of Convergent and Commutative Replicated Data
  * Types", 2011, specification 6.
@@ -87,12 +87,12 @@ public final class GCounter {
     return new GCounter(changed);
   }
 
-  /** The counter that holds all that either has counted. */
+  /** Merges this counter with another. */
   public GCounter merge(GCounter other) {
     return merged(List.of(this, other));
   }
 
-  /** The counter that holds all that any of these has counted. */
+  /** Merges all of these counters. */
   public static GCounter merged(Collection<GCounter> counters) {
     TreeMap<Origin, Long> merged = new TreeMap<>();
     for (GCounter counter : counters) {
@@ -101,7 +101,7 @@ public final class GCounter {
     return new GCounter(merged);
   }
 
-  /** The sum of all shares; exact, also where it exceeds a {@code long}. */
+  /** The sum of all shares; exact, even if it exceeds a {@code long}. */
   public BigInteger value() {
     BigInteger sum = BigInteger.ZERO;
     for (long share : shares.values()) {

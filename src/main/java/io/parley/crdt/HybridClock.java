@@ -3,12 +3,11 @@ package io.parley.crdt;
 /**
  * A hybrid logical clock as one 64-bit number of microseconds since the epoch: close to the wall
  * clock, strictly increasing at a node, and never behind a timestamp that was observed. So a write
- * made knowing another one has the later timestamp.
+ * that has seen another write has the later timestamp.
  *
- * <p>Where the wall clock stands still, is behind or goes back, the clock counts on by one. It
- * takes the time as a parameter and reads none itself. Who observes a timestamp far ahead of the
- * wall clock drags this clock along: refuse such a timestamp first. Mutable; for one thread at a
- * time.
+ * <p>If the wall clock stands still, is behind or goes back, the clock advances by one. It takes
+ * the time as a parameter and reads none itself. Observing a timestamp far ahead of the wall clock
+ * drags this clock along, so refuse such a timestamp first. Mutable; for one thread at a time.
  *
  * <p>Source: Kulkarni et al., "Logical Physical Clocks and Consistent Snapshots in Globally
  * Distributed Databases", 2014, section 3; physical and logical part share one number here.
@@ -18,8 +17,8 @@ public final class HybridClock {
   private long last;
 
   /**
-   * A clock whose next timestamp is above {@code last}: the greatest that is known to have been
-   * given.
+   * A clock whose next timestamp is above {@code last}, the greatest timestamp known to have been
+   * issued.
    */
   public HybridClock(long last) {
     this.last = last;
@@ -39,7 +38,7 @@ public final class HybridClock {
     return last;
   }
 
-  /** Takes note of a timestamp given elsewhere: later ones from here are above it. */
+  /** Records a timestamp issued elsewhere, so that later local timestamps are above it. */
   public void observe(long timestamp) {
     last = Math.max(last, timestamp);
   }

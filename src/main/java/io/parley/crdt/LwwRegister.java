@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable: bytes are copied in and out. The winner of two writes is the greatest by timestamp,
  * then origin, then value (a deletion lowest, then bytes unsigned and lexicographic, a prefix
- * first), then media type; so two writes tie only when they are equal. The winner of writes made
- * apart is as good as the writers' clocks: "last" is what their timestamps say.
+ * first), then media type; so two writes tie only when they are equal. Among concurrent writes, the
+ * winner depends on the writers' clocks: "last" is what their timestamps say.
  *
  * <p>Source: Johnson and Thomas, "The maintenance of duplicate databases", RFC 677, 1975; Shapiro
  * et al., "A comprehensive study of Convergent and Commutative Replicated Data Types", 2011,
@@ -53,7 +53,7 @@ public final class LwwRegister implements Comparable<LwwRegister> {
     this.origin = Objects.requireNonNull(origin, "origin");
   }
 
-  /** A write of nothing: it wins or loses like any write. */
+  /** A deletion, which wins or loses like any other write. */
   public static LwwRegister deletion(long timestamp, Origin origin) {
     return new LwwRegister(null, null, timestamp, origin);
   }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 public record Origin(String node, long incarnation) implements Comparable<Origin> {
 
-  /** Longest node id: a name that people type, that stands in every cell, URL and index entry. */
+  /** The longest node id. People type it, and it appears in every cell, URL and index entry. */
   public static final int MAX_NODE_ID_LENGTH = 64;
 
   private static final Pattern NODE_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
@@ -70,7 +70,7 @@ public record Origin(String node, long incarnation) implements Comparable<Origin
     return node + '~' + HexFormat.of().toHexDigits(incarnation);
   }
 
-  /** Bad input as it appears in a message: never longer than a log line should be. */
+  /** Quotes bad input for a message, shortened to fit a log line. */
   private static String quoted(String text) {
     return text.length() <= 100
         ? '"' + text + '"'

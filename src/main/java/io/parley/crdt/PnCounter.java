@@ -10,11 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A counter that goes up and down: two grow-only counters, the value is their difference.
+ * A counter that goes up and down: two grow-only counters. The value is their difference.
  *
  * <p>Immutable. Merges each of the two by the maximum of each share, so it has no ties. A change
  * that would take the increments or the decrements beyond {@link Long#MAX_VALUE} is refused, so no
- * change takes the value out of the {@code long} range; changes made apart may, and the value stays
+ * change takes the value out of the {@code long} range; concurrent changes may, and the value stays
  * exact.
  *
  * <p>Source: Shapiro et al., "A comprehensive study of Convergent and Commutative Replicated Data
@@ -52,7 +52,7 @@ public record PnCounter(GCounter increments, GCounter decrements) {
       }
     }
 
-    /** The greater of each number: what both together know. */
+    /** Merges two shares by taking the greater of each number. */
     public Share merge(Share other) {
       return new Share(
           Math.max(increments, other.increments), Math.max(decrements, other.decrements));
@@ -75,7 +75,7 @@ public record PnCounter(GCounter increments, GCounter decrements) {
     return new PnCounter(GCounter.of(up), GCounter.of(down));
   }
 
-  /** What one origin has counted alone. */
+  /** A counter with only one origin's share. */
   public static PnCounter of(Origin origin, Share share) {
     return of(Map.of(origin, share));
   }
@@ -105,19 +105,19 @@ public record PnCounter(GCounter increments, GCounter decrements) {
     return new PnCounter(increments, decrements.increment(origin, by));
   }
 
-  /** The counter that holds all that either has counted. */
+  /** Merges this counter with another. */
   public PnCounter merge(PnCounter other) {
     return merged(List.of(this, other));
   }
 
-  /** The counter that holds all that any of these has counted. */
+  /** Merges all of these counters. */
   public static PnCounter merged(Collection<PnCounter> counters) {
     return new PnCounter(
         GCounter.merged(counters.stream().map(PnCounter::increments).toList()),
         GCounter.merged(counters.stream().map(PnCounter::decrements).toList()));
   }
 
-  /** Increments less decrements; exact, also where it is outside the {@code long} range. */
+  /** Increments minus decrements; exact even outside the {@code long} range. */
   public BigInteger value() {
     return increments.value().subtract(decrements.value());
   }

@@ -152,7 +152,7 @@ public final class VersionVector {
       return Objects.requireNonNull(versions, "the builder is used up");
     }
 
-    /** The vector as set; the builder gives its map away and is used up. */
+    /** Builds the vector. The builder hands over its map and cannot be used again. */
     public VersionVector build() {
       SortedMap<Origin, Long> built = open();
       versions = null;

@@ -3,7 +3,7 @@
  * commutative, associative and idempotent, ties included. Values are immutable; only {@link
  * io.parley.crdt.HybridClock} has state.
  *
- * <p>May use {@code java.*} alone: no threads, no system clock, no randomness, no locks.
+ * <p>May use only {@code java.*}: no threads, no system clock, no randomness, no locks.
  */
 @NullMarked
 package io.parley.crdt;

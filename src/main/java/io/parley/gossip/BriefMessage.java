@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the sender has, for a receiver that most likely has nearly the same. One that does not know
- * what it stands for answers with its own digest in full, and the exchange goes on from there.
+ * The sender's digest, shortened for a receiver that probably has nearly the same state. A receiver
+ * that cannot expand it answers with its own full digest, and the exchange continues from there.
  *
  * <p>Parameters are those of {@link DigestMessage}.
  */
@@ -24,7 +24,7 @@ public record BriefMessage(
     @Nullable NodeReport report)
     implements Message {
 
-  /** One without a report. */
+  /** A message without a report. */
   public BriefMessage(
       Origin sender, long exchange, long wall, BriefDigest digest, Want want, Answer answer) {
     this(sender, exchange, wall, digest, want, answer, null);
@@ -38,7 +38,7 @@ public record BriefMessage(
     Objects.requireNonNull(answer, "answer");
   }
 
-  /** The same message with another digest, as all that it stands for. */
+  /** This message with the expanded digest. */
   public DigestMessage with(Digest all) {
     return new DigestMessage(sender, exchange, wall, all, want, answer, report);
   }

@@ -7,6 +7,6 @@ package io.parley.gossip;
  * @param elapsed since some moment of this process; only goes forward, at the right pace
  */
 public record ClockReading(long wall, long elapsed) {
-  /** Before the first one. */
+  /** The placeholder before the first reading. */
   static final ClockReading NONE = new ClockReading(0, 0);
 }

@@ -6,25 +6,27 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * The clocks of this node and its live peers, and the time that follows from them (I5).
+ * Derives the time to use from the clocks of this node and its live peers (I5).
  *
- * <p>Each digest carries its sender's wall clock. Where a majority of these clocks and this node's
- * own agree, and this node's does not, the node goes by their median. Its writes are then as good
- * as any other's, and it takes in what the others agree on. Where there is no such majority, as
- * between two nodes, nobody can tell who is wrong: each goes by its own clock.
+ * <p>Each digest carries its sender's wall clock. If a majority of all clocks agree and this node's
+ * clock does not, the node uses the median. Its writes are then as valid as any other node's, and
+ * it accepts the writes of the majority. Without a majority, as between two nodes, nobody can tell
+ * which clock is wrong. Each node then uses its own.
  *
- * <p>A wall clock that jumps while nobody can be asked is not followed at once: a glitch would
- * leave timestamps that others refuse for as long as it was ahead. One that jumped is followed when
- * it has stayed there for {@code maxAhead}.
+ * <p>If the wall clock jumps while no peer can confirm it, the node does not follow at once. A
+ * glitch would leave timestamps that other nodes refuse until their clocks catch up. The node
+ * follows once the jump has lasted for {@code maxAhead}.
  *
- * <p>Every clock is kept as its distance from this node's elapsed time, which neither jumps nor
- * stands still, so that no sample has to be taken at the moment of another.
+ * <p>Every clock is stored as an offset from this node's elapsed time, which neither jumps nor
+ * stops. So samples from different moments are comparable.
  */
 final class Clocks {
-  /** A digest waits this long on a busy machine; clocks that differ by less are not told apart. */
+  /**
+   * A digest can wait this long on a busy machine, so clocks that differ by less count as equal.
+   */
   private static final long MIN_BOUND = 2_000_000;
 
-  /** So many rounds outlast the messages that waited while this process was frozen. */
+  /** Enough rounds to work off the messages that queued up while this process was frozen. */
   private static final int PATIENCE_ROUNDS = 3;
 
   private record Sample(long clock, long round) {}
@@ -42,36 +44,36 @@ final class Clocks {
   private int outlierRounds;
 
   /**
-   * @param maxAhead microseconds; clocks that differ by half of it agree: what one of them stamps,
-   *     no other refuses
+   * @param maxAhead microseconds; clocks that differ by up to half of it agree, so their nodes
+   *     accept each other's timestamps
    */
   Clocks(long maxAhead) {
     bound = Math.max(maxAhead / 2, MIN_BOUND);
     hold = maxAhead;
   }
 
-  /** Clocks that differ by no more agree; microseconds. */
+  /** The largest difference at which two clocks still agree, in microseconds. */
   long bound() {
     return bound;
   }
 
-  /** A peer's digest has come, with its wall clock. */
+  /** Records the wall clock in a peer's digest. */
   void heard(String node, long wall, ClockReading now, long round) {
     peers.put(node, new Sample(wall - now.elapsed(), round));
   }
 
-  /** This peer is nobody to go by. */
+  /** Forgets this peer's clock. */
   void forget(String node) {
     peers.remove(node);
   }
 
-  /** Lets go of peers that are silent, and counts how long this node's clock has been wrong. */
+  /** Forgets silent peers, and counts how long this node's clock has been wrong. */
   void round(long round, int staleRounds) {
     peers.values().removeIf(sample -> round - sample.round() >= staleRounds);
     outlierRounds = outlier ? outlierRounds + 1 : 0;
   }
 
-  /** The time to go by, microseconds since the epoch. */
+  /** The time to use, microseconds since the epoch. */
   long time(ClockReading now) {
     own = now.wall() - now.elapsed();
     if (!known) {
@@ -92,12 +94,15 @@ final class Clocks {
     return time;
   }
 
-  /** The same as of the last reading. */
+  /** The time to use, as of the last reading. */
   long time() {
     return time;
   }
 
-  /** Whether the clock that jumped has stayed where it is; one that most called wrong has not. */
+  /**
+   * Whether a clock jump has lasted long enough to follow it. False if the majority outvoted the
+   * clock.
+   */
   private boolean staysAway(long elapsed) {
     if (outlier) {
       return false;
@@ -126,7 +131,7 @@ final class Clocks {
     return Math.abs(a - b) <= bound;
   }
 
-  /** How far this node's wall clock is ahead of the time that it goes by. */
+  /** How far this node's wall clock is ahead of the time that it uses. */
   long offset() {
     return own - base;
   }
@@ -139,7 +144,7 @@ final class Clocks {
   /**
    * What is known of a peer's clock.
    *
-   * @param refused how far ahead what it has written is, of which cells were left out
+   * @param refused how far ahead the peer's refused cells are
    */
   PeerClock of(String node, OptionalLong refused) {
     Sample sample = peers.get(node);

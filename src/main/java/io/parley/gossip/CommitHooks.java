@@ -3,7 +3,9 @@ package io.parley.gossip;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a turn sends once it is committed, in order; forgotten if it is not (I1). */
+/**
+ * The sends that run, in order, after a turn commits. They are dropped if it does not commit (I1).
+ */
 final class CommitHooks {
   private final List<Runnable> due = new ArrayList<>();
   private long failed;
@@ -12,7 +14,7 @@ final class CommitHooks {
     due.add(sending);
   }
 
-  /** Before all others. */
+  /** Adds a send that runs before all others. */
   void first(Runnable sending) {
     due.add(0, sending);
   }
@@ -21,7 +23,7 @@ final class CommitHooks {
     due.clear();
   }
 
-  /** What is committed stays so; rounds make up for what could not be sent. */
+  /** Runs the sends. A failure does not undo the commit, and later rounds make up for it. */
   void run() {
     List<Runnable> all = List.copyOf(due);
     due.clear();

@@ -10,9 +10,9 @@ import io.parley.replica.WriteBatch;
 import java.util.List;
 
 /**
- * The transactions of a node's one writer. A turn of it is: {@link #begin}, {@link Gossip#receive}
- * for what has arrived, local writes on the batch, {@link #commit}. Gossip sends nothing of a batch
- * before it was committed, so it cannot send what may be lost again (I1).
+ * The transactions of a node's one writer. A turn consists of: {@link #begin}, {@link
+ * Gossip#receive} for what has arrived, local writes on the batch, {@link #commit}. Gossip sends
+ * nothing of a batch before it was committed, so it cannot send what may still be lost (I1).
  *
  * <p>After a commit that failed nobody knows what the store holds. So the state is read again
  * before the next turn.
@@ -24,7 +24,7 @@ public final class Committer {
   private final Gossip gossip;
   private boolean reload;
 
-  /** Over the same replica as {@code gossip}. */
+  /** Creates a committer; {@code gossip} must use the same replica. */
   public Committer(Replica replica, Gossip gossip) {
     this.replica = replica;
     this.gossip = gossip;
@@ -55,8 +55,7 @@ public final class Committer {
   /**
    * Commits the batch, and then lets gossip send what follows from it.
    *
-   * @throws StoreException if the store could not; nothing of the batch is visible, nothing was
-   *     sent
+   * @throws StoreException if the store fails; nothing of the batch is visible, nothing was sent
    */
   public void commit(WriteBatch batch) {
     ReplicaState before = replica.state();
@@ -79,8 +78,8 @@ public final class Committer {
   }
 
   /**
-   * Writes what is there already once more, and so many bytes that are not, to see whether the
-   * store takes writes again.
+   * Tests whether the store accepts writes again. Rewrites existing data, then writes this many new
+   * bytes.
    *
    * @throws StoreException if it does not
    */
@@ -104,7 +103,7 @@ public final class Committer {
    * Gives cells new timestamps, between turns, if there still are any. Later rounds bring these
    * cells to the others.
    *
-   * @throws StoreException if the store could not
+   * @throws StoreException if the store fails
    */
   public void restamp(Restamping restamping) {
     if (restamping.count() == 0) {

@@ -6,13 +6,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the sender has.
+ * Carries the sender's digest.
  *
- * @param exchange chosen by the one who began the exchange; an answer repeats it
+ * @param exchange chosen by the node that began the exchange; an answer repeats it
  * @param wall the sender's clock, microseconds since the epoch, right or wrong
- * @param want what the receiver is to send of what the sender lacks
- * @param answer whether the receiver is to answer with its own digest
- * @param report what the sender says of itself; null: nothing
+ * @param want when the receiver should send what the sender lacks
+ * @param answer whether the receiver should answer with its own digest
+ * @param report what the sender says about itself; null: nothing
  */
 public record DigestMessage(
     Origin sender,
@@ -24,7 +24,7 @@ public record DigestMessage(
     @Nullable NodeReport report)
     implements Message {
 
-  /** One without a report. */
+  /** A message without a report. */
   public DigestMessage(
       Origin sender, long exchange, long wall, Digest digest, Want want, Answer answer) {
     this(sender, exchange, wall, digest, want, answer, null);
@@ -32,21 +32,24 @@ public record DigestMessage(
 
   /** When to send the sender what it lacks. */
   public enum Want {
-    /** Not: it is being sent already. */
+    /** Never, because the cells are already on their way. */
     NOTHING,
-    /** If something of it is older than a push takes: else all of it is most likely on its way. */
+    /**
+     * If a missing cell is older than a push takes to arrive. Newer cells are probably on their
+     * way.
+     */
     LOST,
-    /** In any case. */
+    /** Always. */
     ALL
   }
 
   /** When to answer a digest with one's own. */
   public enum Answer {
-    /** Not: this is an answer itself, or asks for the next page alone. */
+    /** Never: this digest is itself an answer, or only asks for the next page. */
     NEVER,
     /** If the sender has something that the receiver lacks. */
     IF_BEHIND,
-    /** In any case: the sender has just started and must learn what is known of it. */
+    /** Always: the sender has just started and must learn what its peers know about it. */
     ALWAYS
   }
 

@@ -12,21 +12,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What is wrong between this node and others, until it is over: forks, and timestamps that are too
- * far ahead.
+ * Tracks current faults between this node and its peers: forks, and timestamps that are too far
+ * ahead.
  *
- * <p>A fork is found by this node itself, or a peer says so. Who of the two is wrong, one peer
- * cannot show: it may have invented its history. So a node takes itself for wrong only where it is
- * contradicted by more live peers than agree with it, itself among them; and not where only the
- * histories of one other node differ, for that node can tell each peer another one.
+ * <p>This node either finds a fork itself or hears of it from a peer. One peer cannot prove which
+ * side is wrong, because it may have invented its history. So a node considers itself wrong only if
+ * more live nodes contradict it than agree with it, counting itself. This does not apply if only
+ * one other node's histories differ, because that node can tell each peer a different history.
  *
- * <p>Logs that differ at the same version are a fork for good. Other cells that differ between
- * level replicas are one only when they stay so: between two pages of an exchange, and while cells
- * are left out because of a clock, a replaced cell may be gone before what replaced it is here.
+ * <p>Logs that differ at the same version are a permanent fork. Other cells that differ at equal
+ * version vectors are a fork only if the difference lasts. A replaced cell may be gone before its
+ * replacement arrives. That happens between two pages of an exchange, and while cells are left out
+ * because of a clock.
  */
 final class Faults {
 
-  /** So many forks are told at once. */
+  /** How many forks are reported at once. */
   private static final int AT_ONCE = 8;
 
   private record Ahead(long micros, long round) {}
@@ -37,18 +38,18 @@ final class Faults {
   private final Map<String, Map<Origin, Fork>> claims = new TreeMap<>();
   private final Map<String, Map<Origin, Suspect>> suspects = new TreeMap<>();
 
-  /** Who has the same history as this node of an origin that forked. */
+  /** For each forked origin, the peers that have the same history as this node. */
   private final Map<Origin, Set<String>> agreeing = new TreeMap<>();
 
   private final Map<Origin, Ahead> ahead = new TreeMap<>();
 
-  /** This node has found it; true if it is news. */
+  /** Records a fork that this node found; true if it is new. */
   boolean fork(String peer, Fork fork) {
     return forks.computeIfAbsent(peer, p -> new TreeMap<>()).putIfAbsent(fork.origin(), fork)
         == null;
   }
 
-  /** A peer says so; of each one as many are kept as there can be origins here. */
+  /** Records a fork that a peer reports. Keeps at most one per peer and origin. */
   void claim(String peer, Fork fork) {
     claims.computeIfAbsent(peer, p -> new TreeMap<>()).putIfAbsent(fork.origin(), fork);
   }
@@ -64,7 +65,10 @@ final class Faults {
     return apart;
   }
 
-  /** This peer has started anew, perhaps with another database: it finds again what differs. */
+  /**
+   * Forgets the forks with a peer that restarted, perhaps with another database. Remaining
+   * differences will be found again.
+   */
   void restarted(String peer) {
     forks.remove(peer);
     claims.remove(peer);
@@ -79,7 +83,9 @@ final class Faults {
     return all.subList(from, Math.min(all.size(), from + AT_ONCE));
   }
 
-  /** The cells beside the log differ from a peer's that is level. */
+  /**
+   * Records that cells outside the log differ from those of a peer with the same version vector.
+   */
   void differs(String peer, Fork fork, long round) {
     suspects
         .computeIfAbsent(peer, p -> new TreeMap<>())
@@ -89,7 +95,7 @@ final class Faults {
             (was, is) -> new Suspect(fork, was.firstRound(), round));
   }
 
-  /** All of an origin is as at a peer. */
+  /** Records that a peer has the same state of an origin. */
   void agrees(String peer, Origin origin) {
     if (isDoubted(origin)) {
       suspects.getOrDefault(peer, new TreeMap<>()).remove(origin);
@@ -103,7 +109,7 @@ final class Faults {
         .anyMatch(byOrigin -> byOrigin.containsKey(origin));
   }
 
-  /** Forks by peer; suspects that were seen for fewer rounds than {@code rounds} are none. */
+  /** Forks by peer. A suspected fork counts only once it has lasted for {@code rounds} rounds. */
   Map<String, List<Fork>> forks(int rounds) {
     Map<String, Map<Origin, Fork>> all = new TreeMap<>();
     forks.forEach((peer, found) -> all.computeIfAbsent(peer, p -> new TreeMap<>()).putAll(found));
@@ -123,8 +129,8 @@ final class Faults {
   }
 
   /**
-   * Origins of which more live peers have another history than have this node's, and itself; none
-   * if all of them are one other node's.
+   * Origins on which more live nodes contradict this node than agree with it, counting itself.
+   * Empty if they all belong to one other node.
    */
   Set<Origin> contradicted(String self, Collection<String> live, int rounds) {
     Map<Origin, Set<String>> differing = new TreeMap<>();
@@ -156,12 +162,12 @@ final class Faults {
     agreeing.values().forEach(peers -> peers.remove(peer));
   }
 
-  /** A cell of this origin was left out, because its timestamp is so far ahead. */
+  /** Records that a cell of this origin was left out because its timestamp is this far ahead. */
   void ahead(Origin origin, long micros, long round) {
     ahead.put(origin, new Ahead(micros, round));
   }
 
-  /** Cells of this origin are taken. */
+  /** Records that cells of this origin are accepted. */
   void taken(Origin origin) {
     ahead.remove(origin);
   }
@@ -171,7 +177,7 @@ final class Faults {
     ahead.values().removeIf(one -> round - one.round() >= staleRounds);
   }
 
-  /** How far ahead what this node has written is, of which cells were left out. */
+  /** How far ahead the given node's refused cells are. */
   OptionalLong ahead(String node) {
     return ahead.entrySet().stream()
         .filter(one -> one.getKey().node().equals(node))

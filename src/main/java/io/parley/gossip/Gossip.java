@@ -20,10 +20,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * One node's part in the protocol. {@link Committer} tells it what was committed, and everything
- * that is sent speaks of that alone (I1).
+ * One node's part in the protocol. {@link Committer} tells it what was committed, and it sends only
+ * committed state (I1).
  *
- * <p>After each commit the writes are pushed once to all; each round the digest goes to a few
+ * <p>After each commit the writes are pushed once to all peers. Each round the digest goes to a few
  * peers, which answer with what is missing here, page by page, and with their own digest if
  * something is missing there.
  *
@@ -79,18 +79,18 @@ public final class Gossip {
     return replica.state();
   }
 
-  /** Takes effect at once. */
+  /** Changes the settings with immediate effect. */
   public void change(GossipSettings newSettings) {
     this.settings = newSettings;
     outgoing.maxMessageBytes(newSettings.maxMessageBytes());
   }
 
-  /** What is in force. */
+  /** The current settings. */
   public GossipSettings settings() {
     return settings;
   }
 
-  /** What peers are told of this node from now on; between turns. */
+  /** Sets the report that this node sends to its peers. Call between turns. */
   public void report(NodeReport report) {
     outgoing.report(report);
   }
@@ -98,8 +98,8 @@ public final class Gossip {
   // ---- peers ----
 
   /**
-   * A node has joined the transport; its own node id is ignored. When all places are taken it is
-   * not among {@link #peers} before one is free.
+   * Records that a node joined the transport. Ignores this node's own id. If all places are taken,
+   * the node appears in {@link #peers} only once one is free.
    */
   public void peerUp(String node, String address) {
     if (!isSelf(node)) {
@@ -116,7 +116,7 @@ public final class Gossip {
     peers.down(node, round);
   }
 
-  /** A node that nobody registered was a member before this one started. */
+  /** Restores an unregistered peer that was a member before this node started. */
   public void remember(String node) {
     checkPeer(node);
     peers.remember(node);
@@ -127,26 +127,25 @@ public final class Gossip {
     return peers.highestVersion(node);
   }
 
-  /** A peer has said that it speaks this version before this node started. */
+  /** Restores the protocol version that a peer announced before this node started. */
   public void spoke(String node, int highestVersion) {
     peers.spoke(node, highestVersion);
   }
 
-  /** An administrator wants this peer, again if it was removed. */
+  /** Registers a peer for an administrator, even if it was removed before. */
   public void register(String node) {
     checkPeer(node);
     peers.register(node, round);
   }
 
-  /** An administrator does not want this peer: what it sends is refused. */
+  /** Removes a peer for an administrator. Its messages are then refused. */
   public void remove(String node) {
     checkPeer(node);
     peers.remove(node, round);
   }
 
   /**
-   * Refuses what cannot be a peer's id, this node's own among them, with an {@link
-   * IllegalArgumentException}.
+   * Refuses an invalid peer id, or this node's own id, with an {@link IllegalArgumentException}.
    */
   public void checkPeer(String node) {
     if (isSelf(Origin.requireNodeId(node))) {
@@ -155,7 +154,7 @@ public final class Gossip {
     }
   }
 
-  /** Whether this node can be registered beside the others. */
+  /** Whether there is room to register the given node. */
   public boolean hasRoom(String node) {
     return peers.hasRoom(node);
   }
@@ -171,7 +170,7 @@ public final class Gossip {
         .toList();
   }
 
-  /** Members with which nothing can be exchanged. */
+  /** Members that share no protocol version with this node. */
   public List<Incompatible> incompatible() {
     return peers.members().stream()
         .filter(node -> version(node).isEmpty())
@@ -179,14 +178,16 @@ public final class Gossip {
         .toList();
   }
 
-  /** A node, this one among them, that does not know this version of the protocol. */
+  /** A node, possibly this one, that does not know this version of the protocol. */
   private Optional<String> without(int version) {
     return transport.versions().highest() < version
         ? Optional.of(replica.state().current().node())
         : peers.without(version);
   }
 
-  /** The version of the protocol that is spoken with a member; empty also if it is none. */
+  /**
+   * The protocol version used with a member; empty if there is none or the node is not a member.
+   */
   public OptionalInt version(String node) {
     return peers.isMember(node)
         ? transport.versions().common(transport.versions(node))
@@ -195,7 +196,7 @@ public final class Gossip {
 
   // ---- one turn of the writer ----
 
-  /** A batch whose time is this node's own, or that of most live nodes if they agree on another. */
+  /** Begins a batch. It uses this node's time, unless most live nodes agree on another. */
   WriteBatch begin(ClockReading reading) {
     now = reading;
     sendPause.expire(reading.elapsed());
@@ -206,25 +207,25 @@ public final class Gossip {
   }
 
   /**
-   * Takes in a message; before any local write of the batch. A refused one changes nothing and is
-   * counted.
+   * Processes a message. Call before any local write of the batch. A refused message changes
+   * nothing and is counted.
    *
-   * @throws StoreException then the batch is to be given up with {@link Committer#abandon}
+   * @throws StoreException if the store fails; the caller must then call {@link Committer#abandon}
    */
   public void receive(Message message, WriteBatch batch) {
     incoming.receive(message, batch);
   }
 
   /**
-   * What is to become of this node's own cells that others leave out because of their timestamps;
-   * between turns. Where there are any, nothing is sent until {@link #endRestamping}, and every
-   * peer is asked what it has.
+   * Plans new timestamps for this node's cells that peers refuse as too far ahead. Call between
+   * turns. If there are such cells, asks every peer for its digest and sends no cells until {@link
+   * #endRestamping}.
    *
-   * @param answered told once who has not answered in time; nobody: all have
+   * @param answered called once with the peers that did not answer in time; empty if all did
    */
   public Restamping beginRestamping(ClockReading reading, Consumer<Set<String>> answered) {
     now = reading;
-    // What comes nearer while it is asked about, or what a clock that agrees takes, is left alone.
+    // Skip cells that become acceptable during the wait, or that an agreeing clock accepts.
     long latest =
         clocks.time(reading) + replica.maxAhead() + clocks.bound() + SendPause.ANSWER_MICROS;
     Restamping restamping = replica.restamping(clocks.time(), latest);
@@ -241,7 +242,7 @@ public final class Gossip {
     return restamping;
   }
 
-  /** Whether nothing is sent now, because peers are asked. */
+  /** Whether sending is paused for restamping. */
   public boolean restamping() {
     return sendPause.on();
   }
@@ -251,21 +252,21 @@ public final class Gossip {
     return sendPause.hasAnswered(peer);
   }
 
-  /** The same, of what was written since as well; while it is under way. */
+  /** Plans the running restamping again, including the cells written since it began. */
   public Restamping restamping(ClockReading reading) {
     now = reading;
     return replica.restamping(clocks.time(reading), sendPause.latest());
   }
 
-  /** Sends again. */
+  /** Resumes sending. */
   public void endRestamping() {
     sendPause.end();
   }
 
   /**
-   * A batch is in the store, and in the replica.
+   * Called once a batch is in the store and in the replica.
    *
-   * @param before what was there before it
+   * @param before the state before the batch
    */
   void committed(ReplicaState before, WriteBatch batch) {
     if (!batch.isEmpty() && !settings.paused()) {
@@ -280,12 +281,12 @@ public final class Gossip {
     afterCommit.clear();
   }
 
-  /** One beat of the timer; between turns. */
+  /** Runs one round for the timer. Call between turns. */
   public void round(ClockReading reading) {
     round(reading, settings.paused(), want -> want);
   }
 
-  /** A round now, also when paused, for all that there is. */
+  /** Runs a round now, even when paused, and asks for everything that is missing. */
   public void roundNow(ClockReading reading) {
     round(reading, false, want -> Want.ALL);
   }
@@ -319,7 +320,7 @@ public final class Gossip {
     }
   }
 
-  // ---- what it looks like ----
+  // ---- status ----
 
   /** Forks by the peer with which they were found; empty if there are none. */
   public Map<String, List<Fork>> forks() {
@@ -327,20 +328,20 @@ public final class Gossip {
   }
 
   /**
-   * Origins of which more live peers have another history than have this node's; none if all of
-   * them are one other node's, which can tell each peer what it likes.
+   * Origins on which more live nodes contradict this node than agree with it. Empty if they all
+   * belong to one other node, which can tell each peer a different history.
    */
   public Set<Origin> contradicted() {
     return faults.contradicted(
         replica.state().current().node(), peers.live(settings, round), settings.staleRounds());
   }
 
-  /** The time that this node goes by, as of the last turn or round; microseconds. */
+  /** The time that this node uses, as of the last turn or round; microseconds. */
   public long time() {
     return clocks.time();
   }
 
-  /** How this node's clock stands to the others'. */
+  /** How this node's clock compares with the others'. */
   public ClockStatus clock() {
     long written = replica.state().of(replica.state().current()).timestamp() - clocks.time();
     return new ClockStatus(
@@ -351,13 +352,13 @@ public final class Gossip {
             : OptionalLong.empty());
   }
 
-  /** All of it at this moment. */
+  /** The current status. */
   public GossipStatus status() {
     return new GossipStatus(
         writable(), statistics(), peers(), incompatible(), forks(), contradicted(), clock());
   }
 
-  /** What was done so far. */
+  /** The statistics so far. */
   public GossipStatistics statistics() {
     return new GossipStatistics(
         round,

@@ -6,10 +6,10 @@ import io.parley.replica.Limits;
  * What an administrator may change while the node runs.
  *
  * @param fanout how many peers a round talks to, 1 to 64
- * @param staleRounds after how many of this node's rounds without a word a peer is stale, 2 to
+ * @param staleRounds after how many of this node's rounds without a message a peer is stale, 2 to
  *     100,000
- * @param paused whether rounds and pushes are off; what peers ask is answered all the same
- * @param maxMessageBytes the greatest message, {@link Limits#MIN_MESSAGE_BYTES} to 64 MiB
+ * @param paused whether rounds and pushes are off; the node still answers its peers
+ * @param maxMessageBytes the largest message, {@link Limits#MIN_MESSAGE_BYTES} to 64 MiB
  */
 public record GossipSettings(int fanout, int staleRounds, boolean paused, int maxMessageBytes) {
   /** What a node starts with. */

@@ -12,7 +12,7 @@ import java.util.Map;
  * @param syncs deltas and pages that brought something new
  * @param incarnations how often this node had to start a new incarnation
  * @param unanswered answers that were not sent because the store could not be read
- * @param held pushes that wait for what they build on, now
+ * @param held pushes that are currently held back
  * @param refused refused messages, by reason
  */
 public record GossipStatistics(

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How gossip stands at one moment. Immutable; any thread may read it.
+ * The status of gossip at one moment. Immutable; any thread may read it.
  *
  * @param writable whether this node takes writes: it has joined
  * @param incompatible members with which nothing can be exchanged
- * @param forks by the peer with which they were found, or who says so
- * @param contradicted origins of which more live peers have another history than have this node's,
- *     unless all of them are one other node's
- * @param clock how this node's clock stands to the others'
+ * @param forks by the peer with which they were found, or that reported them
+ * @param contradicted origins on which more live nodes contradict this node than agree with it,
+ *     unless they all belong to one other node
+ * @param clock how this node's clock compares with the others'
  */
 public record GossipStatus(
     boolean writable,
@@ -34,7 +34,7 @@ public record GossipStatus(
 
   /**
    * Whether a peer has said that it has cells of this node's earlier incarnations that are not here
-   * yet: of what this node did before, something is still to come. Removed peers do not count.
+   * yet. Removed peers do not count.
    */
   public boolean lacksOwn(ReplicaState here) {
     String self = here.current().node();

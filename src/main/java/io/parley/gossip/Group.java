@@ -21,7 +21,7 @@ final class Group {
     this.trust = new Trust(peers, settings);
   }
 
-  /** A peer has lost its place. */
+  /** Forgets a peer that lost its place. */
   private void forget(String node) {
     faults.forget(node);
     clocks.forget(node);
@@ -29,7 +29,7 @@ final class Group {
     recovery.forget(node);
   }
 
-  /** A round begins: what is too old is forgotten. */
+  /** Begins a round and forgets outdated clock samples and refusals. */
   void round(long round, ClockReading reading, int staleRounds) {
     clocks.time(reading);
     clocks.round(round, staleRounds);

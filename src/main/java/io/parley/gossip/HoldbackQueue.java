@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Pushes that came before what they build on; bounded, in order of arrival. What is dropped is
- * pulled later.
+ * A bounded queue of pushes that arrived before their causes, in order of arrival. The cells of a
+ * dropped push are pulled later.
  */
 final class HoldbackQueue {
-  /** A few rounds of one busy writer. */
+  /** Enough for a few rounds of one busy writer. */
   private static final int MAX_PUSHES = 4096;
 
-  /** What a node spends on waiting pushes at the most. */
+  /** The memory limit for waiting pushes. */
   private static final long MAX_BYTES = 16L << 20;
 
-  /** What still waits after so long has been pulled by then, or never can be applied. */
+  /** After this long, a waiting push has either been pulled or can never be applied. */
   static final long MAX_MICROS = 10_000_000;
 
   private record Held(PushMessage push, long elapsed) {}
@@ -25,9 +25,9 @@ final class HoldbackQueue {
   private long bytes;
 
   /**
-   * False if there is no room.
+   * Adds a push; false if there is no room.
    *
-   * @param elapsed this node's, microseconds
+   * @param elapsed this node's elapsed time, microseconds
    */
   boolean add(PushMessage push, long elapsed) {
     if (waiting.size() >= MAX_PUSHES || bytes + push.weight() > MAX_BYTES) {
@@ -38,12 +38,12 @@ final class HoldbackQueue {
     return true;
   }
 
-  /** Takes out those that match. */
+  /** Removes and returns the matching pushes. */
   List<PushMessage> take(Predicate<PushMessage> wanted) {
     return remove(held -> wanted.test(held.push()));
   }
 
-  /** Drops those that have waited too long. */
+  /** Drops pushes that have waited too long. */
   void expire(long elapsed) {
     remove(held -> elapsed - held.elapsed() > MAX_MICROS);
   }
@@ -62,7 +62,7 @@ final class HoldbackQueue {
     return removed;
   }
 
-  /** Whether a push of this node has waited for so long. */
+  /** Whether a push from {@code pusher} has waited at least {@code micros}. */
   boolean holdsFor(String pusher, long elapsed, long micros) {
     return waiting.stream()
         .filter(held -> held.push().sender().node().equals(pusher))

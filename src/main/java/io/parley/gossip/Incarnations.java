@@ -5,11 +5,13 @@ import io.parley.replica.WriteBatch;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** Starts a new incarnation of this node where others know more of the present one (I7). */
+/**
+ * Starts a new incarnation of this node when peers have more of the current one than it does (I7).
+ */
 final class Incarnations {
   private final Random random;
 
-  /** Under this origin nothing may be written any more, whether or not that was committed yet. */
+  /** The origin that must not write again, even if the switch to a new one is not committed yet. */
   private @Nullable Origin outgrown;
 
   private long started;
@@ -25,7 +27,7 @@ final class Incarnations {
     }
   }
 
-  /** Whether so much was written under the current one that the database must be an older copy. */
+  /** Whether a peer's version of the current origin shows that the database is an older copy. */
   static boolean outgrown(long version, WriteBatch batch) {
     return version > batch.version(batch.current());
   }

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Takes what arrives into a batch; what is to be sent for it waits until that has committed. */
+/** Applies incoming messages to a batch. Replies wait until the batch has committed. */
 final class Incoming {
   private final Replica replica;
   private final Peers peers;
@@ -112,7 +112,10 @@ final class Incoming {
     }
   }
 
-  /** Of pushes there are as many as there are writes, and they cost no more than these. */
+  /**
+   * Whether the message is within its sender's budget. Pushes have no budget, because they match
+   * writes in number and cost no more.
+   */
   private boolean takes(Message message, String from) {
     if (message instanceof PageMessage) {
       return trust.takesPage(from, now.elapsed());
@@ -152,8 +155,8 @@ final class Incoming {
   // ---- digests ----
 
   /**
-   * What is not listed is the same here, or the sender gets this node's digest in full. That is as
-   * if this node had begun the exchange: it ends after the sender's answer, which is in full too.
+   * Expands a brief digest, or sends this node's full digest if the unlisted origins differ. The
+   * exchange then runs as if this node had begun it, and ends with the sender's full answer.
    */
   private void onBrief(BriefMessage message, WriteBatch batch) {
     String from = message.sender().node();
@@ -168,7 +171,7 @@ final class Incoming {
   }
 
   /**
-   * @param brief whether it came in brief: then so may the answer
+   * @param brief whether the digest was brief; if so, the answer may be brief too
    */
   private void onDigest(DigestMessage message, boolean brief, WriteBatch batch) {
     String from = message.sender().node();
@@ -183,12 +186,12 @@ final class Incoming {
     hasOfThisNode(from, theirs.get(batch.current()), batch);
     compare(from, message.digest());
     faults.some(from, round).forEach(f -> afterCommit.add(() -> outgoing.fork(from, f)));
-    // Not before the commit: if a new incarnation must begin, it has begun by then.
+    // Wait for the commit, so that any new incarnation has begun by then.
     afterCommit.add(() -> joining.answered(from, message.exchange(), peers.members()));
     afterCommit.add(() -> sendPause.answered(from, message.exchange()));
     if (message.answer() == Answer.ALWAYS) {
-      // It has just started, perhaps from an older disk, or is to stamp anew: what it has pushed
-      // may never have been written there, and would be issued anew.
+      // The peer has just started, perhaps from an older disk, or is about to restamp. It may no
+      // longer have the cells that it pushed, and would issue their versions again.
       holdback.take(push -> push.sender().node().equals(from));
     }
     afterCommit.add(() -> feed(from, theirs, message.want()));
@@ -210,9 +213,7 @@ final class Incoming {
     }
   }
 
-  /**
-   * Where a peer knows more of this node than it does itself, the database is an older copy (I7).
-   */
+  /** If a peer knows more of this node than it does itself, the database is an older copy (I7). */
   private void hasOfThisNode(String peer, long version, WriteBatch batch) {
     if (Incarnations.outgrown(version, batch)) {
       startIncarnation(peer, batch);
@@ -325,7 +326,8 @@ final class Incoming {
       return false;
     }
     String from = push.sender().node();
-    // Its sender's history of these never comes. A fork with somebody else may be invented.
+    // The sender's history of these origins will never arrive. Forks with other peers do not count,
+    // because they may be invented.
     Set<Origin> never = faults.apart(from);
     never.addAll(trust.disputed(round));
     return push.seen().asMap().entrySet().stream()
@@ -421,7 +423,7 @@ final class Incoming {
     }
   }
 
-  // ---- what it looks like ----
+  // ---- statistics ----
 
   long received() {
     return received;

@@ -6,18 +6,18 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides when a node that has just started may take writes: once every member has told what it
- * knows of this node, or nobody is there (I7). Until then its database may be older than what it
- * once sent out.
+ * Decides when a node that has just started may take writes: once every member has said what it
+ * knows about this node, or there are no members (I7). Until then its database may be older than
+ * what it once sent out.
  */
 final class Joining {
   /**
-   * So long without any member means alone: the transport has finished its own joining before the
-   * first round.
+   * A node is alone after this long without any member. The transport finishes its own joining
+   * before the first round.
    */
   private static final long ALONE_MICROS = 1_000_000;
 
-  /** After so long one answer is enough: a frozen member must not keep a node from working. */
+  /** After this long, one answer is enough: a frozen member must not keep a node from working. */
   private static final long PATIENCE_MICROS = 20_000_000;
 
   private final long exchange;

@@ -9,14 +9,14 @@ import java.util.Map;
 
 /**
  * The one policy for lost gossip messages: when to ask a peer for what is missing, and when to send
- * it. That for chunks of states is {@code checkpoint.Fetch}'s.
+ * it. {@code checkpoint.Fetch} has the policy for chunks of states.
  *
  * <p>Any message can be lost, and most that seem lost are only late. So nothing is asked for or
  * sent again before it has had time to arrive. This cannot starve a node: every wait ends by
- * itself, and the longest is {@link #MAX_QUIET_MICROS}. It cannot cause a storm: a question that
- * brought nothing new doubles the wait before the next one; each peer is asked outside of rounds
- * once in {@link #ASK_MICROS} at most, but for the rest of what it has just sent; and it gets the
- * same page once in {@link #PAGE_MICROS}.
+ * itself, and the longest is {@link #MAX_QUIET_MICROS}. It cannot cause a storm either. A request
+ * that brought nothing new doubles the wait before the next one. Outside rounds, each peer is asked
+ * at most once per {@link #ASK_MICROS}, except for the rest of what it has just sent. A peer gets
+ * the same page at most once per {@link #PAGE_MICROS}.
  *
  * <p>All times are this node's elapsed time in microseconds, so how often a node gossips changes
  * nothing here.
@@ -25,16 +25,19 @@ final class LossRecovery {
   /** Longer than a push takes on a busy network. */
   static final long LOST_MICROS = 500_000;
 
-  /** Longer than it takes to send, store and ask on for a page on a busy machine. */
+  /** Longer than a busy machine takes to send a page, store it and ask for the next. */
   static final long PAGE_MICROS = 2_000_000;
 
-  /** What a push waits for is most often another push that arrives at the same moment. */
+  /**
+   * How long to wait before asking. A held push usually waits for another push that is just
+   * arriving.
+   */
   static final long ASK_MICROS = 100_000;
 
-  /** How long a node goes without asking in rounds, however often it was in vain. */
+  /** The longest backoff for requests in rounds, however many brought nothing. */
   static final long MAX_QUIET_MICROS = 16 * LOST_MICROS;
 
-  /** So rarely that a busy node keeps ten marks at the most. */
+  /** The minimum time between marks, so that a busy node keeps at most ten. */
   private static final long MARK_MICROS = LOST_MICROS / 8;
 
   /** What this node had until a moment. */
@@ -57,7 +60,7 @@ final class LossRecovery {
   private long news = NEVER;
   private long fed = NEVER;
 
-  /** Whether peers were asked in a round, and none has answered in vain yet. */
+  /** Whether peers were asked in a round, and no useless answer has arrived yet. */
   private boolean asked;
 
   /** Pushes that wait for what they build on. */
@@ -65,7 +68,7 @@ final class LossRecovery {
     return holdback;
   }
 
-  /** This peer has lost its place. */
+  /** Forgets a peer that lost its place. */
   void forget(String peer) {
     peers.remove(peer);
   }
@@ -106,8 +109,8 @@ final class LossRecovery {
   }
 
   /**
-   * A page brought nothing new. After one that did, others most likely bring the same. One that
-   * nobody asked for says nothing.
+   * Backs off after a page that brought nothing new. Ignores a page that closely follows a useful
+   * one, because it is probably a duplicate. Also ignores a page that nobody asked for.
    */
   void nothingNew(long elapsed) {
     if (asked && elapsed - news >= PAGE_MICROS && elapsed >= quietUntil) {
@@ -117,12 +120,12 @@ final class LossRecovery {
     }
   }
 
-  /** Whether to ask a peer beside rounds, for what one of its pushes waits for. */
+  /** Whether to ask a peer, outside rounds, for the causes of its held pushes. */
   boolean asksForHeld(String peer, long elapsed) {
     return holdback.holdsFor(peer, elapsed, ASK_MICROS) && mayAsk(peer, elapsed);
   }
 
-  /** Whether this peer may be asked beside rounds; if so, that counts as asked. */
+  /** Whether this peer may be asked outside rounds; if so, records the request. */
   boolean mayAsk(String peer, long elapsed) {
     Last last = last(peer);
     boolean may = elapsed - last.asked >= ASK_MICROS;
@@ -134,7 +137,7 @@ final class LossRecovery {
 
   // ---- what is missing elsewhere ----
 
-  /** Until a commit at this moment this node had {@code before}. */
+  /** Records a commit, and that this node had {@code before} until now. */
   void committed(ReplicaState before, long elapsed) {
     forgetMarks(elapsed);
     if (marks.isEmpty() || elapsed - marks.getLast().until() >= MARK_MICROS) {
@@ -153,8 +156,9 @@ final class LossRecovery {
   }
 
   /**
-   * Whether to send a page to a peer that has {@code has} and asks. What is new here is on its way
-   * to all by the push of its writer; the same page as before is on its way, or being stored.
+   * Whether to send a page to a peer that has {@code has} and asks. Recent cells are already on
+   * their way in their writer's push. A page that was just sent is still on its way or being
+   * stored.
    */
   boolean sends(String peer, VersionVector has, Want want, ReplicaState present, long elapsed) {
     boolean lacks =

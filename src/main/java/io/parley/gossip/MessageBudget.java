@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How many messages of one kind are taken from each peer in a second (I12). One beyond is dropped,
- * as if it were lost: such a message costs its receiver more than its sender, and whoever sends
- * thousands holds up everybody.
+ * Limits how many messages of one kind each peer may send per second (I12). Excess messages are
+ * dropped as if they were lost. They cost the receiver more than the sender, so a peer that sends
+ * thousands would delay everyone.
  */
 final class MessageBudget {
   /** Several times what a node sends to one peer with the shortest interval of rounds. */
@@ -14,7 +14,7 @@ final class MessageBudget {
 
   private static final long EACH_MICROS = 1_000_000 / A_SECOND;
 
-  /** By peer, when its budget is whole again. */
+  /** By peer, when its budget is full again. */
   private final Map<String, Long> whole = new HashMap<>();
 
   boolean hasRoom(String peer, long elapsed) {

@@ -11,28 +11,34 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * How many new origins each peer may bring in (I12). Places for origins are few and never free
- * again, and an origin costs whoever invents it nothing.
+ * Limits how many new origins each peer may introduce (I12). Places for origins are few and are
+ * never freed, and inventing an origin costs nothing.
  *
- * <p>Who was told of many invented ones hands them on. Some places are a peer's own, so that it can
- * still bring what it writes itself.
+ * <p>A peer that received many invented origins passes them on. Some places are reserved for the
+ * peer's own origins, so that it can still deliver its own writes.
  */
 final class NewOrigins {
-  /** More than a group of servers loses databases in its life; an eighth of all places. */
+  /** More than the number of databases that a cluster ever loses; an eighth of all places. */
   static final int BURST = 256;
 
-  /** Of these, a peer's own: more than the {@link #INCARNATIONS} that one liar makes it begin. */
+  /**
+   * The part reserved for a peer's own origins. It exceeds the {@link #INCARNATIONS} that one lying
+   * node can force on the peer.
+   */
   static final int OWN = 8;
 
-  /** One more is allowed after so long. */
+  /** The time after which one more origin is allowed. */
   static final long REFILL_MICROS = 600_000_000;
 
-  /** A database is set back once in a while; what a peer says of it makes an origin for good. */
+  /**
+   * How many new incarnations one peer can trigger in a burst. A database is rarely restored, and
+   * each such claim creates a permanent origin.
+   */
   static final int INCARNATIONS = 4;
 
   private static final long INCARNATION_MICROS = 3_600_000_000L;
 
-  /** By peer, when the budget for all origins is whole again, and that for its own. */
+  /** By peer, when its budget is full again: one map for all origins, one for its own. */
   private final Map<String, Long> any = new TreeMap<>();
 
   private final Map<String, Long> own = new TreeMap<>();
@@ -40,9 +46,9 @@ final class NewOrigins {
   private final Map<String, Long> incarnations = new TreeMap<>();
 
   /**
-   * Of the new origins in these deltas, the earliest ones, as many as the peer may bring.
+   * The earliest new origins in these deltas, as many as the peer may introduce.
    *
-   * @param free those that others vouch for
+   * @param free the origins that other peers vouch for
    */
   Set<Origin> admit(
       String peer, List<Delta> deltas, Set<Origin> free, WriteBatch batch, long elapsed) {
@@ -88,19 +94,21 @@ final class NewOrigins {
     return (debt + REFILL_MICROS - 1) / REFILL_MICROS;
   }
 
-  /** Whether the peer can bring this one now. */
+  /** Whether the peer may introduce this origin now. */
   boolean mayBring(String peer, Origin origin, long elapsed) {
     return left(peer, elapsed) > 0 || (origin.node().equals(peer) && leftOwn(peer, elapsed) > 0);
   }
 
-  /** The peer has brought this one. */
+  /** Charges this origin to the peer's budget. */
   void spend(String peer, Origin origin, long elapsed) {
     boolean isOwn = origin.node().equals(peer) && leftOwn(peer, elapsed) > 0;
     (isOwn ? own : any)
         .merge(peer, elapsed + REFILL_MICROS, (was, is) -> Math.max(was, elapsed) + REFILL_MICROS);
   }
 
-  /** Whether this node may start a new incarnation because of the peer; if so, that counts. */
+  /**
+   * Whether this node may start a new incarnation because of the peer; if so, charges its budget.
+   */
   boolean takeIncarnation(String peer, long elapsed) {
     long from = Math.max(elapsed, incarnations.getOrDefault(peer, elapsed));
     boolean may = from - elapsed <= (INCARNATIONS - 1) * INCARNATION_MICROS;
@@ -110,7 +118,7 @@ final class NewOrigins {
     return may;
   }
 
-  /** As many are kept as there are peers with a place. */
+  /** Forgets a peer, so that only peers with a place have a budget. */
   void forget(String peer) {
     any.remove(peer);
     own.remove(peer);

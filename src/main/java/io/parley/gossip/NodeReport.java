@@ -4,12 +4,12 @@ import io.parley.merkle.Hash;
 import java.util.Objects;
 
 /**
- * What a node says of itself, for people who look at another one. The protocol goes by none of it.
+ * What a node says about itself, for display on other nodes. The protocol uses none of it.
  *
  * @param release of Parley, at most {@link #MAX_RELEASE_CHARS}
- * @param started when, by its own clock, microseconds since the epoch
+ * @param started when it started, by its own clock, microseconds since the epoch
  * @param problem why it is not ready; empty: it is. At most {@link #MAX_PROBLEM_CHARS}
- * @param writes that it has taken lately, each second
+ * @param writes its recent writes per second
  * @param queued writes that wait
  * @param state the digest of its replica's state
  */
@@ -18,7 +18,7 @@ public record NodeReport(
   /** The longest name of a release. */
   public static final int MAX_RELEASE_CHARS = 64;
 
-  /** The longest sentence; the node itself has all of it, and the others. */
+  /** The longest problem text. The node itself has the full text and any other problems. */
   public static final int MAX_PROBLEM_CHARS = 300;
 
   private static final int OTHER_BYTES = 100;
@@ -33,7 +33,7 @@ public record NodeReport(
     Objects.requireNonNull(state, "state");
   }
 
-  /** An upper bound of what it takes in a message, bytes; UTF-8 has 3 for a UTF-16 unit. */
+  /** An upper bound of its size in a message, in bytes. UTF-8 needs up to 3 per UTF-16 unit. */
   long weight() {
     return OTHER_BYTES + 3L * (release.length() + problem.length());
   }

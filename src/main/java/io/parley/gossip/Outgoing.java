@@ -13,9 +13,11 @@ import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** What this node sends; it speaks of committed state alone (I1). */
+/** Sends this node's messages. They contain only committed state (I1). */
 final class Outgoing {
-  /** What the one writer reads at once for a peer that is far behind: writes wait meanwhile. */
+  /**
+   * How much the single writer reads at once for a peer that is far behind. Writes wait meanwhile.
+   */
   private static final int PAGE_BYTES = 512 * 1024;
 
   private final Replica replica;
@@ -46,12 +48,12 @@ final class Outgoing {
     maxMessageBytes = bytes;
   }
 
-  /** What digests say of this node from now on. */
+  /** Sets the report that digests carry from now on. */
   void report(NodeReport latest) {
     report = latest;
   }
 
-  /** The local writes of a batch that has committed, to all. */
+  /** Pushes the local writes of a committed batch to all peers. */
   void push(WriteBatch batch) {
     if (sendPause.on()) {
       return;
@@ -73,7 +75,7 @@ final class Outgoing {
   }
 
   /**
-   * What this node has, in brief where that does.
+   * Sends this node's digest, in brief form if possible.
    *
    * @param known what the other node has said it has
    */
@@ -93,7 +95,7 @@ final class Outgoing {
     digest(node, random.nextLong(), now, Want.ALL, Answer.NEVER);
   }
 
-  /** What this node has, in full. */
+  /** Sends this node's full digest. */
   void digest(String node, long exchange, ClockReading now, Want want, Answer answer) {
     send(
         node,
@@ -107,7 +109,10 @@ final class Outgoing {
             report));
   }
 
-  /** Some of what a node lacks that has {@code have}; false if it lacks nothing. */
+  /**
+   * Sends the next page to a node that has {@code have}; false if it lacks nothing or sending is
+   * paused.
+   */
   boolean page(String node, VersionVector have) {
     if (sendPause.on()) {
       return false;

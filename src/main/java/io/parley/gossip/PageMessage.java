@@ -9,9 +9,8 @@ import java.util.Objects;
 /**
  * Some of what the receiver lacks, cut at a timestamp over all origins.
  *
- * @param have what the receiver had when it asked: the page is applied only where all of it is
- *     still present, for it leaves out what that holds. A database that was lost since has it no
- *     more.
+ * @param have what the receiver had when it asked. The page omits those cells, so it applies only
+ *     if the receiver still has them all. The receiver may have lost its database since.
  * @param more whether the sender has still more; the receiver asks for it when this page is stored
  */
 public record PageMessage(Origin sender, VersionVector have, List<Delta> deltas, boolean more)

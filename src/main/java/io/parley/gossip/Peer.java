@@ -8,13 +8,13 @@ import java.util.Optional;
  *
  * @param address where its transport is; empty if it was never a member
  * @param member whether it is a member of the transport now
- * @param expected whether checkpoints expect it unless they say whom: it was registered, or has
- *     said something once. Who is a member and silent holds up none
+ * @param expected whether checkpoints expect it by default: it was registered, or has sent a
+ *     message. A member that never spoke delays no checkpoint
  * @param lastHeardRound this node's round in which something was last heard from it; -1: never
  * @param lastHeardMicros this node's time of that; 0: never
- * @param known what it said it has when it last said so; empty: never
- * @param clock how its clock stands to the time that this node goes by
- * @param report what it said of itself then; empty: nothing
+ * @param known the versions that it last reported; empty: never
+ * @param clock how its clock compares with the time that this node uses
+ * @param report what it said about itself then; empty: nothing
  */
 public record Peer(
     String node,
@@ -43,9 +43,9 @@ public record Peer(
         report);
   }
 
-  /** How it stands. */
+  /** The state of a peer. */
   public enum State {
-    /** Heard of lately, or just arrived. */
+    /** Heard from recently, or just joined. */
     LIVE,
     /**
      * Silent for {@link GossipSettings#staleRounds} rounds, or gone from the membership; still

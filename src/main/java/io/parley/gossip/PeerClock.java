@@ -3,15 +3,15 @@ package io.parley.gossip;
 import java.util.OptionalLong;
 
 /**
- * How a peer's clock stands to the time that this node goes by.
+ * How a peer's clock compares with the time that this node uses.
  *
  * @param offset how far it is ahead, microseconds; negative: behind; empty: the peer is silent
  * @param agrees whether it is near what most live nodes agree on, or near this node's where no
  *     majority does
- * @param refused how far ahead the timestamps are of what it has written and this node leaves out,
- *     microseconds; empty: nothing is left out
+ * @param refused how far ahead the peer's refused cells are, microseconds; empty: nothing is left
+ *     out
  */
 public record PeerClock(OptionalLong offset, boolean agrees, OptionalLong refused) {
-  /** Of a peer that has not told it. */
+  /** The clock of a peer that has not reported its time. */
   static final PeerClock UNKNOWN = new PeerClock(OptionalLong.empty(), true, OptionalLong.empty());
 }

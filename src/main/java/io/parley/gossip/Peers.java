@@ -17,16 +17,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The other nodes: who there is, who is heard of, and whom a round talks to.
+ * Tracks the other nodes: which exist, which are live, and which a round talks to.
  *
  * <p>A peer has a place because it is a member of the transport, was one, or was registered. Places
- * are bounded. When one is needed, the peer gives up its own that nobody registered, that has left
- * the membership, and that was heard from least recently. Who was removed has no place.
+ * are bounded. When one is needed, an unregistered peer that has left the membership is evicted,
+ * the least recently heard first. A removed peer has no place.
  */
 final class Peers {
   /**
-   * With this node as many as a checkpoint expects; far more than servers in one group. Bounds what
-   * a flood of made-up names can take.
+   * As many as a checkpoint can expect besides this node, and far more than a cluster has servers.
+   * Limits the cost of a flood of made-up names.
    */
   static final int MAX_PEERS = Limits.MAX_EXPECTED_NODES - 1;
 
@@ -40,7 +40,7 @@ final class Peers {
 
     private boolean registered;
 
-    /** It has said something, or was a peer before this node started. */
+    /** Whether the peer has sent a message, or was a peer before this node started. */
     private boolean heard;
 
     private long touched;
@@ -56,21 +56,21 @@ final class Peers {
   private final Map<String, Entry> entries = new TreeMap<>();
   private final RemovedPeers removed = new RemovedPeers();
 
-  /** By node id, those without a place too; as many as the transport itself knows. */
+  /** All members that the transport knows, by node id, including those without a place. */
   private final Map<String, Member> members = new LinkedHashMap<>();
 
   private final Consumer<String> gone;
   private long touches;
 
   /**
-   * @param gone is told who has lost its place
+   * @param gone called with each peer that loses its place
    */
   Peers(Consumer<String> gone) {
     this.gone = gone;
   }
 
   /**
-   * A node joined the transport. Without a place for it, it waits for one.
+   * Records that a node joined the transport. If no place is free, the node waits for one.
    *
    * @param highestVersion of the protocol that it speaks
    */
@@ -88,11 +88,11 @@ final class Peers {
     entry.highestVersion = member.highestVersion();
     entry.freshRound = round;
     entry.touched = ++touches;
-    // What it said before it went may be of another process.
+    // Its last report may have come from an earlier process.
     entry.report = null;
   }
 
-  /** Nothing will be heard from this member: it is stale from the beginning. */
+  /** Marks a member as stale at once, because no message will come from it. */
   void unheard(String node) {
     Entry entry = entries.get(node);
     if (entry != null) {
@@ -100,7 +100,7 @@ final class Peers {
     }
   }
 
-  /** A node left the transport; its place may be another's now. */
+  /** Records that a node left the transport. Another node may now take its place. */
   void down(String node, long round) {
     members.remove(node);
     Entry entry = entries.get(node);
@@ -111,7 +111,7 @@ final class Peers {
     }
   }
 
-  /** A node that was a member before this one started. Without a place it is passed over. */
+  /** Restores a node that was a member before this one started. Skips it if no place is free. */
   void remember(String node) {
     Entry entry = place(node);
     if (entry != null) {
@@ -140,7 +140,7 @@ final class Peers {
     return entry == null ? 0 : entry.highestVersion;
   }
 
-  /** It has said so before this node started. */
+  /** Restores the protocol version that a peer announced before this node started. */
   void spoke(String node, int highestVersion) {
     Entry entry = entries.get(node);
     if (entry != null) {
@@ -148,7 +148,7 @@ final class Peers {
     }
   }
 
-  /** Its place is another's at once. */
+  /** Removes a peer and frees its place at once. */
   void remove(String node, long round) {
     removed.add(node, members.keySet());
     if (entries.remove(node) != null) {
@@ -157,7 +157,7 @@ final class Peers {
     admit(round);
   }
 
-  /** Members that wait for a place, the first to come first. */
+  /** Gives places to waiting members, in order of arrival. */
   private void admit(long round) {
     for (String node : members.keySet()) {
       if (!entries.containsKey(node) && !removed.contains(node)) {
@@ -175,7 +175,7 @@ final class Peers {
     return entries.containsKey(node) || entries.size() < MAX_PEERS || idle().isPresent();
   }
 
-  /** Its place, a new one if there is room; else null. */
+  /** The node's place, created if needed; null if there is no room. */
   private @Nullable Entry place(String node) {
     Entry entry = entries.get(node);
     if (entry == null) {
@@ -193,7 +193,7 @@ final class Peers {
     return entry;
   }
 
-  /** Who is to give up its place first. */
+  /** The peer to evict first. */
   private Optional<String> idle() {
     return entries.entrySet().stream()
         .filter(e -> !e.getValue().registered && !members.containsKey(e.getKey()))
@@ -205,7 +205,7 @@ final class Peers {
     return entries.containsKey(node);
   }
 
-  /** Of the transport; with a place or without. */
+  /** Whether the node is a member of the transport, with or without a place. */
   boolean isMember(String node) {
     return members.containsKey(node);
   }
@@ -214,7 +214,7 @@ final class Peers {
     return removed.contains(node);
   }
 
-  /** That of a node which has a place. */
+  /** The entry of a node that has a place. */
   private Entry entry(String node) {
     return Objects.requireNonNull(entries.get(node), node);
   }
@@ -237,12 +237,12 @@ final class Peers {
     entry(node).known = known;
   }
 
-  /** What this peer says of itself. */
+  /** Records the peer's report. */
   void reports(String node, @Nullable NodeReport report) {
     entry(node).report = report;
   }
 
-  /** A peer has said itself how much it has written. */
+  /** Records how much a peer itself says it has written. */
   void states(Origin current, long version) {
     Entry entry = entry(current.node());
     entry.written = current.equals(entry.current) ? Math.max(entry.written, version) : version;
@@ -250,9 +250,8 @@ final class Peers {
   }
 
   /**
-   * What can be known of an origin from others than its own node. While a node is live it is the
-   * one to say how much it has written; of what it wrote under earlier incarnations others know
-   * more.
+   * The highest version of an origin to accept from nodes other than its writer. A live node is the
+   * authority on how much it has written. Other nodes know more about its earlier incarnations.
    */
   long written(Origin origin, GossipSettings settings, long round) {
     Entry entry = entries.get(origin.node());
@@ -267,7 +266,7 @@ final class Peers {
         .anyMatch(e -> !e.getKey().equals(peer) && e.getValue().known.get(origin) > 0);
   }
 
-  /** Those that were heard of lately. */
+  /** The peers that were heard from recently. */
   List<String> live(GossipSettings settings, long round) {
     return select(e -> !stale(e, round, settings));
   }
@@ -283,7 +282,7 @@ final class Peers {
         .findFirst();
   }
 
-  /** Those with a place that are members of the transport. */
+  /** The peers with a place that are members of the transport. */
   List<String> members() {
     return entries.keySet().stream().filter(members::containsKey).toList();
   }
@@ -302,7 +301,7 @@ final class Peers {
   }
 
   /**
-   * One round in so many tries a stale peer: it is found again within seconds, and costs next to
+   * One round in this many tries a stale peer: it is found again within seconds, and costs next to
    * nothing.
    */
   private static final int STALE_ODDS = 4;
@@ -322,7 +321,7 @@ final class Peers {
     return nodes;
   }
 
-  /** By node id; who was removed is among them. */
+  /** All peers by node id, including removed ones. */
   List<Peer> all(GossipSettings settings, long round) {
     TreeMap<String, Peer> all = new TreeMap<>();
     removed.forEach(

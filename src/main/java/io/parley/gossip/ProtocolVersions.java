@@ -15,7 +15,7 @@ public record ProtocolVersions(int lowest, int highest) {
   /** What this release can speak. */
   public static final ProtocolVersions ALL = new ProtocolVersions(4, 5);
 
-  /** What a node speaks that states nothing: it is of a release from before nodes did. */
+  /** The versions of a node that states none, because its release is too old to do so. */
   public static final ProtocolVersions UNSTATED = new ProtocolVersions(2, 2);
 
   private static final Pattern TEXT = Pattern.compile("([1-9]\\d{0,8})-([1-9]\\d{0,8})");
@@ -35,7 +35,7 @@ public record ProtocolVersions(int lowest, int highest) {
   }
 
   /**
-   * What a node states with {@link #text}.
+   * Parses the versions that a node states with {@link #text}.
    *
    * @param text null, or not of that form: {@link #UNSTATED}
    */
@@ -49,7 +49,7 @@ public record ProtocolVersions(int lowest, int highest) {
     return lowest <= highest ? new ProtocolVersions(lowest, highest) : UNSTATED;
   }
 
-  /** As nodes state it to each other: "4-5". */
+  /** The form that nodes exchange: "4-5". */
   public String text() {
     return lowest + "-" + highest;
   }
@@ -59,7 +59,7 @@ public record ProtocolVersions(int lowest, int highest) {
     return lowest <= version && version <= highest;
   }
 
-  /** The highest version that is among both; empty if there is none. */
+  /** The highest version in both ranges; empty if there is none. */
   public OptionalInt common(ProtocolVersions other) {
     int common = Math.min(highest, other.highest);
     return include(common) && other.include(common) ? OptionalInt.of(common) : OptionalInt.empty();

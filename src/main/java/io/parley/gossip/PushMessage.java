@@ -6,7 +6,7 @@ import io.parley.replica.Delta;
 import java.util.Objects;
 
 /**
- * What the sender has just written, sent once to all.
+ * What the sender has just written, sent once to all peers.
  *
  * @param delta of the sender's own origin
  * @param seen what the sender had of other origins when it wrote it; the delta is applied only

@@ -5,12 +5,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The ids of nodes that an administrator removed: refused until they are registered again. They are
- * bounded, so the one that was removed first is forgotten when there are too many; one that is a
- * member of the transport, and so would be back at once, only if all others are too.
+ * The ids of nodes that an administrator removed: refused until they are registered again. When the
+ * set is full, the oldest id is forgotten. A member of the transport would be back at once, so it
+ * is forgotten only if all the others are members too.
  */
 final class RemovedPeers {
-  /** As many again as there are peers: a group that was replaced as a whole is remembered. */
+  /** Enough to remember a full set of peers that were all replaced. */
   static final int MAX_REMOVED = 1024;
 
   private final Set<String> nodes = new LinkedHashSet<>();

@@ -6,12 +6,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * While this lasts, the node sends no cells and asks every peer for its digest. Messages stay in
+ * A pause in which the node sends no cells and asks every peer for its digest. Messages stay in
  * order, so a peer's answer covers everything that was sent to it before. Cells that are missing in
  * the answer have never arrived, and never will.
  */
 final class SendPause {
-  /** So long peers may take to answer. */
+  /** How long peers may take to answer. */
   static final long ANSWER_MICROS = 10_000_000;
 
   private final Set<String> asked = new TreeSet<>();
@@ -21,16 +21,16 @@ final class SendPause {
   private long end;
   private @Nullable Consumer<Set<String>> outcome;
 
-  /** Whether it is now. */
+  /** Whether sending is paused. */
   boolean on() {
     return outcome != null;
   }
 
   /**
-   * Begins.
+   * Begins the pause.
    *
-   * @param newLatest cells with a later timestamp are to be stamped anew
-   * @param newOutcome told once which peers have not answered in time; none: all have
+   * @param newLatest cells with a later timestamp will be restamped
+   * @param newOutcome called once with the peers that did not answer in time; empty if all did
    */
   void begin(
       Set<String> peers,
@@ -50,7 +50,7 @@ final class SendPause {
     return latest;
   }
 
-  /** Whether this peer has said what it has since the beginning. */
+  /** Whether this peer has answered since the pause began. */
   boolean hasAnswered(String peer) {
     return answered.contains(peer);
   }
@@ -68,7 +68,7 @@ final class SendPause {
     }
   }
 
-  /** Ends it if it has lasted too long. */
+  /** Ends the pause if it has timed out. */
   void expire(long elapsed) {
     Consumer<Set<String>> told = outcome;
     if (told != null && elapsed > end) {

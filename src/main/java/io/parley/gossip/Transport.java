@@ -5,13 +5,13 @@ package io.parley.gossip;
  * dropped and counted.
  */
 public interface Transport {
-  /** To one node. */
+  /** Sends a message to one node. */
   void send(String node, Message message);
 
-  /** To all other nodes. */
+  /** Sends a push to all other nodes. */
   void broadcast(PushMessage message);
 
-  /** This node sends more than nodes do: for a moment, nothing of it needs to be read. */
+  /** Reports that a node sends too many messages. The transport may briefly drop them unread. */
   default void ignore(String node) {}
 
   /** The versions of the protocol that this node speaks. */
@@ -19,7 +19,7 @@ public interface Transport {
     return ProtocolVersions.ALL;
   }
 
-  /** Those that another one speaks. */
+  /** The versions of the protocol that another node speaks. */
   default ProtocolVersions versions(String node) {
     return versions();
   }

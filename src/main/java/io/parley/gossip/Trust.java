@@ -13,15 +13,17 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * How much of other nodes' histories is taken from one peer (I12). A peer is who it says it is, but
- * what it says of others may be invented.
+ * Limits how much of other nodes' histories this node accepts from one peer (I12). A peer is who it
+ * says it is, but it may invent what it says about others.
  *
- * <p>Of a live node's current incarnation no more is taken from anybody than that node has itself
- * said it has written. So nobody can go on with the history of a node that can be asked. Where a
- * peer insists on more for some rounds, one of the two is wrong, and nobody can tell which: the
- * origin is disputed, comes from its own node alone, and nothing else waits for it. New origins are
- * budgeted, but for those that several peers have. Once all have said what they have, nothing waits
- * for one that is over the budget: else who was told of too many could bring nothing more.
+ * <p>This node accepts a live node's current incarnation only up to the version that the live node
+ * itself has reported. So nobody can extend the history of a reachable node. If a peer insists on
+ * more for some rounds, one of the two is wrong, and nobody can tell which. The origin is then
+ * disputed: it is accepted only from its own node, and nothing else waits for it.
+ *
+ * <p>New origins count against a budget, unless several peers have them. Once this node has joined,
+ * nothing waits for an origin that is over the budget. Otherwise a peer that received too many
+ * origins could deliver nothing more.
  */
 final class Trust {
   private final Peers peers;
@@ -34,12 +36,12 @@ final class Trust {
   private final Map<Origin, Insisted> insisted = new TreeMap<>();
 
   /**
-   * After so many times the rounds that make a peer stale an origin is disputed. The node itself is
-   * asked meanwhile. Its answers may be late, and old messages may make it look live.
+   * An origin is disputed after this multiple of the rounds that make a peer stale. The node itself
+   * is asked meanwhile. Its answers may be late, and old messages may make it look live.
    */
   private static final long PATIENCE = 4;
 
-  /** That more of an origin was brought than its node has said, and since when. */
+  /** Records that peers sent more of an origin than its node has reported, and since when. */
   private record Insisted(long version, long firstRound, long lastRound) {}
 
   Trust(Peers peers, Supplier<GossipSettings> settings) {
@@ -47,40 +49,40 @@ final class Trust {
     this.settings = settings;
   }
 
-  /** Whether one more digest of this peer is looked at; if so, that counts. */
+  /** Whether to accept another digest from this peer; if so, charges its budget. */
   boolean takesQuestion(String peer, long elapsed) {
     return questions.take(peer, elapsed);
   }
 
-  /** Whether one more fork that this peer claims is looked at; if so, that counts. */
+  /** Whether to accept another fork claim from this peer; if so, charges its budget. */
   boolean takesClaim(String peer, long elapsed) {
     return claims.take(peer, elapsed);
   }
 
   /**
-   * One more message of this peer was not looked at. After a long stall many wait here of a node
-   * that has not sent too many; of a flood there are more.
+   * Counts a dropped message and returns whether the peer is flooding. After a long stall even a
+   * healthy peer has many messages queued here, but a flood has more.
    */
   boolean isFlood(String peer, long elapsed) {
     return !excess.take(peer, elapsed);
   }
 
-  /** Whether one more page of this peer is looked at. */
+  /** Whether to accept another page from this peer. */
   boolean takesPage(String peer, long elapsed) {
     return vainPages.hasRoom(peer, elapsed);
   }
 
-  /** A page of this peer has brought nothing. */
+  /** Charges the peer for a page that brought nothing new. */
   void vainPage(String peer, long elapsed) {
     vainPages.spend(peer, elapsed);
   }
 
-  /** What may be taken of some deltas. */
+  /** How much of some deltas may be accepted. */
   record Limit(
       Set<Origin> unknown, Set<Origin> admitted, Set<Origin> paid, ToLongFunction<Origin> written)
       implements ToLongFunction<Origin> {
 
-    /** The highest version of this origin. */
+    /** The highest acceptable version of this origin. */
     @Override
     public long applyAsLong(Origin origin) {
       return isOverBudget(origin) ? 0 : written.applyAsLong(origin);
@@ -91,7 +93,7 @@ final class Trust {
     }
   }
 
-  /** What may be taken of these from this peer. */
+  /** How much of these deltas may be accepted from this peer. */
   Limit limit(String peer, List<Delta> deltas, WriteBatch batch, long elapsed, long round) {
     Set<Origin> unknown =
         deltas.stream()
@@ -114,7 +116,7 @@ final class Trust {
                 : peers.written(origin, settings.get(), round));
   }
 
-  /** What was taken within a limit is paid for. */
+  /** Charges the peer for the new origins that were accepted within a limit. */
   void taken(String peer, Limit limit, WriteBatch batch, long elapsed) {
     limit.paid().stream()
         .filter(origin -> batch.version(origin) > 0)
@@ -129,7 +131,8 @@ final class Trust {
   }
 
   /**
-   * Whether this node may start a new incarnation because of what this peer says; paid for then.
+   * Whether this node may start a new incarnation because of what this peer says; if so, charges
+   * its budget.
    */
   boolean mayStartIncarnation(String peer, long elapsed) {
     return newOrigins.takeIncarnation(peer, elapsed);

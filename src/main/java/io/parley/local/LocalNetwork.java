@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * <p>The same calls with the same seed give the same run.
  */
 public final class LocalNetwork {
-  /** The time between two rounds, as nodes have it by default. */
+  /** The default time between two rounds. */
   private static final long ROUND_MICROS = 500_000;
 
   /** A node that starts waits for a second to learn that it is alone. */
@@ -48,11 +48,11 @@ public final class LocalNetwork {
   }
 
   /**
-   * A node that takes writes when this returns.
+   * Adds a node, which accepts writes when this returns.
    *
-   * @param id as {@link Origin#requireNodeId} wants it; one that is there already is replaced, as
-   *     by a restart
-   * @param store what it holds; this node's alone
+   * @param id see {@link Origin#requireNodeId}; an existing node with this id is replaced, as in a
+   *     restart
+   * @param store the node's store; must not be shared
    */
   public LocalNode join(String id, Store store) {
     nodes.remove(Origin.requireNodeId(id));
@@ -78,7 +78,7 @@ public final class LocalNetwork {
     away.remove(id);
   }
 
-  /** Half a second passes, every node gossips, and all that is sent for it arrives. */
+  /** Half a second passes, every node gossips, and all resulting messages arrive. */
   public void round() {
     elapsed += ROUND_MICROS;
     nodes.values().forEach(LocalNode::gossip);

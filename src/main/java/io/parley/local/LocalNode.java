@@ -60,7 +60,7 @@ public final class LocalNode {
     return id;
   }
 
-  /** All that was committed. */
+  /** The committed state. */
   public ReplicaState state() {
     return gossip.state();
   }
@@ -68,14 +68,14 @@ public final class LocalNode {
   /**
    * Writes some cells, all or none; they are durable in the store when this returns.
    *
-   * @param writes stages them; what it returns is returned
+   * @param writes stages them; this method returns its result
    * @throws StoreException if the store could not commit them
    */
   public <T> T write(Function<WriteBatch, T> writes) {
     return turn(writes);
   }
 
-  /** The next entries behind a cursor, in the same order on every node; see {@link Feed}. */
+  /** The next entries after a cursor, in the same order on every node; see {@link Feed}. */
   public Feed read(VersionVector after, int max) {
     return Feed.read(store, state(), after, max, Long.MAX_VALUE);
   }

@@ -27,13 +27,13 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store in memory that is as exact as a database: one live row per key, cells in version order,
+ * A store in memory that is as strict as a database: one live row per key, cells in version order,
  * chunks of the promised size, all of a transaction or none. It refuses what a unique key or a
  * foreign key would.
  *
- * <p>What fails is the caller's to decide, for tests: reads by {@link #failReads}, a transaction by
- * what {@link #beforeCommit} and {@link #afterCommit} throw. An exception after the commit is the
- * ambiguous case: it happened, and nobody was told.
+ * <p>Tests can make reads fail with {@link #failReads}, and transactions by throwing from {@link
+ * #beforeCommit} or {@link #afterCommit}. An exception after the commit is the ambiguous case: the
+ * commit succeeded, but the writer does not know.
  */
 public final class MemoryStore implements Store {
   private record Place(CellKind<?> kind, String name) {
@@ -56,17 +56,23 @@ public final class MemoryStore implements Store {
   private boolean failReads;
   private long commits;
 
-  /** What happens before each commit; what it throws, the writer gets, and nothing is written. */
+  /**
+   * Sets an action to run before each commit. If it throws, the writer gets the exception and
+   * nothing is written.
+   */
   public void beforeCommit(Consumer<Changes> action) {
     beforeCommit = action;
   }
 
-  /** What happens after each commit; what it throws, the writer gets, although all is written. */
+  /**
+   * Sets an action to run after each commit. If it throws, the writer gets the exception although
+   * everything is written.
+   */
   public void afterCommit(Consumer<Changes> action) {
     afterCommit = action;
   }
 
-  /** What happens when so many bytes are probed. */
+  /** Sets an action to run on each probe, with the number of bytes. */
   public void probes(IntConsumer action) {
     probes = action;
   }
@@ -81,7 +87,7 @@ public final class MemoryStore implements Store {
     return commits;
   }
 
-  /** What is in it now, as another store; without the failures. */
+  /** A copy of this store, without the injected failures. */
   public MemoryStore copy() {
     MemoryStore copy = new MemoryStore();
     copy.origins.putAll(origins);
@@ -219,7 +225,10 @@ public final class MemoryStore implements Store {
     log.put(entry.version(), entry);
   }
 
-  /** Where a name has one cell of a kind alone, or one of each origin, a second is refused. */
+  /**
+   * Stores a cell. Refuses a second cell if the kind allows only one per name, or one per name and
+   * origin.
+   */
   private void put(NamedCell cell) {
     place(cell);
     TreeMap<Stamp, NamedCell> of =

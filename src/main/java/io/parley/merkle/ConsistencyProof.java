@@ -9,7 +9,7 @@ import java.util.List;
  * <p>Source: RFC 9162, section 2.1.4.
  *
  * @param oldSize the number of leaves in the old tree, at least 1: the empty tree is a prefix of
- *     all, nothing to prove
+ *     every tree and needs no proof
  * @param newSize the number of leaves in the new tree, at least {@code oldSize}
  * @param path the hashes of section 2.1.4.1, in its order
  */
@@ -32,8 +32,8 @@ public record ConsistencyProof(long oldSize, long newSize, List<Hash> path) {
       return false;
     }
     TreeHasher hasher = new TreeHasher();
-    // Up to the largest subtree that the old tree's end completes: its root begins both
-    // computations.
+    // Climb to the largest complete subtree at the old tree's end. Both computations start from its
+    // root.
     int complete = Long.numberOfTrailingZeros(oldSize);
     long position = (oldSize - 1) >> complete;
     long last = (newSize - 1) >> complete;
@@ -47,7 +47,7 @@ public record ConsistencyProof(long oldSize, long newSize, List<Hash> path) {
       if ((position & 1) == 1 || position == last) {
         oldHash = hasher.node(hash, oldHash);
         newHash = hasher.node(hash, newHash);
-        // Without a partner up to here: these levels have no hash in the path.
+        // Skip the levels where the node has no sibling. They have no hash in the path.
         int levels = Long.numberOfTrailingZeros(position);
         position >>= levels;
         last >>= levels;

@@ -62,8 +62,7 @@ public final class Frontier {
     Hash[] stack = Arrays.copyOf(roots, Long.SIZE);
     long count = size;
     for (Hash leafHash : leafHashes) {
-      // As in adding 1 to a binary number: each 1 at the end is a subtree that this leaf completes
-      // a pair with.
+      // Like adding 1 to a binary number: each trailing 1 is a subtree that now gets its sibling.
       int height = Long.bitCount(count);
       Hash root = leafHash;
       for (int carries = Long.numberOfTrailingZeros(~count); carries > 0; carries--) {
@@ -101,8 +100,8 @@ public final class Frontier {
   }
 
   /**
-   * Reads what {@link #encode} writes, and nothing else. That the roots belong to any leaves cannot
-   * be seen from the bytes.
+   * Reads what {@link #encode} writes, and nothing else. It cannot check that the roots belong to
+   * real leaves.
    *
    * @throws IllegalArgumentException if the size is negative or the length does not fit it
    */

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * A SHA-256 hash: 32 bytes, ordered as unsigned bytes from the first. Immutable; its text is
  * lower-case hex.
  *
- * <p>Held as four longs, because a replica holds very many: half the memory of an array in an
- * object.
+ * <p>Held as four longs, because a replica holds many hashes. That takes half the memory of an
+ * array in an object.
  */
 public final class Hash implements Comparable<Hash> {
 

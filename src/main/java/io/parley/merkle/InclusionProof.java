@@ -47,7 +47,7 @@ public record InclusionProof(long index, long size, List<Hash> path) {
       if ((position & 1) == 1) {
         hash = hasher.node(sibling, hash);
       } else if (position == last) {
-        // Without a partner up to here: these levels have no sibling in the path.
+        // Skip the levels where the node has no sibling. They have no hash in the path.
         int levels = Long.numberOfTrailingZeros(position);
         position >>= levels;
         last >>= levels;

@@ -6,12 +6,12 @@ import java.util.Objects;
 
 /**
  * Merkle trees over a list of leaves: hashes, roots and proofs. Nothing is kept between calls, and
- * a call is linear in the number of leaves; a tree that grows keeps a {@link Frontier}, and who
- * hashes in a loop keeps a {@link TreeHasher}.
+ * a call is linear in the number of leaves. Use a {@link Frontier} for a growing tree, and a {@link
+ * TreeHasher} to hash in a loop.
  *
  * <p>A tree of n > 1 leaves splits at the largest power of two below n. This is the same tree as
- * pairing neighbours level by level, a last one without a partner going up as it is; roots and
- * inclusion proofs are computed so.
+ * pairing neighbours level by level, where an unpaired last node moves up unchanged. Roots and
+ * inclusion proofs are computed that way.
  *
  * <p>Source: RFC 9162, section 2.1.
  */
@@ -123,8 +123,7 @@ public final class MerkleTree {
   }
 
   /**
-   * Replaces the first {@code size} hashes by those of the level above, and returns how many these
-   * are.
+   * Replaces the first {@code size} hashes by those of the level above, and returns their number.
    */
   private static int pairUp(Hash[] level, int size, TreeHasher hasher) {
     int pairs = size / 2;

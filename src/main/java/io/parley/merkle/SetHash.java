@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * of 16 bits, each element expanded to as many and added lane by lane modulo 2^16. Removing an
  * element undoes adding it.
  *
- * <p>Immutable. Whether an element is in the set is not known here: removing one that is not leaves
- * a hash that only adding it mends. How often one element is in it counts modulo 2^16. Elements
- * must be encoded so that no two things have the same bytes. Several changes at once go through an
- * {@link Accumulator}.
+ * <p>Immutable. The hash cannot tell whether an element is in the set. Removing an absent element
+ * leaves a wrong hash until that element is added. Occurrences of an element count modulo 2^16.
+ * Elements must be encoded so that no two things have the same bytes. Several changes at once go
+ * through an {@link Accumulator}.
  *
  * <p>An element e expands to the blocks SHA-256(0x03, SHA-256(0x02, e), i) for the byte i from 0 to
  * 63; lanes are big-endian.
@@ -35,7 +35,7 @@ public final class SetHash {
 
   private final short[] lanes;
 
-  /** Null until somebody asks. Threads that ask at once calculate the same one. */
+  /** Computed lazily. Racing threads compute the same value. */
   private @Nullable Hash digest;
 
   private SetHash(short[] lanes) {

@@ -3,7 +3,7 @@ package io.parley.merkle;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** Where SHA-256 comes from. */
+/** Creates SHA-256 digests. */
 final class Sha256 {
 
   private Sha256() {}

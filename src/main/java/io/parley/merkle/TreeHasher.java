@@ -4,8 +4,8 @@ import java.security.MessageDigest;
 import java.util.Objects;
 
 /**
- * Hashes the leaves and nodes of Merkle trees, keeping its digest from one to the next: the fast
- * way for many. Not safe for use by several threads.
+ * Hashes the leaves and nodes of Merkle trees. It reuses one digest, which is faster for many
+ * hashes. Not safe for use by several threads.
  *
  * <p>Source: RFC 9162, section 2.1.1; the prefixes keep a node from passing for a leaf.
  */

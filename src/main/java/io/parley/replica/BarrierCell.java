@@ -7,8 +7,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The opening of a checkpoint. Openings of one id with equal {@link #opening} are one; different
- * ones are a conflict.
+ * The opening of a checkpoint. Openings of one id with equal {@link #opening} count as one;
+ * different ones are a conflict.
  *
  * @param id a checkpoint id, see {@link #requireId}
  * @param expected the nodes that must submit, 1 to {@link Limits#MAX_EXPECTED_NODES}, ascending
@@ -89,7 +89,7 @@ public record BarrierCell(
     return micros;
   }
 
-  /** The last timestamp with which a header counts. */
+  /** The latest timestamp at which a header still counts. */
   public long deadline() {
     return timestamp() + timeoutMicros;
   }
@@ -128,14 +128,15 @@ public record BarrierCell(
   }
 
   /**
-   * What was opened, whoever did it and when: the SHA-256 of the tag 0x10 and the fields id,
-   * expected, timeout, automatic, as {@link CanonicalBytes} writes them. A header is bound to it.
+   * Identifies the opening, regardless of its writer and time. It is the SHA-256 of the tag 0x10
+   * and the fields id, expected, timeout, automatic, as {@link CanonicalBytes} writes them. A
+   * header is bound to it.
    */
   public Hash opening() {
     return opening(id, expected, timeoutMicros, automatic);
   }
 
-  /** The same for these contents. */
+  /** The opening hash for these contents. */
   public static Hash opening(
       String id, SortedSet<String> expected, long timeoutMicros, boolean automatic) {
     return Hash.sha256(

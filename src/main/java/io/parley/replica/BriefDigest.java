@@ -12,17 +12,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A digest for a replica that has nearly the same: a few origins in full, and one hash over all
+ * A digest for a replica with nearly the same state: a few origins in full, and one hash over all
  * others. Its size does not depend on how many origins there ever were.
  *
- * <p>Listed are the origins of which the other replica is thought to have another version, and
- * those that were written to last: there the other one may have more by now.
+ * <p>It lists the origins whose version probably differs at the other replica. It also lists the
+ * origins that wrote most recently, because the other replica may have more of them by now.
  *
  * @param listed at most {@link #MAX_LISTED} origins
  * @param others the state digest of all that is not listed
  */
 public record BriefDigest(Digest listed, Hash others) {
-  /** With the longest node ids, so many fit 2 KiB beside all else that a message needs. */
+  /** This many origins and the rest of a message fit in 2 KiB, even with the longest node ids. */
   public static final int MAX_LISTED = 10;
 
   /** Refuses nulls and more origins than {@link #MAX_LISTED}. */
@@ -35,8 +35,8 @@ public record BriefDigest(Digest listed, Hash others) {
   }
 
   /**
-   * A replica's digest in brief. Empty if it would not be shorter, or if the other replica could
-   * not tell what it stands for.
+   * Shortens a replica's digest. Empty if the result would not be shorter, or if the other replica
+   * could not expand it.
    *
    * @param known what the other replica is thought to have
    */
@@ -73,10 +73,10 @@ public record BriefDigest(Digest listed, Hash others) {
   }
 
   /**
-   * All that it stands for.
+   * Expands this to the full digest.
    *
    * @param here the digest of the replica that reads it
-   * @return empty if what is not listed is not the same here
+   * @return empty if the unlisted origins differ here
    */
   public Optional<Digest> inFull(Digest here) {
     TreeMap<Origin, Digest.Summary> all = new TreeMap<>(here.origins());

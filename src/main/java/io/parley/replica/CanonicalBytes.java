@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes canonical bytes: a tag, then fields in a fixed order, each behind its length as 4 bytes,
- * big-endian. Numbers are 8 bytes, big-endian; text is UTF-8; an absent value has the length
+ * Writes canonical bytes: a tag, then fields in a fixed order, each preceded by its length as 4
+ * bytes, big-endian. Numbers are 8 bytes, big-endian; text is UTF-8; an absent value has the length
  * 0xFFFFFFFF and no bytes.
  *
  * <p>Two different lists of fields never give the same bytes. Not safe for use by several threads.
@@ -17,7 +17,7 @@ public final class CanonicalBytes {
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream(256);
 
-  /** Begins with a tag, which tells apart what has the same fields. */
+  /** Begins with a tag, which distinguishes types that have the same fields. */
   public CanonicalBytes(int tag) {
     out.write(tag);
   }

@@ -10,9 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what {@link CanonicalWriter} has written, and nothing else: what it takes, that would write
- * alike. Every method refuses other bytes with an {@link IllegalArgumentException} that says where.
- * Not safe for use by several threads.
+ * Reads only the exact encoding that {@link CanonicalWriter} produces. Every method refuses other
+ * bytes with an {@link IllegalArgumentException} that says where. Not safe for use by several
+ * threads.
  */
 public final class CanonicalReader implements FieldReader {
   private final byte[] bytes;
@@ -21,7 +21,7 @@ public final class CanonicalReader implements FieldReader {
   private int read;
   private boolean present = true;
 
-  /** Over bytes that must not change meanwhile. */
+  /** Reads from these bytes, which must not change meanwhile. */
   public CanonicalReader(byte[] bytes) {
     this.bytes = bytes;
     int head = next();
@@ -85,7 +85,7 @@ public final class CanonicalReader implements FieldReader {
     return value;
   }
 
-  /** How many bytes the next field has, which is not read and may be cut off. */
+  /** The length of the next field in bytes. Its content is not read and may be truncated. */
   public int length() {
     return begins() ? Math.toIntExact(value(CanonicalWriter.BYTES)) : 0;
   }
@@ -117,7 +117,10 @@ public final class CanonicalReader implements FieldReader {
     return texts;
   }
 
-  /** Refuses what follows the fields that were read, and an absent field that was not left out. */
+  /**
+   * Refuses data after the fields that were read, and a trailing absent field that was not left
+   * out.
+   */
   public void end() {
     if (read < fields || at < bytes.length) {
       throw new IllegalArgumentException(

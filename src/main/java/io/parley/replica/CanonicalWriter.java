@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes canonical bytes: an array of fields in CBOR's core deterministic encoding. Absent fields
- * at the end are left out, so that a field which is added later changes no byte of what is there;
- * an absent one before others is null, 0, false or an empty list.
+ * at the end are left out, so that adding a field later changes no existing bytes. An absent field
+ * before others is null, 0, false or an empty list.
  *
  * <p>Two different lists of fields never give the same bytes. Not safe for use by several threads.
  *
@@ -24,7 +24,7 @@ public final class CanonicalWriter implements FieldWriter {
   static final int TRUE = 0xF5;
   static final int NULL = 0xF6;
 
-  /** So many that the array's head is one byte. */
+  /** The most fields for which the array's head is still one byte. */
   static final int MAX_FIELDS = 23;
 
   private byte[] buffer = new byte[128];
@@ -34,12 +34,12 @@ public final class CanonicalWriter implements FieldWriter {
 
   private int fields;
 
-  /** Up to the last field that is there. */
+  /** The length up to the last field that is present. */
   private int presentLength = 1;
 
   private int presentFields;
 
-  /** Begins with a tag, from 1, which tells apart what has the same fields. */
+  /** Begins with a tag, from 1, which distinguishes types that have the same fields. */
   public CanonicalWriter(int tag) {
     number(tag);
   }

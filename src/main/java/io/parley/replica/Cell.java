@@ -3,8 +3,8 @@ package io.parley.replica;
 import io.parley.crdt.Origin;
 
 /**
- * The smallest replicated thing: an entry of the log, or something that stands under a name until
- * another takes its place.
+ * The smallest replicated thing: an entry of the log, or a named value that stays until another
+ * replaces it.
  *
  * <p>Implementations are immutable; their byte arrays are owned by the cell and must not be changed
  * by anyone.
@@ -35,11 +35,11 @@ public sealed interface Cell permits Entry, NamedCell {
    */
   int weight();
 
-  /** What it takes up in the store. */
+  /** The space that it takes in the store. */
   Usage usage();
 
   /**
-   * What is hashed, the same on every node and in every release: the fields node, incarnation,
+   * The bytes to hash, the same on every node and in every release: the fields node, incarnation,
    * version, timestamp and content as {@link CanonicalWriter} writes them.
    */
   byte[] canonical();

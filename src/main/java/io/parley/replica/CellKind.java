@@ -5,12 +5,13 @@ import java.util.function.BiFunction;
 /**
  * A kind of {@link NamedCell}.
  *
- * @param tag stands for it in canonical bytes, on the wire and in the database; from 2, never used
- *     again
+ * @param tag identifies the kind in canonical bytes, on the wire and in the database; from 2, never
+ *     used again
  * @param since the first version of the protocol between nodes that knows it; 0: all do
- * @param ofEachOrigin whether each origin has one of its own under a name, which only its own later
- *     ones replace
- * @param reader makes a cell of its stamp and its fields, in the order of {@link NamedCell#write}
+ * @param ofEachOrigin whether each origin has its own cell for a name, which only its own later
+ *     cells replace
+ * @param reader builds a cell from its stamp and its fields, in the order of {@link
+ *     NamedCell#write}
  */
 public record CellKind<C extends NamedCell>(
     int tag,
@@ -22,7 +23,7 @@ public record CellKind<C extends NamedCell>(
   /**
    * The cell with this stamp and {@link NamedCell#content}.
    *
-   * @throws IllegalArgumentException if the content is no such cell's
+   * @throws IllegalArgumentException if the content is not a cell of this kind
    */
   public C read(Stamp stamp, byte[] content) {
     CanonicalReader fields = new CanonicalReader(content);

@@ -5,7 +5,9 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** All kinds of {@link NamedCell}: what is listed here is replicated, stored, sent and tested. */
+/**
+ * All kinds of {@link NamedCell}. Every kind listed here is replicated, stored, sent and tested.
+ */
 public final class CellKinds {
   public static final List<CellKind<?>> ALL =
       List.of(
@@ -30,8 +32,8 @@ public final class CellKinds {
   /**
    * The cell with this stamp and {@link NamedCell#content}.
    *
-   * @param version of the protocol; what came later is not known to it
-   * @throws IllegalArgumentException if it is of no kind that is known, or out of bounds
+   * @param version of the protocol; kinds from later versions count as unknown
+   * @throws IllegalArgumentException if the kind is unknown or a value is out of bounds
    */
   public static NamedCell read(Stamp stamp, byte[] content, int version) {
     long tag = new CanonicalReader(content).number();

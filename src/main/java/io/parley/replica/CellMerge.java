@@ -70,7 +70,7 @@ final class CellMerge<C extends Cell> {
     }
   }
 
-  /** The next cell, not taken; null at the end. */
+  /** The next cell, without consuming it; null at the end. */
   @Nullable C peek() {
     Stream first = streams.peek();
     return first == null ? null : first.chunk.peekFirst();

@@ -3,14 +3,14 @@ package io.parley.replica;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** Sums up what fields need at most, without writing them. */
+/** Adds up the maximum size of fields without writing them. */
 final class CellWeight implements FieldWriter {
-  /** The stamp, a row, an object. */
+  /** Bytes for the stamp, a row and an object. */
   private static final int OVERHEAD = 96;
 
   private static final int NUMBER = 9;
 
-  /** The head of a value, and the object that it is in memory. */
+  /** Bytes for a value's head and for its object in memory. */
   private static final int VALUE = 16;
 
   private static final int MAX_BYTES_OF_CHAR = 3;

@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
 public sealed interface CheckpointCell extends NamedCell
     permits BarrierCell, HeaderCell, AbortCell, RemovalCell {
 
-  /** The checkpoint's id; of a {@link RemovalCell} of many as that says. */
+  /** The checkpoint's id. See {@link RemovalCell} for a removal of many checkpoints. */
   @Nullable String id();
 
-  /** The timestamp of the barrier that it belongs to; that of a barrier is its own. */
+  /** The timestamp of the barrier that it belongs to. A barrier returns its own timestamp. */
   long opened();
 
   /**
    * The same cell, written at another time.
    *
-   * @param opened the new timestamp of the barrier that it belongs to; not looked at for a barrier
+   * @param opened the new timestamp of the barrier that it belongs to; ignored for a barrier
    */
   CheckpointCell at(Stamp stamp, long opened);
 
@@ -33,7 +33,7 @@ public sealed interface CheckpointCell extends NamedCell
     return false;
   }
 
-  /** They are few, and their states are counted with their headers. */
+  /** None: checkpoint cells are few, and headers count the size of their states. */
   @Override
   default Usage usage() {
     return Usage.NONE;

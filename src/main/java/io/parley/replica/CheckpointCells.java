@@ -18,11 +18,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cells of all checkpoints that no removal covers. Merging is the union less what is covered:
- * commutative, associative and idempotent.
+ * The cells of all checkpoints that no removal covers. Merging is the union minus the covered
+ * cells: commutative, associative and idempotent.
  *
- * <p>Immutable; any thread may read it. In memory as a whole: checkpoints are few, because old ones
- * are removed.
+ * <p>Immutable; any thread may read it. All cells stay in memory. Checkpoints are few, because old
+ * ones are removed.
  */
 public final class CheckpointCells {
   /** No checkpoints. */
@@ -30,21 +30,24 @@ public final class CheckpointCells {
       new CheckpointCells(new TreeMap<>(), List.of(), Map.of());
 
   /**
-   * What adding a cell did.
+   * The result of adding a cell.
    *
-   * @param after the cells then
-   * @param taken false if the cell is covered, or was here
-   * @param removed those that it covers
+   * @param after the resulting cells
+   * @param taken false if the cell is covered or was already here
+   * @param removed the cells that it covers
    */
   public record Added(CheckpointCells after, boolean taken, List<CheckpointCell> removed) {}
 
-  /** The cells of one id, in no particular order, and what was made of them. */
+  /** The cells of one id, in no particular order, and the value derived from them. */
   private static final class Group {
     private static final Group NONE = new Group(List.of());
 
     private final List<CheckpointCell> cells;
 
-    /** Threads may make it twice; as it has final fields alone, none sees half of it. */
+    /**
+     * Racing threads may compute this twice. It has only final fields, so no thread sees it half
+     * built.
+     */
     private @Nullable Object derived;
 
     Group(List<CheckpointCell> cells) {
@@ -74,7 +77,7 @@ public final class CheckpointCells {
     this.hashes = hashes;
   }
 
-  /** These cells, without those that others of them cover. */
+  /** Collects these cells, except those that a removal among them covers. */
   public static CheckpointCells of(Collection<? extends CheckpointCell> cells) {
     CheckpointCells all = new CheckpointCells(new TreeMap<>(), new ArrayList<>(), new HashMap<>());
     for (CheckpointCell cell : cells) {
@@ -85,7 +88,9 @@ public final class CheckpointCells {
     return all;
   }
 
-  /** The ids of which anything is here, ascending; a removed one too, while its removal is. */
+  /**
+   * The ids that have cells here, ascending. A removed id stays as long as its removal cell does.
+   */
   public SortedSet<String> ids() {
     return Collections.unmodifiableSortedSet(new TreeSet<>(byId.keySet()));
   }
@@ -96,8 +101,8 @@ public final class CheckpointCells {
   }
 
   /**
-   * What {@code from} makes of the cells of a checkpoint. It is made once for as long as they stay
-   * the same, so it must have final fields alone, and {@code from} always be the same function.
+   * Applies {@code from} to the cells of a checkpoint and caches the result until they change. The
+   * result must have only final fields, and {@code from} must always be the same function.
    */
   @SuppressWarnings("unchecked")
   public <T> T derived(String id, Function<List<CheckpointCell>, T> from) {
@@ -122,7 +127,7 @@ public final class CheckpointCells {
     return all;
   }
 
-  /** With one more cell. */
+  /** Adds a cell to a copy of these cells. */
   public Added add(CheckpointCell cell) {
     if (!isNews(cell)) {
       return new Added(this, false, List.of());
@@ -141,7 +146,10 @@ public final class CheckpointCells {
     return cell instanceof RemovalCell one && one.ofMany();
   }
 
-  /** Before anybody else sees this. Returns what the cell has removed. */
+  /**
+   * Adds the cell in place and returns the cells that it removed. Call only before this object is
+   * shared.
+   */
   private List<CheckpointCell> take(CheckpointCell cell) {
     List<CheckpointCell> removed = new ArrayList<>();
     if (cell instanceof RemovalCell removal && removal.ofMany()) {

@@ -2,13 +2,13 @@ package io.parley.replica;
 
 import org.jspecify.annotations.Nullable;
 
-/** The bounds of a cell's fields, checked alike wherever a cell comes from. */
+/** The bounds of a cell's fields, checked the same way wherever a cell comes from. */
 final class Checks {
   private Checks() {}
 
   /**
-   * Who writes of a barrier has seen it. A later one could not be told apart from one that is to
-   * come, and its removal would remove for ever (I5).
+   * Checks that a cell is later than its barrier, which its writer must have seen. A later barrier
+   * would look like a future one, and its removal would keep removing checkpoints forever (I5).
    */
   static void opened(long opened, long timestamp) {
     if (opened < 0 || opened >= timestamp) {

@@ -3,8 +3,8 @@ package io.parley.replica;
 import io.parley.crdt.PnCounter;
 
 /**
- * One origin's share of a counter. Merge: the later one of an origin holds all that the earlier one
- * has counted, and replaces it.
+ * One origin's share of a counter. Merge: an origin's later cell includes the counts of its earlier
+ * cell and replaces it.
  */
 public record CounterCell(Stamp stamp, String name, PnCounter.Share share) implements NamedCell {
   public static final CellKind<CounterCell> KIND =
@@ -42,7 +42,7 @@ public record CounterCell(Stamp stamp, String name, PnCounter.Share share) imple
     return ((CounterCell) earlier).share.merge(share).equals(share);
   }
 
-  /** What this origin alone has counted. */
+  /** A counter with only this origin's share. */
   PnCounter counter() {
     return PnCounter.of(origin(), share);
   }

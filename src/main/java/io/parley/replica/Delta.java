@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Delta(Origin origin, long from, long to, List<Cell> cells, @Nullable LogHead head) {
 
-  /** Refuses what does not fit together with an {@link IllegalArgumentException} that names it. */
+  /** Refuses inconsistent values with an {@link IllegalArgumentException} that names them. */
   public Delta {
     Objects.requireNonNull(origin, "origin");
     cells = List.copyOf(cells);
@@ -55,7 +55,7 @@ public record Delta(Origin origin, long from, long to, List<Cell> cells, @Nullab
     }
   }
 
-  /** Whether nothing is missing between a replica that has its origin up to a version, and this. */
+  /** Whether this delta follows the given version of its origin without a gap. */
   public boolean joins(long version) {
     return from <= version;
   }
@@ -69,8 +69,8 @@ public record Delta(Origin origin, long from, long to, List<Cell> cells, @Nullab
   public static final int OVERHEAD_BYTES = 200;
 
   /**
-   * The same in pieces, in order: each at most {@code bytes} in weight, or of a single cell. Only
-   * the last one has the head.
+   * Splits this delta into ordered pieces. Each weighs at most {@code bytes} or holds a single
+   * cell. Only the last piece has the head.
    */
   public List<Delta> cut(long bytes) {
     List<Delta> pieces = new ArrayList<>();

@@ -8,10 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Holds one delta against the state that it would change; changes nothing. */
+/** Checks one delta against the state that it would change; changes nothing. */
 final class DeltaCheck {
 
-  /** What is new in an acceptable delta, and the state that its origin's log and version get. */
+  /** The new cells of an acceptable delta, and the resulting log and version of its origin. */
   record Accepted(OriginState state, List<Cell> cells) {}
 
   private record Place(CellKind<?> kind, String name) {}
@@ -21,9 +21,9 @@ final class DeltaCheck {
   private final WriteSet staged;
 
   /**
-   * @param latest the greatest timestamp that is taken
+   * @param latest the greatest timestamp that is accepted
    * @param cut leave every origin at its last cell that is not later than {@code latest}
-   * @param staged what is there
+   * @param staged the state to check against
    */
   DeltaCheck(long latest, boolean cut, WriteSet staged) {
     this.latest = latest;
@@ -99,7 +99,7 @@ final class DeltaCheck {
     latestOf.put(place, cell);
   }
 
-  /** What follows the state without a gap and does not fit it belongs to another history. */
+  /** A cell that follows the state without a gap but does not fit it belongs to another history. */
   private static RefusedException misfit(OriginState state, Cell cell, String message) {
     return new RefusedException(
         Refusal.FORK,

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A log entry: immutable, one per (origin, sequence).
  *
- * <p>Its canonical bytes hold the payload by a salted hash alone. So an entry can be proved without
- * being shown, and its payload be erased without touching the log's tree.
+ * <p>Its canonical bytes hold only a salted hash of the payload. So an entry can be proved without
+ * being shown, and its payload can be erased without touching the log's tree.
  *
  * @param sequence the number of the entry at its origin, from 0, without gaps
  * @param salt {@link #SALT_BYTES} random bytes, without which a short payload could be guessed from
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Entry(Stamp stamp, long sequence, String mediaType, byte[] salt, byte[] payload)
     implements Cell {
-  /** As many as an identifier that nobody guesses. */
+  /** Long enough that nobody can guess a salt. */
   public static final int SALT_BYTES = 16;
 
   private static final int TAG = 1;
@@ -37,7 +37,7 @@ public record Entry(Stamp stamp, long sequence, String mediaType, byte[] salt, b
     }
   }
 
-  /** The SHA-256 of the salt and the payload, one behind the other. */
+  /** The SHA-256 of the salt followed by the payload. */
   public Hash digest() {
     return Hash.sha256(salt, payload);
   }

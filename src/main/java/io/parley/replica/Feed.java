@@ -10,12 +10,12 @@ import java.util.TreeMap;
  * A consumer's next entries: each exactly once, in an order that respects causality, at whatever
  * node it asks.
  *
- * <p>The cursor is a version vector: all that was delivered. It holds on every node because an
- * entry is visible nowhere before what its writer had seen (I10): whatever precedes an entry was
- * delivered before it or is delivered with it.
+ * <p>The cursor is a version vector: all that was delivered. It is valid on every node, because no
+ * node shows an entry before the entries that its writer had seen (I10). An entry's causes are
+ * delivered before it or with it.
  *
- * @param next the cursor behind the last of {@code entries}
- * @param more whether this node has more behind {@code next} now
+ * @param next the cursor after the last of {@code entries}
+ * @param more whether this node has more after {@code next} now
  */
 public record Feed(List<Entry> entries, VersionVector next, boolean more) {
 
@@ -29,7 +29,7 @@ public record Feed(List<Entry> entries, VersionVector next, boolean more) {
    *
    * @param state a committed state; what was committed after it is not seen
    * @param after the cursor; origins that are unknown here stay in it as they are
-   * @param max at most so many entries, at least 1
+   * @param max the maximum number of entries, at least 1
    * @param bytes stops after the entry with which the payloads' weights reach this sum
    */
   public static Feed read(

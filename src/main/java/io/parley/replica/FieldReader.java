@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the fields of a cell, in the order in which {@link FieldWriter} took them. Every method
+ * Reads the fields of a cell, in the order in which {@link FieldWriter} wrote them. Every method
  * throws an {@link IllegalArgumentException} if the next field is of another type.
  */
 public interface FieldReader {
@@ -30,6 +30,6 @@ public interface FieldReader {
   /** A hash, which must be there. */
   Hash hash();
 
-  /** A list of at most so many texts; empty if absent. */
+  /** A list of at most {@code max} texts; empty if absent. */
   List<String> texts(int max);
 }

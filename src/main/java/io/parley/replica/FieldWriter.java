@@ -4,12 +4,12 @@ import io.parley.merkle.Hash;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the fields of a cell, in their order. */
+/** Writes the fields of a cell in order. */
 public interface FieldWriter {
   /** A number of 64 bits, unsigned; 0 is the same as absent. */
   FieldWriter number(long value);
 
-  /** A truth; false is the same as absent. */
+  /** A boolean; false is the same as absent. */
   FieldWriter flag(boolean value);
 
   /** A text; null: absent. */

@@ -5,8 +5,8 @@ import io.parley.merkle.Hash;
 import java.util.Objects;
 
 /**
- * A node's checkpoint header: what one expected node submitted, whichever node took it in. Two of
- * one node that differ in logical time, size or root are a conflict.
+ * A node's checkpoint header: what one expected node submitted, whichever node received it. Two
+ * headers of one node that differ in logical time, size or root are a conflict.
  *
  * @param opened the timestamp of the barrier that its writer knew
  * @param opening what was opened, {@link BarrierCell#opening}
@@ -56,7 +56,7 @@ public record HeaderCell(
     }
   }
 
-  /** Whether it says the same of the same node, whoever wrote it and when. */
+  /** Whether both headers say the same about the same node, regardless of writer and time. */
   public boolean agrees(HeaderCell other) {
     return opening.equals(other.opening)
         && node.equals(other.node)
@@ -80,7 +80,7 @@ public record HeaderCell(
     to.text(id).number(opened).hash(opening).text(node).number(logicalTime).number(size).hash(root);
   }
 
-  /** The state, as if it had no chunk in common with others. */
+  /** The size of the state, counted as if it shared no chunk with other states. */
   @Override
   public Usage usage() {
     return new Usage(0, size);

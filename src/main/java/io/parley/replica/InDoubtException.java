@@ -1,9 +1,6 @@
 package io.parley.replica;
 
-/**
- * The store was asked to commit and its answer is not known: what was to be written may be there or
- * not.
- */
+/** The outcome of a commit is unknown: the store may or may not have written the changes. */
 public final class InDoubtException extends StoreException {
   private static final long serialVersionUID = 1;
 

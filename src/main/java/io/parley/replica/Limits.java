@@ -1,14 +1,17 @@
 package io.parley.replica;
 
 /**
- * Bounds that every node shares, so that what one node accepts no other must refuse. A character is
- * a code point of Unicode.
+ * Bounds that every node shares, so that no node has to refuse what another accepted. A character
+ * is a code point of Unicode.
  */
 public final class Limits {
   /** A name fits an index key on every supported database. */
   public static final int MAX_NAME_CHARS = 200;
 
-  /** A version and an origin's number are one key of a database, and more than anybody writes. */
+  /**
+   * A version and an origin's number share one database key. This still allows more versions than
+   * any node writes.
+   */
   public static final int VERSION_BITS = 40;
 
   /** The greatest version of an origin; a node begins a new incarnation long before. */
@@ -18,46 +21,45 @@ public final class Limits {
   public static final int MAX_MEDIA_TYPE_CHARS = 255;
 
   /**
-   * The greatest payload or register value: it is one row and one message, and fits the least
-   * message beside a version vector of the most origins.
+   * The largest payload or register value. It takes one row and one message. Together with the
+   * largest version vector, it fits the lowest message size limit.
    */
   public static final int MAX_VALUE_BYTES = 768 * 1024;
 
   /**
-   * Origins in one digest: each lost database adds one; so many still fit a message of the least
-   * size.
+   * The most origins in one digest. Each lost database adds one. This many still fit the lowest
+   * message size limit.
    */
   public static final int MAX_ORIGINS = 2048;
 
   /**
-   * The least {@code gossip.max-message}: a cell of the greatest size with a version vector of the
-   * most origins, or a digest of them.
+   * The lowest {@code gossip.max-message}. It fits the largest cell with the largest version
+   * vector, or the largest digest.
    */
   public static final int MIN_MESSAGE_BYTES = 1024 * 1024;
 
   /**
-   * Values that one transaction replaces or deletes, beyond which it ends: databases hold them in
-   * memory until then, H2 several times.
+   * A transaction ends once it has replaced or deleted more than this many bytes. Databases keep
+   * the old values in memory until the commit, and H2 keeps several copies.
    */
   public static final long MAX_REPLACED_BYTES = 16L << 20;
 
   /** Cells in one page: bounds the transaction that applies it. */
   public static final int MAX_PAGE_CELLS = 4096;
 
-  /**
-   * The longest checkpoint id: one that Parley makes names a node, an incarnation and a version.
-   */
+  /** The longest checkpoint id. A generated id contains a node, an incarnation and a version. */
   public static final int MAX_CHECKPOINT_ID_CHARS = 128;
 
   /**
-   * Nodes that one checkpoint expects; a node knows as many peers that it expects them and itself.
+   * The most nodes that one checkpoint expects: enough for a node and all the peers that it can
+   * know.
    */
   public static final int MAX_EXPECTED_NODES = 1024;
 
-  /** A week: who waits longer for a checkpoint has forgotten it. */
+  /** A week. A checkpoint that stays open longer has been forgotten. */
   public static final long MAX_TIMEOUT_MICROS = 7L * 24 * 3600 * 1_000_000;
 
-  /** The greatest state that a node submits to a checkpoint. */
+  /** The largest state that a node submits to a checkpoint. */
   public static final long MAX_STATE_BYTES = 1L << 30;
 
   private Limits() {}

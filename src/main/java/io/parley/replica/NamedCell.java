@@ -1,46 +1,49 @@
 package io.parley.replica;
 
 /**
- * A cell that stands under a name until another takes its place: all but the entries of the log.
+ * A cell that is stored under a name until another replaces it. Every cell except a log entry is
+ * one.
  *
- * <p>A kind of them is one class that says here what is its own; {@link CellKinds} lists them. What
- * competes are the cells of one kind under one name. Of these a replica keeps those that no other
- * one replaces, so {@link #replaces} must be a strict order, if only a partial one: then merging is
- * commutative, associative and idempotent (I3).
+ * <p>Each kind is one class that implements this interface; {@link CellKinds} lists them. Cells of
+ * the same kind and name compete. A replica keeps those that no other cell replaces. So {@link
+ * #replaces} must be a strict order, which may be partial. Merging is then commutative, associative
+ * and idempotent (I3).
  */
 public non-sealed interface NamedCell extends Cell {
 
   /** What kind of cell this is. */
   CellKind<?> kind();
 
-  /** What it stands under, 1 to {@link Limits#MAX_NAME_CHARS} characters; empty for many names. */
+  /**
+   * The cell's name, 1 to {@link Limits#MAX_NAME_CHARS} characters; empty if it covers many names.
+   */
   String name();
 
-  /** Writes all fields but the stamp, the name among them, in the order that stays for ever. */
+  /** Writes all fields except the stamp, including the name. The order must never change. */
   void write(FieldWriter to);
 
-  /** Whether a cell that competes with this one is gone because of it. Never true of itself. */
+  /** Whether this cell replaces a competing cell. A cell never replaces itself. */
   boolean replaces(NamedCell other);
 
   /**
-   * Whether this can come after an earlier cell of the same origin and name, where each origin has
-   * its own; if not, they are of two histories.
+   * Whether this cell can follow an earlier cell of the same origin and name. If not, they belong
+   * to different histories. Applies to kinds with one cell per origin.
    */
   default boolean follows(NamedCell earlier) {
     return true;
   }
 
   /**
-   * False of one that is only there to win against what was written before it. It is in no hash, so
-   * that it may be dropped one day without any digest changing.
+   * False for a tombstone, which exists only to win against earlier writes. No hash includes a
+   * tombstone, so it could be dropped without changing any digest.
    */
   default boolean live() {
     return true;
   }
 
   /**
-   * The same cell without what may be large in it: what a store needs to delete it. Thousands may
-   * be replaced at once, each by a few bytes.
+   * This cell without its possibly large value, which a store does not need to delete it. Thousands
+   * of cells may be replaced at once, each by a few bytes.
    */
   default NamedCell withoutValue() {
     return this;

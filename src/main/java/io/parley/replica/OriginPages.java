@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
- * What an origin has written, read page by page, ascending by version: one page is in memory at a
- * time, of a few of the greatest cells, or of many small ones. Each iteration reads anew.
+ * An origin's cells, read page by page in version order. Only one page is in memory at a time. It
+ * holds a few large cells or many small ones. Each iteration reads the store again.
  *
  * @param read such as {@code store::entries}
  * @param through the last version
@@ -20,11 +20,11 @@ public record OriginPages<C extends Cell>(Read<C> read, Origin origin, long thro
   /** One of a {@link Store}'s ways to read a page. */
   @FunctionalInterface
   public interface Read<C> {
-    /** The next cells behind {@code after}; empty if there are none. */
+    /** The next cells after {@code after}; empty if there are none. */
     List<C> page(Origin origin, long after, long through, int maxCells, long maxBytes);
   }
 
-  /** All that this state counts. */
+  /** Pages over all cells up to this state's version. */
   public static <C extends Cell> OriginPages<C> of(Read<C> read, OriginState state) {
     return new OriginPages<>(read, state.origin(), state.version());
   }

@@ -31,7 +31,7 @@ public record OriginState(
     }
   }
 
-  /** An origin of which nothing is here yet. */
+  /** The state of an origin that has no cells here yet. */
   public static OriginState empty(Origin origin) {
     return new OriginState(origin, 0, 0, Frontier.empty(), SetHash.empty(), Usage.NONE);
   }

@@ -68,7 +68,7 @@ public record Page(List<Delta> deltas, boolean more) {
   }
 
   /**
-   * Only the last page vouches for versions behind an origin's last cell: what replaced them has
+   * Only the last page covers versions after an origin's last cell, because their replacements have
    * arrived by then.
    */
   private static List<Delta> deltas(

@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
 /** Finds how much of a page a batch may take; changes nothing. */
 final class PageCheck {
 
-  /** What is taken of each delta, and what is said about the page. */
+  /** The accepted part of each delta, and the outcome for the page. */
   record Taken(List<DeltaCheck.Accepted> accepted, WriteBatch.Applied applied) {}
 
   private final WriteSet staged;
@@ -20,9 +20,9 @@ final class PageCheck {
   private final long latest;
 
   /**
-   * @param staged what is there
+   * @param staged the state to check against
    * @param current the origin of this node's own writes
-   * @param latest the greatest timestamp that is taken (I5)
+   * @param latest the greatest timestamp that is accepted (I5)
    */
   PageCheck(WriteSet staged, Origin current, long latest) {
     this.staged = staged;
@@ -30,7 +30,7 @@ final class PageCheck {
     this.latest = latest;
   }
 
-  /** As {@link WriteBatch#apply} says. */
+  /** Checks a page as {@link WriteBatch#apply} describes. */
   Taken check(List<Delta> deltas, Set<Origin> forked, ToLongFunction<Origin> max)
       throws RefusedException {
     List<Delta> wanted = wanted(deltas, forked);
@@ -65,7 +65,7 @@ final class PageCheck {
     return staged.state(origin).version();
   }
 
-  /** Those that bring more than is here. */
+  /** The deltas that bring new versions. */
   private List<Delta> wanted(List<Delta> deltas, Set<Origin> forked) throws RefusedException {
     List<Delta> wanted = new ArrayList<>();
     Set<Origin> once = new HashSet<>();
@@ -93,8 +93,8 @@ final class PageCheck {
   }
 
   /**
-   * The timestamp of the first cell that comes when this batch replaces enough already; without one
-   * the greatest there is. A few bytes may replace the greatest value.
+   * The timestamp of the first cell after this batch exceeds its limit of replaced bytes; {@code
+   * Long.MAX_VALUE} if there is none. A few bytes may replace the largest value.
    */
   private long enough(List<DeltaCheck.Accepted> accepted) {
     List<RegisterCell> registers =
@@ -113,7 +113,7 @@ final class PageCheck {
     Set<String> names = new HashSet<>();
     long last = -1;
     for (RegisterCell register : registers) {
-      // All of one moment or none: else a page could come again and again, and bring nothing.
+      // Take all cells of one timestamp or none. Otherwise a page could repeat without progress.
       if (replaced > Limits.MAX_REPLACED_BYTES && register.timestamp() > last) {
         return register.timestamp();
       }
@@ -127,7 +127,7 @@ final class PageCheck {
     return Long.MAX_VALUE;
   }
 
-  /** The last moment before the first cell of a higher version. */
+  /** The last timestamp before the first cell of a higher version. */
   private static long before(Delta delta, long version) {
     return delta.cells().stream()
         .filter(cell -> cell.version() > version)

@@ -1,14 +1,14 @@
 package io.parley.replica;
 
-/** Why something that came from a peer was not taken. */
+/** Why data from a peer was refused. */
 public enum Refusal {
   /** It builds on versions that are not here. */
   GAP,
   /** It contradicts itself. */
   INVALID,
   /**
-   * The history of this origin forked: the log's root is another one, or sequences, timestamps or
-   * sums do not continue what is here.
+   * The history of this origin forked: the log's root differs, or sequences, timestamps or sums do
+   * not continue what is here.
    */
   FORK,
   /** Stamped further ahead of this node's clock than allowed. */
@@ -25,8 +25,8 @@ public enum Refusal {
   UNKNOWN_PEER,
   /** From a peer that was removed. */
   REMOVED_PEER,
-  /** More digests, claims, or pages that bring nothing, than a node sends. */
+  /** More digests, claims, or pages that bring nothing, than a healthy node sends. */
   TOO_MANY_MESSAGES,
-  /** A push that waited for what it builds on, dropped because too many wait. */
+  /** A push was dropped because the holdback queue is full. */
   HOLD_FULL
 }

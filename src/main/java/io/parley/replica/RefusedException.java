@@ -39,7 +39,7 @@ public final class RefusedException extends Exception {
     return Optional.ofNullable(mismatch);
   }
 
-  /** Why. */
+  /** Why the delta was refused. */
   public Refusal reason() {
     return reason;
   }

@@ -4,10 +4,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The removal of a checkpoint, or of many that were opened up to some time: what it covers is gone
- * on every node, whenever it arrives.
+ * The removal of a checkpoint, or of many that were opened up to some time. Every node drops the
+ * covered cells, whenever they arrive.
  *
- * @param id the checkpoint; a beginning of ids and then {@code *}: all that begin so; null: all
+ * @param id the checkpoint; a prefix followed by {@code *}: all ids with that prefix; null: all
  * @param opened covers cells that belong to a barrier of this timestamp or an earlier one
  */
 public record RemovalCell(Stamp stamp, @Nullable String id, long opened) implements CheckpointCell {
@@ -25,7 +25,7 @@ public record RemovalCell(Stamp stamp, @Nullable String id, long opened) impleme
   public RemovalCell {
     Checks.opened(opened, stamp.timestamp());
     if (id != null) {
-      // With another character in the place of the mark: no longer than an id.
+      // Check a prefix as an id, with '-' in place of '*', so the same length limit applies.
       BarrierCell.requireId(
           id.endsWith(MANY) && id.length() > 1 ? id.substring(0, id.length() - 1) + "-" : id);
     }

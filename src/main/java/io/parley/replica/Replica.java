@@ -40,7 +40,7 @@ public final class Replica {
    *
    * @param incarnation used only if a new incarnation starts; never used before for this node
    * @param maxAhead how far ahead of this node's clock a cell's timestamp may be (I5)
-   * @param random makes the salts of entries; whoever can foretell it can guess payloads
+   * @param random makes the salts of entries; if it is predictable, payloads can be guessed
    */
   public static Replica open(
       String node, Store store, long incarnation, Duration maxAhead, RandomGenerator random) {
@@ -53,7 +53,7 @@ public final class Replica {
     return new Replica(store, restored(current, contents), maxAhead, random);
   }
 
-  /** Half of all versions are left for the time until the next start. */
+  /** Whether at least half of all versions are left. They must last until the next start. */
   private static boolean hasRoom(Origin origin, Store.Contents contents) {
     return contents.origins().stream()
         .noneMatch(o -> o.origin().equals(origin) && o.version() > Limits.MAX_VERSION / 2);
@@ -70,9 +70,9 @@ public final class Replica {
   }
 
   /**
-   * Reads the committed state again after a failed write, of which nobody knows whether it was
-   * committed. A current origin that was never written is kept. The clock goes on from what was
-   * committed: timestamps that were not are nobody's.
+   * Reads the committed state again after a failed write whose outcome is unknown. A current origin
+   * that was never written is kept. The clock continues from the committed state, so uncommitted
+   * timestamps may be reused.
    */
   public void reload() {
     Store.Contents contents = store.load();
@@ -100,16 +100,16 @@ public final class Replica {
   }
 
   /**
-   * The same in brief.
+   * The committed state's brief digest.
    *
-   * @param known what the replica that is to read it is thought to have
+   * @param known what the receiving replica is thought to have
    * @return empty if only the whole digest would do
    */
   public Optional<BriefDigest> brief(VersionVector known) {
     return BriefDigest.of(state, digest(), known);
   }
 
-  /** Where the cells are. */
+  /** The store that holds the cells. */
   public Store store() {
     return store;
   }
@@ -134,8 +134,8 @@ public final class Replica {
   }
 
   /**
-   * What is to become of this node's own cells that are stamped later than {@code latest}. Reads
-   * all of its own log.
+   * Plans new timestamps for this node's own cells that are stamped later than {@code latest}.
+   * Reads all of its own log.
    */
   public Restamping restamping(long nowMicros, long latest) {
     OriginState own = state.of(state.current());

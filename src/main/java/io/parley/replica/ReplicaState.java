@@ -18,7 +18,7 @@ import java.util.TreeMap;
 public record ReplicaState(
     Origin current, SortedMap<Origin, OriginState> origins, CheckpointCells checkpoints) {
 
-  /** Without checkpoints. */
+  /** A state without checkpoints. */
   public ReplicaState(Origin current, SortedMap<Origin, OriginState> origins) {
     this(current, origins, CheckpointCells.EMPTY);
   }
@@ -36,7 +36,7 @@ public record ReplicaState(
     return state == null ? OriginState.empty(origin) : state;
   }
 
-  /** All that is here. */
+  /** The version vector of this state. */
   public VersionVector version() {
     TreeMap<Origin, Long> versions = new TreeMap<>();
     origins.forEach((origin, state) -> versions.put(origin, state.version()));
@@ -49,7 +49,7 @@ public record ReplicaState(
     return state == null ? 0 : state.version();
   }
 
-  /** What is sent to peers to compare; costs a few hashes per origin. */
+  /** The digest that peers compare with theirs; costs a few hashes per origin. */
   public Digest digest() {
     TreeMap<Origin, Digest.Summary> summaries = new TreeMap<>();
     for (Map.Entry<Origin, OriginState> one : origins.entrySet()) {
@@ -60,7 +60,7 @@ public record ReplicaState(
     return new Digest(summaries);
   }
 
-  /** What all cells take up. */
+  /** The space that all cells take. */
   public Usage usage() {
     return origins.values().stream().map(OriginState::usage).reduce(Usage.NONE, Usage::plus);
   }

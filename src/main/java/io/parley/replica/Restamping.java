@@ -10,18 +10,18 @@ import java.util.Map;
 
 /**
  * New timestamps for the last cells of a node's own origin, which were stamped too far ahead for
- * any other node to take them. Versions, sequences and values stay, so for everybody else these
- * cells were never written otherwise.
+ * any other node to take them. Versions, sequences and values stay, so other nodes cannot tell that
+ * the cells changed.
  *
  * <p>The new timestamps are above all that the node has seen and grow with the versions, so the
- * order of writes and what they build on stay as they were (I4, I10). That nobody else has these
- * cells is the caller's to know: to whom has them it would be another history (I6).
+ * order of writes and what they build on stay as they were (I4, I10). The caller must ensure that
+ * no other node has these cells, because that node would see a fork (I6).
  *
- * @param first the version from which on timestamps are replaced
- * @param offset a cell's new timestamp is this and its version
+ * @param first the first version whose timestamp is replaced
+ * @param offset a cell's new timestamp is this plus its version
  * @param count how many cells there are
- * @param state the origin's with the new timestamps
- * @param checkpoints the cells of checkpoints among them as they are then
+ * @param state the origin's state with the new timestamps
+ * @param checkpoints the checkpoint cells among them, with the new timestamps
  */
 public record Restamping(
     long first, long offset, long count, OriginState state, List<CheckpointCell> checkpoints) {
@@ -101,7 +101,9 @@ public record Restamping(
       return moved;
     }
 
-    /** A barrier that was removed meanwhile was opened before what belongs to it. */
+    /**
+     * The barrier's new timestamp. A barrier that has been removed is placed just before its cell.
+     */
     private long opened(long barrier, long stamp) {
       return barrier <= latest ? barrier : opened.getOrDefault(barrier, stamp - 1);
     }

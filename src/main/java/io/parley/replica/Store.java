@@ -6,12 +6,12 @@ import java.util.Optional;
 
 /**
  * Port: where a node's cells are kept. Reads see committed data only and may be called by several
- * threads at once; every method throws {@link StoreException} when the store cannot do it now.
+ * threads at once; every method throws {@link StoreException} when the store is unavailable.
  */
 public interface Store {
 
   /**
-   * What was here at start-up: the origins, never the log.
+   * What the store holds at start-up: the origins, never the log.
    *
    * @param current the origin under which this store was last written; empty for a new store
    * @param checkpoints all cells of checkpoints
@@ -31,12 +31,12 @@ public interface Store {
   /** The cells of a kind under a name; none if it is unknown. */
   <C extends NamedCell> List<C> named(CellKind<C> kind, String name);
 
-  /** The cell that stands alone under a name, where no kind's cells stand beside each other. */
+  /** The only cell with this name, for a kind that keeps one cell per name. */
   default <C extends NamedCell> Optional<C> only(CellKind<C> kind, String name) {
     return named(kind, name).stream().findFirst();
   }
 
-  /** As {@link #named(CellKind, String)}, those of one origin alone. */
+  /** As {@link #named(CellKind, String)}, but only for one origin. */
   <C extends NamedCell> List<C> named(CellKind<C> kind, String name, Origin origin);
 
   /**
@@ -44,13 +44,13 @@ public interface Store {
    *
    * @param after exclusive
    * @param upTo inclusive
-   * @param max at most so many cells
+   * @param max the maximum number of cells
    * @param bytes stops after the first cell with which their weights reach this sum; so one cell at
    *     least, if any
    */
   List<Cell> cells(Origin origin, long after, long upTo, int max, long bytes);
 
-  /** As {@link #cells}, entries alone. */
+  /** As {@link #cells}, but only entries. */
   List<Entry> entries(Origin origin, long after, long upTo, int max, long bytes);
 
   /** As {@link #cells}, all but the entries. */
@@ -65,8 +65,8 @@ public interface Store {
   void restamp(Restamping restamping);
 
   /**
-   * Commits so many bytes that nobody reads, beside all that is here, and removes them: what is
-   * changed in place shows nothing of a disk that is full.
+   * Commits this many bytes of extra dummy data, then removes them. An update in place would not
+   * reveal a full disk.
    */
   void probe(int bytes);
 }

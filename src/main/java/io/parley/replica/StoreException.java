@@ -2,7 +2,7 @@ package io.parley.replica;
 
 import org.jspecify.annotations.Nullable;
 
-/** The store cannot do it now; nothing is known to be written, and it is safe to try again. */
+/** The store is unavailable. Nothing is known to be written, and it is safe to try again. */
 public class StoreException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

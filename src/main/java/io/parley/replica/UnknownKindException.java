@@ -5,7 +5,7 @@ public final class UnknownKindException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   /**
-   * @param node who does not know it
+   * @param node the node that does not know the kind
    * @param since the first version of the protocol that does
    */
   public UnknownKindException(String node, int since) {

@@ -1,7 +1,8 @@
 package io.parley.replica;
 
 /**
- * What cells take up in the store: kept level with every change, so that nobody has to count them.
+ * The space that cells take in the store. Every change updates it, so the cells never need
+ * counting.
  *
  * @param names shares of counters, and registers that hold a value
  * @param bytes the weights of entries, counters and registers, deleted ones included, and the
@@ -22,8 +23,8 @@ public record Usage(long names, long bytes) {
   }
 
   /**
-   * Not below nothing: what was there before it was kept level was counted by the database, which
-   * may measure text otherwise.
+   * Subtracts, but not below zero. The database counted the initial usage, and it may measure text
+   * differently.
    */
   Usage minus(Usage other) {
     return new Usage(Math.max(0, names - other.names), Math.max(0, bytes - other.bytes));

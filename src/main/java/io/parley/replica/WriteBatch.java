@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * Writes that wait for one commit: staged on top of the committed state, visible to later writes of
  * the same batch and to nobody else.
  *
- * <p>Each operation happens as a whole or, when it throws, not at all; only after a {@link
- * StoreException} the whole batch must be given up. Remote deltas come first, local writes after
- * them. Not thread-safe.
+ * <p>Each operation happens as a whole or, when it throws, not at all. Only a {@link
+ * StoreException} forces the caller to abandon the whole batch. Remote deltas come first, local
+ * writes after them. Not thread-safe.
  */
 public final class WriteBatch {
 
@@ -39,8 +39,9 @@ public final class WriteBatch {
    *
    * @param advanced whether it brought anything new
    * @param ahead a cell that was left out because its timestamp is too far ahead; null if none
-   * @param beyond origins of which more was brought than may be taken from this sender
-   * @param isCut whether some of it has to come again, because this batch replaces enough already
+   * @param beyond origins for which the sender sent more than it may
+   * @param isCut whether part of the page must be sent again, because this batch reached its limit
+   *     of replaced bytes
    */
   public record Applied(
       boolean advanced, @Nullable Cell ahead, Set<Origin> beyond, boolean isCut) {}
@@ -83,19 +84,19 @@ public final class WriteBatch {
     return current;
   }
 
-  /** The version of an origin with all that is staged. */
+  /** The version of an origin, including staged writes. */
   public long version(Origin origin) {
     return staged.state(origin).version();
   }
 
-  /** What all cells take up with what is staged. */
+  /** The space that all cells take, including staged writes. */
   public Usage usage() {
     return staged.usage();
   }
 
   /**
-   * What the stored cells held that this batch replaces. Beyond {@link Limits#MAX_REPLACED_BYTES}
-   * it should be committed.
+   * The weight of the stored cells that this batch replaces. Beyond {@link
+   * Limits#MAX_REPLACED_BYTES} the batch should be committed.
    */
   public long replacedBytes() {
     return staged.replacedBytes();
@@ -119,7 +120,7 @@ public final class WriteBatch {
   }
 
   /**
-   * Adds to a counter and returns it as it is after that, here.
+   * Adds to a counter and returns its new local state.
    *
    * @param by at least 1
    * @throws ArithmeticException if a sum would leave the range of a long; nothing changes
@@ -131,7 +132,7 @@ public final class WriteBatch {
     return count(notReserved(name), by, 0);
   }
 
-  /** As {@link #increment}, downwards. */
+  /** As {@link #increment}, but subtracts. */
   public PnCounter decrement(String name, long by) {
     Checks.atLeast("by", by, 1);
     return count(notReserved(name), 0, by);
@@ -148,7 +149,7 @@ public final class WriteBatch {
   /**
    * Writes a cell of any kind that has no method of its own here.
    *
-   * @param cell makes it of its stamp; what it refuses is not written
+   * @param cell builds the cell from its stamp; if it throws, nothing is written
    * @throws UnknownKindException if another node would not understand it
    */
   public <C extends NamedCell> C write(Function<Stamp, C> cell) {
@@ -156,8 +157,8 @@ public final class WriteBatch {
   }
 
   /**
-   * Stages several operations as one: when one of them throws, nothing stays of any. Costs a copy
-   * of what was staged before.
+   * Stages several operations as one: when one of them throws, all are undone. Costs a copy of what
+   * was staged before.
    */
   public void together(Runnable operations) {
     WriteSet before = staged.copy();
@@ -173,7 +174,7 @@ public final class WriteBatch {
     }
   }
 
-  /** The cells of a kind under a name with all that is staged. */
+  /** The cells of a kind under a name, including staged writes. */
   public <C extends NamedCell> List<C> named(CellKind<C> kind, String name) {
     return staged.named(kind, name);
   }
@@ -198,7 +199,7 @@ public final class WriteBatch {
     return write(name, mediaType, value);
   }
 
-  /** Writes "nothing" to a register; it wins or loses like any write. */
+  /** Deletes a register's value. The deletion wins or loses like any other write. */
   public RegisterCell delete(String name) {
     return write(name, null, null);
   }
@@ -207,14 +208,14 @@ public final class WriteBatch {
     return stage(new RegisterCell(stamp(), name, mediaType, value));
   }
 
-  /** The winning write of a register with all that is staged, deleted ones included. */
+  /** The winning write of a register, including staged writes and deletions. */
   public Optional<RegisterCell> register(String name) {
     return named(RegisterCell.KIND, Checks.name(name)).stream().findFirst();
   }
 
   // ---- checkpoints ----
 
-  /** The cells of all checkpoints with what is staged. */
+  /** The cells of all checkpoints, including staged writes. */
   public CheckpointCells checkpoints() {
     return staged.checkpoints();
   }
@@ -225,7 +226,7 @@ public final class WriteBatch {
   }
 
   /**
-   * Opens a checkpoint. That the id is free, and who the nodes are, is the caller's to know.
+   * Opens a checkpoint. The caller must choose the nodes and ensure that the id is free.
    *
    * @param id null: a fresh one
    */
@@ -236,7 +237,7 @@ public final class WriteBatch {
     return stage(new BarrierCell(stamp(), name, expected, micros, auto));
   }
 
-  /** A checkpoint id that no node ever made before: it names the write that it is made for. */
+  /** A globally unique checkpoint id, built from the origin and version of the next write. */
   public String freshId() {
     return String.format(
         Locale.ROOT, "%s-%016x-%d", current.node(), current.incarnation(), nextVersion());
@@ -291,7 +292,7 @@ public final class WriteBatch {
     return stage(cell, staged.state(current).log());
   }
 
-  /** What can refuse it comes before: from here on it is in the batch. */
+  /** Adds the cell to the batch. Every check that can refuse it must run before this. */
   private <C extends Cell> C stage(C cell, Frontier log) {
     staged.advance(staged.state(current).with(cell.version(), cell.timestamp(), log));
     staged.add(cell);
@@ -299,7 +300,7 @@ public final class WriteBatch {
     return cell;
   }
 
-  /** A counter with all that is staged. */
+  /** A counter, including staged writes. */
   public PnCounter counter(String name) {
     return Counters.of(
         name, staged.named(CounterCell.KIND, name), new ReplicaState(current, staged.origins()));
@@ -322,9 +323,9 @@ public final class WriteBatch {
   /**
    * Applies the deltas of a page or of a push: all of them, or none with an exception. What is here
    * already is skipped. Cells too far ahead of this node's clock are left out (I5), and so is what
-   * the sender may not bring (I12); with either of them all that may build on it.
+   * the sender may not bring (I12). Cells that may depend on either are left out too.
    *
-   * @param forked origins whose deltas are passed over
+   * @param forked origins whose deltas are skipped
    * @param max the highest version of an origin that may be taken from this sender
    */
   public Applied apply(List<Delta> deltas, Set<Origin> forked, ToLongFunction<Origin> max)
@@ -379,7 +380,7 @@ public final class WriteBatch {
         new Delta(current, base.version(current), state.version(), cells, state.head()));
   }
 
-  /** All of other origins that the local writes of this batch may build on. */
+  /** The versions of other origins that this batch's local writes may depend on. */
   public VersionVector seen() {
     Map<Origin, Long> seen = new HashMap<>(result().version().asMap());
     seen.remove(current);

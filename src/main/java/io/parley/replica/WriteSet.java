@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The cells of one batch on top of the committed state, which stays as it is: what is read here is
- * what would be read if they were committed. Not thread-safe.
+ * The cells of one batch on top of the committed state, which stays unchanged. Reads behave as if
+ * the cells were committed. Not thread-safe.
  */
 final class WriteSet {
   private record Place(CellKind<?> kind, String name) {}
@@ -35,7 +35,7 @@ final class WriteSet {
     this.usage = base.usage();
   }
 
-  /** The same cells, for itself. */
+  /** An independent copy. */
   WriteSet copy() {
     WriteSet copy = new WriteSet(base, store);
     copy.origins.putAll(origins);
@@ -49,14 +49,14 @@ final class WriteSet {
     return copy;
   }
 
-  // ---- as it would be read ----
+  // ---- reading ----
 
   OriginState state(Origin origin) {
     OriginState staged = origins.get(origin);
     return staged == null ? base.of(origin) : staged;
   }
 
-  /** Of every origin that has any. */
+  /** The states of all origins, committed or staged. */
   SortedMap<Origin, OriginState> origins() {
     TreeMap<Origin, OriginState> all = new TreeMap<>(base.origins());
     all.putAll(origins);
@@ -85,24 +85,26 @@ final class WriteSet {
     return checkpoints;
   }
 
-  /** What the stored cells held that are replaced. */
+  /** The weight of the stored cells that are replaced. */
   long replacedBytes() {
     return replacedBytes;
   }
 
-  /** Of all origins. */
+  /** The usage of all origins together. */
   Usage usage() {
     return usage;
   }
 
   // ---- staging ----
 
-  /** How far an origin is; its cells come by {@link #add}. */
+  /** Sets an origin's state; {@link #add} adds its cells. */
   void advance(OriginState state) {
     origins.put(state.origin(), state);
   }
 
-  /** Adds a cell of an origin that was advanced to it; what it replaces goes. */
+  /**
+   * Adds a cell and removes the cells that it replaces. Its origin must already be advanced to it.
+   */
   void add(Cell cell) {
     if (cell instanceof Entry entry) {
       count(entry);
@@ -171,7 +173,7 @@ final class WriteSet {
     return cell instanceof NamedCell named && named.live();
   }
 
-  // ---- what has become of it ----
+  // ---- results ----
 
   boolean isEmpty() {
     return origins.isEmpty();
