@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Who makes a call, by its {@code Authorization}: Basic (RFC 7617) with a user's name and password,
- * or Bearer (RFC 6750) with a token. Thread-safe.
+ * Identifies the caller by the {@code Authorization} header: Basic (RFC 7617) with a user name and
+ * password, or Bearer (RFC 6750) with a token. Thread-safe.
  */
 public final class Authenticator {
   private static final String BASIC = "basic";
@@ -27,9 +27,9 @@ public final class Authenticator {
   private final Optional<TokenLogin> tokens;
 
   /**
-   * @param tokens empty: no token is taken
+   * @param tokens empty if tokens are not accepted
    * @param clock the time by which tokens expire
-   * @param nanos time that passes
+   * @param nanos a monotonic clock
    */
   public Authenticator(
       Users users, Optional<TokenSettings> tokens, InstantSource clock, LongSupplier nanos) {
@@ -38,16 +38,16 @@ public final class Authenticator {
     this.tokens = tokens.map(settings -> new TokenLogin(settings, clock));
   }
 
-  /** What an answer of 401 says, one header line each (RFC 9110, section 11.6.1). */
+  /** The challenges of a 401 response, one per header line (RFC 9110, section 11.6.1). */
   public List<String> challenges() {
     String basic = "Basic realm=\"parley\", charset=\"UTF-8\"";
     return tokens.isPresent() ? List.of(basic, "Bearer realm=\"parley\"") : List.of(basic);
   }
 
   /**
-   * Who it is.
+   * Checks the credentials of a call.
    *
-   * @param authorization the lines of that header
+   * @param authorization the lines of the Authorization header
    * @param address where the call comes from
    */
   public Login login(List<String> authorization, String address) {
@@ -71,7 +71,7 @@ public final class Authenticator {
         "Authorization: want Basic" + (tokens.isPresent() ? " or Bearer" : ""));
   }
 
-  /** The user that a call says it is of, if there is such a one, whether that is true or not. */
+  /** The user that a call claims to come from, if that user exists. Does not check the password. */
   public Optional<User> claimed(List<String> authorization) {
     String text = authorization.isEmpty() ? "" : authorization.get(0).strip();
     if (!text.regionMatches(true, 0, BASIC + " ", 0, BASIC.length() + 1)

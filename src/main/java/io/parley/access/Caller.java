@@ -4,11 +4,11 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Who has made a call.
+ * An authenticated caller.
  *
- * @param name of the user, or the subject of the token
- * @param current whether it would be let in now: not if the user was changed or removed, or the
- *     token has expired
+ * @param name the user name, or the subject of the token
+ * @param current whether the login is still valid; false once the user is changed or removed, or
+ *     the token expires
  */
 public record Caller(String name, Set<Role> roles, BooleanSupplier current) {
   /** Copies the roles. */
@@ -21,7 +21,7 @@ public record Caller(String name, Set<Role> roles, BooleanSupplier current) {
     return roles.stream().anyMatch(role -> role.includes(needed));
   }
 
-  /** Whether it would be let in now. */
+  /** Whether the login is still valid. */
   public boolean isCurrent() {
     return current.getAsBoolean();
   }

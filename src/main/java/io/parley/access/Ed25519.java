@@ -19,7 +19,9 @@ import java.security.spec.EdECPublicKeySpec;
 import java.security.spec.NamedParameterSpec;
 import java.util.Optional;
 
-/** Signatures with Ed25519 (RFC 8037), by the JDK: Nimbus needs another library for them. */
+/**
+ * Verifies Ed25519 signatures (RFC 8037) with the JDK, because Nimbus would need another library.
+ */
 final class Ed25519 extends EdDSAProvider implements JWSVerifier {
   private static final int KEY_BYTES = 32;
 
@@ -29,13 +31,13 @@ final class Ed25519 extends EdDSAProvider implements JWSVerifier {
     this.key = key;
   }
 
-  /** Of such a key; empty for one of another curve. */
+  /** A verifier for the key; empty if it is not an Ed25519 key. */
   static Optional<JWSVerifier> verifier(OctetKeyPair pair) throws JOSEException {
     byte[] x = pair.getDecodedX();
     if (!Curve.Ed25519.equals(pair.getCurve()) || x.length != KEY_BYTES) {
       return Optional.empty();
     }
-    // RFC 8032, section 5.1.2: y, the least byte first; the highest bit is the sign of x.
+    // RFC 8032, section 5.1.2: y, little-endian; the highest bit is the sign of x.
     byte[] y = new byte[KEY_BYTES];
     for (int i = 0; i < KEY_BYTES; i++) {
       y[i] = x[KEY_BYTES - 1 - i];
@@ -65,7 +67,7 @@ final class Ed25519 extends EdDSAProvider implements JWSVerifier {
       verifier.update(signed);
       return verifier.verify(signature.decode());
     } catch (SignatureException e) {
-      return false; // not of the right form
+      return false; // malformed signature
     } catch (GeneralSecurityException e) {
       throw new JOSEException("Ed25519: " + e.getMessage(), e);
     }

@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 
 /**
- * Reads a password, one line, from the standard input and writes its hash, for a file of users; so
- * it is on no command line.
+ * Prints the hash of a password for a users file. Reads the password as one line from standard
+ * input, which keeps it off the command line.
  */
 public final class HashPassword {
   private HashPassword() {}
 
-  /** Ends with 1, and says why, if it is no password. */
+  /** Prints the reason and exits with status 1 if the password is invalid. */
   public static void main(String[] arguments) throws IOException {
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

@@ -19,11 +19,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys by which an issuer signs. A source that is down or hangs holds few threads, and keeps
- * out nobody whose key is known: those of a URL are good for an hour then. Thread-safe.
+ * An issuer's signing keys. A source that is down or hangs blocks only a few threads. Known keys
+ * from a URL stay valid for an hour during an outage. Thread-safe.
  */
 final class IssuerKeys {
-  /** For so long they are looked for nowhere; the source keeps them as long again. */
+  /** How long keys are cached here. The source caches them for the same time again. */
   static final Duration FRESH = Duration.ofSeconds(15);
 
   private static final Duration OUTAGE = Duration.ofHours(1);
@@ -34,8 +34,8 @@ final class IssuerKeys {
   private static final int TIMEOUT_MILLIS = 5_000;
 
   /**
-   * @param read when the source gave them
-   * @param sought when it was last asked
+   * @param read when the source returned the keys
+   * @param sought when the source was last asked
    */
   private record Known(JWKSet keys, Instant read, Instant sought) {}
 
@@ -51,7 +51,7 @@ final class IssuerKeys {
     this.source = source(settings);
   }
 
-  /** Looked up again for a key id that is not known, but not more often than its source bears. */
+  /** A source that reloads the keys when a key id is unknown, with a rate limit. */
   private static JWKSource<SecurityContext> source(TokenSettings settings) {
     if (!settings.isUrl()) {
       return JWKSourceBuilder.create(new KeyFile(settings.file()))
@@ -69,9 +69,9 @@ final class IssuerKeys {
   }
 
   /**
-   * Those that may have signed a token; empty: none of the issuer's.
+   * The issuer's keys that may have signed a token; empty if none matches.
    *
-   * @throws KeySourceException if the source cannot be read, and none is known
+   * @throws KeySourceException if the source cannot be read and no usable key is cached
    */
   List<JWK> matching(JWKSelector wanted) throws KeySourceException {
     Known before = known;
@@ -85,7 +85,7 @@ final class IssuerKeys {
     }
     boolean usable = now.isBefore(before.read().plus(tolerated));
     if (usable) {
-      // One looks; the others go on with what is known.
+      // One thread reloads the keys; the others use the cached ones.
       known = new Known(before.keys(), before.read(), now);
     }
     try {
@@ -98,13 +98,13 @@ final class IssuerKeys {
     }
   }
 
-  /** What the source has just read. */
+  /** All keys that the source has just read. */
   private JWKSet all(List<JWK> found) throws KeySourceException {
     try {
       return new JWKSet(source.get(ALL, null));
     } catch (RateLimitReachedException e) {
       if (found.isEmpty()) {
-        // Where there is no key at all, the source would look once more.
+        // The source tries to reload when its key set is empty.
         return new JWKSet();
       }
       throw e;

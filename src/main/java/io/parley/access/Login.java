@@ -2,24 +2,24 @@ package io.parley.access;
 
 import java.time.Duration;
 
-/** What came of the credentials of a call. */
+/** The result of checking a call's credentials. */
 public sealed interface Login {
-  /** They are right. */
+  /** The credentials are valid. */
   record Accepted(Caller caller) implements Login {}
 
-  /** There are none. */
+  /** The call has no credentials. */
   record Missing() implements Login {}
 
   /**
-   * They are not right.
+   * The credentials are invalid.
    *
-   * @param why for the caller; says nothing that would help to guess
+   * @param why the reason for the caller; gives no hint that helps guessing
    */
   record Refused(String why) implements Login {}
 
-  /** There were too many wrong ones; they were not looked at. */
+  /** Too many logins failed, so the credentials were not checked. */
   record TooMany(Duration pause) implements Login {}
 
-  /** They could not be looked at now. */
+  /** The credentials cannot be checked right now. */
   record Busy(String why) implements Login {}
 }

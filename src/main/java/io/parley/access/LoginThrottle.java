@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Slows the guessing of passwords: per account and address, per address, and per account. After
- * some failures each further one must wait twice as long, up to a minute. Nobody is locked out for
- * ever. Memory is bounded: what failed least recently is forgotten first. Thread-safe.
+ * Slows down password guessing: per account and address, per address, and per account. After a few
+ * failures, each further failure doubles the wait, up to a minute. No lockout is permanent. Memory
+ * is bounded: the least recently used record is evicted first. Thread-safe.
  */
 final class LoginThrottle {
   private static final int KEPT = 16_384;
@@ -28,7 +28,7 @@ final class LoginThrottle {
   /** No user has a longer name. */
   private static final int MAX_CHARS = 64;
 
-  /** Whoever has one address of IPv6 has its whole network of 64 bits. */
+  /** Reduces an IPv6 address to its /64 network, because one client controls all of it. */
   static String network(String address) {
     if (address.indexOf(':') < 0 || address.indexOf('.') >= 0) {
       return address;
@@ -67,7 +67,7 @@ final class LoginThrottle {
   /** How long to wait before the next try; zero: none. */
   synchronized Duration wait(String account, String address, long nanos) {
     List<Key> keys = keys(account, address);
-    // Who guesses elsewhere does not keep an account from whoever has done nothing wrong.
+    // Guesses from elsewhere must not lock out an address that has no failures.
     if (isBlameless(keys.get(1), nanos)) {
       return Duration.ZERO;
     }
@@ -81,7 +81,7 @@ final class LoginThrottle {
     return Duration.ofNanos(max);
   }
 
-  /** Whether nothing was wrong that came from there, for a while. */
+  /** Whether the address has had no recent failed login. */
   synchronized boolean isBlameless(String address, long nanos) {
     return isBlameless(keys("", address).get(1), nanos);
   }
@@ -106,7 +106,7 @@ final class LoginThrottle {
         : Math.min(LONGEST_WAIT.toNanos(), FIRST_WAIT.toNanos() << Math.min(beyond - 1, 16));
   }
 
-  /** What was tried before does not count any more, for this account from this address. */
+  /** Clears the failures of this account from this address. */
   synchronized void succeeded(String account, String address) {
     failures.remove(keys(account, address).get(0));
   }

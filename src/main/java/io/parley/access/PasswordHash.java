@@ -11,19 +11,19 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * A password as it is kept: PBKDF2 with HMAC-SHA256 (RFC 8018, section 5.2), a salt of 16 bytes and
+ * A stored password: PBKDF2 with HMAC-SHA256 (RFC 8018, section 5.2), a salt of 16 bytes and
  * 600,000 iterations (OWASP Password Storage Cheat Sheet, 2023). Immutable.
  */
 public final class PasswordHash {
-  /** The fewest characters of a password. */
+  /** The minimum length of a password, in characters. */
   public static final int MIN_CHARS = 12;
 
-  /** The most; what is longer is no password but an attempt to keep the hashing busy. */
+  /** The maximum length. Longer input is an attempt to keep the hashing busy. */
   public static final int MAX_CHARS = 256;
 
   private static final int ITERATIONS = 600_000;
 
-  /** A file may name another number within these bounds: fewer are guessed, more hold a thread. */
+  /** Bounds for the iterations in a file. Too few make guessing easy; too many block a thread. */
   private static final int MIN_ITERATIONS = 100_000;
 
   private static final int MAX_ITERATIONS = 5_000_000;
@@ -47,8 +47,8 @@ public final class PasswordHash {
   /**
    * Hashes a password; takes some tenths of a second.
    *
-   * @throws IllegalArgumentException if it is too short or too long, or has a character that none
-   *     has; the message does not show it
+   * @throws IllegalArgumentException if it is too short or too long, or has a forbidden character;
+   *     the message does not show the password
    */
   public static PasswordHash of(String password, SecureRandom random) {
     if (!hasCharactersAlone(password)) {
@@ -65,7 +65,7 @@ public final class PasswordHash {
     return new PasswordHash(ITERATIONS, salt, derive(password, salt, ITERATIONS));
   }
 
-  /** One that no password has, and whose checking takes as long as that of any other. */
+  /** A dummy hash that matches no password but takes the usual time to check. */
   static PasswordHash none(SecureRandom random) {
     byte[] salt = new byte[SALT_BYTES];
     byte[] hash = new byte[HASH_BYTES];
@@ -77,7 +77,7 @@ public final class PasswordHash {
   /**
    * Reads what {@link #encoded} writes.
    *
-   * @throws IllegalArgumentException if it is something else; the message does not show it
+   * @throws IllegalArgumentException if the text is malformed; the message does not show it
    */
   public static PasswordHash parse(String text) {
     Matcher form = FORM.matcher(text);
@@ -116,7 +116,10 @@ public final class PasswordHash {
         && MessageDigest.isEqual(hash, derive(password, salt, iterations));
   }
 
-  /** Neither controls, of which zeros at the end would not count, nor halves of surrogate pairs. */
+  /**
+   * Whether the password is free of lone surrogates and control characters. The hash would ignore
+   * trailing zero bytes.
+   */
   private static boolean hasCharactersAlone(String password) {
     return password
         .codePoints()
@@ -124,8 +127,8 @@ public final class PasswordHash {
   }
 
   private static byte[] derive(String password, byte[] salt, int iterations) {
-    // The provider refuses an empty one, which is nobody's. Keyboards differ in how they write an é
-    // (RFC 7617, section 2.1).
+    // The provider refuses an empty password, and no user has one. Keyboards differ in how they
+    // encode an é (RFC 7617, section 2.1).
     String text = password.isEmpty() ? "\0" : Normalizer.normalize(password, Normalizer.Form.NFC);
     PBEKeySpec key = new PBEKeySpec(text.toCharArray(), salt, iterations, HASH_BYTES * 8);
     try {

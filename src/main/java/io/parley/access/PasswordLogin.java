@@ -21,28 +21,29 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Checks names and passwords. Hashing one takes some tenths of a second on purpose, so what was
- * right is remembered under a keyed hash while it is used; a user who is changed is another user,
- * and has to be checked anew. Few are hashed at once, and the same credentials once. Thread-safe.
+ * Checks user names and passwords. Hashing takes some tenths of a second on purpose, so valid
+ * credentials are cached under a keyed hash while they are in use. A changed user is checked again.
+ * Only a few hashes run at once, and calls with the same credentials share one. Thread-safe.
  */
 final class PasswordLogin {
   private static final Duration REMEMBERED = Duration.ofMinutes(10);
   private static final int MAX_REMEMBERED = 4096;
 
-  /** Half of the cores are left for calls that are already known. */
+  /** Half of the cores are left for calls with cached credentials. */
   private static final int HASHING = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
-  /**
-   * Each that waits holds a thread of the server, which has 16 of them where there are two cores.
-   */
+  /** Each waiting call holds a server thread. A server with two cores has 16. */
   private static final int MAX_WAITING = 8;
 
-  /** Different credentials of one address: it does not keep the others from being checked. */
+  /**
+   * Concurrent checks of different credentials per address, so that one address cannot block
+   * others.
+   */
   private static final int MAX_OF_NETWORK = 3;
 
   /**
-   * Credentials from where something was wrong, whoever's: the other places are for those from
-   * elsewhere, so that many who guess together do not keep them out.
+   * Concurrent checks from all addresses with recent failures. The other slots stay free, so that
+   * distributed guessing cannot lock out other callers.
    */
   private static final int MAX_OF_SUSPECTS = MAX_WAITING / 2;
 
@@ -103,7 +104,7 @@ final class PasswordLogin {
           verified.put(fingerprint, new Verified(before.user(), now));
           return accepted(before.user());
         }
-        // Whoever has been right before does not wait for those who guess.
+        // Credentials that were valid before skip the throttle.
         known = true;
       }
     }
@@ -159,7 +160,7 @@ final class PasswordLogin {
     return mine.get();
   }
 
-  /** Waits for the check of the same credentials, which others began. */
+  /** Waits for another call's check of the same credentials. */
   private Login joined(CompletableFuture<Login> other, String name, String address) {
     if (!joining.tryAcquire()) {
       return busy();
@@ -177,7 +178,7 @@ final class PasswordLogin {
     }
   }
 
-  /** Few wait at once, and each not for long. */
+  /** Runs a check, unless too many calls are already waiting. Each wait is short. */
   private Login whileWaiting(Callable<Login> check) {
     if (!waiting.tryAcquire()) {
       return busy();
@@ -198,7 +199,10 @@ final class PasswordLogin {
     }
   }
 
-  /** Whether one more may be checked for this network; to be ended in any case. */
+  /**
+   * Counts a check and returns whether the network is within its limit. Always call {@link #ends}
+   * afterwards.
+   */
   private boolean begins(String network) {
     return checking.merge(network, 1, Integer::sum) <= MAX_OF_NETWORK;
   }
@@ -220,7 +224,7 @@ final class PasswordLogin {
     } finally {
       hashing.release();
     }
-    // Whoever was changed or removed meanwhile is another user by now.
+    // Refuse a user who was changed or removed during the check.
     if (!right || users.find(name).filter(now -> now == user.get()).isEmpty()) {
       guesses.failed(name, address, nanos.getAsLong());
       return wrong();

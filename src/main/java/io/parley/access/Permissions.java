@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Which role a call needs. What is not named here needs {@link Role#ADMIN}, so that nothing is open
- * because it was forgotten.
+ * Which role a call needs. Unlisted calls need {@link Role#ADMIN}, so a forgotten path is never
+ * open.
  */
 public final class Permissions {
   private static final Set<String> READS = Set.of("GET", "HEAD");
@@ -31,7 +31,7 @@ public final class Permissions {
   private Permissions() {}
 
   /**
-   * The least role.
+   * The lowest role that may make the call.
    *
    * @param path the segments below the base of the API, decoded
    */

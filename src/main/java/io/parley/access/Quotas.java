@@ -7,15 +7,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * How much of this node one caller may take: so many calls at once, and so many a second with a
- * burst. Thread-safe.
+ * Limits each caller's concurrent calls and calls per second, with a burst. Thread-safe.
  *
- * <p>A caller's bucket is kept as the moment at which it is full again (the virtual scheduling
- * algorithm of ITU-T I.371). Whose bucket is full, and who has no call, is forgotten; so as many
- * are remembered as have called within the time that a bucket takes to fill.
+ * <p>A caller's bucket is stored as the time when it is full again (the virtual scheduling
+ * algorithm of ITU-T I.371). A caller with a full bucket and no open call is evicted. So memory
+ * grows only with the number of callers within one refill time.
  */
 public final class Quotas {
-  /** Full buckets are looked for when there are so many callers, and when they have doubled. */
+  /** Full buckets are evicted at this number of callers, and again whenever the number doubles. */
   private static final int FEW = 1024;
 
   private static final class Caller {
@@ -31,13 +30,13 @@ public final class Quotas {
 
   /**
    * @param atOnce calls that one caller may have open
-   * @param perSecond calls that refill its bucket each second; 0: as many as it likes
+   * @param perSecond calls that refill its bucket each second; 0 means no limit
    * @param burst calls that a full bucket holds
    */
   public Quotas(int atOnce, int perSecond, int burst) {
     this.atOnce = atOnce;
     this.interval = perSecond == 0 ? 0 : Duration.ofSeconds(1).toNanos() / perSecond;
-    // Calls come with times that are out of order by a little, also where there is no rate.
+    // Call times may be slightly out of order, even without a rate limit.
     this.burst = interval == 0 ? Long.MAX_VALUE : interval * burst;
   }
 
@@ -47,10 +46,10 @@ public final class Quotas {
   }
 
   /**
-   * A call begins; {@link #left} must follow when it has ended.
+   * Tries to start a call. Call {@link #left} when an admitted call ends.
    *
-   * @param nanos a clock that only goes forward, of which only differences matter
-   * @return how long to wait if it is one too many, and then it has not begun; empty: it has
+   * @param nanos the reading of a monotonic clock
+   * @return how long to wait if the call is refused; empty if it is admitted
    */
   public synchronized Optional<Duration> entered(String name, long nanos) {
     Caller caller = callers.get(name);
@@ -72,7 +71,7 @@ public final class Quotas {
     return Optional.empty();
   }
 
-  /** A call has ended. */
+  /** Records the end of a call. */
   public synchronized void left(String name, long nanos) {
     Caller caller = Objects.requireNonNull(callers.get(name), name);
     caller.calls--;
@@ -88,7 +87,7 @@ public final class Quotas {
     }
   }
 
-  /** Callers that are remembered. */
+  /** The number of tracked callers. */
   synchronized int size() {
     return callers.size();
   }

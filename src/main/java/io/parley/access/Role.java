@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** What a caller may do. */
 public enum Role {
-  /** Scrape metrics and ask how the node is. */
+  /** Scrape metrics and read the node's status. */
   MONITOR,
   /** Read everything but users and the audit. */
   READER,
@@ -15,7 +15,7 @@ public enum Role {
   /** Everything. */
   ADMIN;
 
-  /** As users, tokens and files name it, such as {@code parley-reader}. */
+  /** The role's name in user accounts, tokens and files, such as {@code parley-reader}. */
   public String label() {
     return "parley-" + name().toLowerCase(Locale.ROOT);
   }
@@ -25,7 +25,9 @@ public enum Role {
     return Arrays.stream(values()).filter(role -> role.label().equals(label)).findFirst();
   }
 
-  /** Whether who has this role may do what the other one may: each one includes those before it. */
+  /**
+   * Whether this role allows everything that the other does. Each role includes the ones before it.
+   */
   public boolean includes(Role other) {
     return compareTo(other) >= 0;
   }

@@ -38,14 +38,14 @@ import java.util.regex.Pattern;
 
 /**
  * Checks bearer tokens: JWT (RFC 7519) signed with RS256, ES256 or EdDSA by a key of the issuer's
- * set. Issuer, audience, subject and expiry are required. What was good is remembered for half a
- * minute, as the keys are, so that a key taken away is out after a minute. Thread-safe.
+ * set. Issuer, audience, subject and expiry are required. Valid tokens and keys are each cached for
+ * half a minute, so a revoked key stops working after a minute. Thread-safe.
  */
 final class TokenLogin {
   private static final Duration REMEMBERED = Duration.ofSeconds(30);
   private static final int MAX_REMEMBERED = 1024;
 
-  /** Clocks of issuer and node may differ by so much. */
+  /** The allowed clock skew between issuer and node. */
   private static final Duration SKEW = Duration.ofSeconds(30);
 
   private static final int MAX_CHARS = 16_384;
@@ -67,7 +67,7 @@ final class TokenLogin {
   private final IssuerKeys keys;
   private final DefaultJWTClaimsVerifier<SecurityContext> claims;
 
-  /** By their hashes, which are shorter. */
+  /** Valid tokens, keyed by hash to save memory. */
   private final Map<Hash, Good> good =
       new LinkedHashMap<>(64, 0.75f, true) {
         private static final long serialVersionUID = 1;
@@ -108,7 +108,7 @@ final class TokenLogin {
       }
     }
     if (!FORM.matcher(token).matches()) {
-      // The library would skip such characters, and one good token would be many.
+      // The library skips other characters, so one token would have many valid spellings.
       return new Login.Refused("token: no signed JWT");
     }
     try {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Which bearer tokens are good.
+ * Which bearer tokens are accepted.
  *
  * @param issuer who must have issued them
  * @param audience whom they must be for
@@ -18,7 +18,7 @@ import java.util.Objects;
  * @param rolesClaim the names that lead to the roles, such as {@code realm_access}, {@code roles}
  */
 public record TokenSettings(String issuer, String audience, String keys, List<String> rolesClaim) {
-  /** Refuses what is empty, and keys that come over an open network. */
+  /** Refuses missing values, and keys that would cross a network unencrypted. */
   public TokenSettings {
     Objects.requireNonNull(issuer, "issuer");
     Objects.requireNonNull(audience, "audience");
@@ -27,7 +27,7 @@ public record TokenSettings(String issuer, String audience, String keys, List<St
   }
 
   /**
-   * Keys, if they come from a file, by https, or from this machine.
+   * Checks that the keys come from a file, over https, or from this machine.
    *
    * @throws IllegalArgumentException if they do not
    */

@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * One who may log in with a password at this node. Two are the same only if they are one object: a
- * user that was changed is another one, and what the earlier one was let in for has ended.
+ * A user who may log in to this node with a password. Users are compared by identity: a change
+ * creates a new object and invalidates the logins of the old one.
  */
 public final class User {
   /** The most users that a node keeps. */
@@ -18,7 +18,7 @@ public final class User {
   private final Set<Role> roles;
   private final PasswordHash password;
 
-  /** Refuses a name that is none. */
+  /** Refuses an invalid name. */
   public User(String name, Set<Role> roles, PasswordHash password) {
     this.name = requireName(name);
     this.roles = Set.copyOf(roles);
@@ -26,9 +26,9 @@ public final class User {
   }
 
   /**
-   * The name, if it is one.
+   * Checks a user name and returns it.
    *
-   * @throws IllegalArgumentException if it is none
+   * @throws IllegalArgumentException if the name is invalid
    */
   public static String requireName(String name) {
     if (!NAME.matcher(name).matches()) {
@@ -41,17 +41,17 @@ public final class User {
     return name;
   }
 
-  /** Of letters, digits and {@code . _ @ -}. */
+  /** The name, made of letters, digits and {@code . _ @ -}. */
   public String name() {
     return name;
   }
 
-  /** What it may do; none: nothing. */
+  /** The user's roles. A user without roles may do nothing. */
   public Set<Role> roles() {
     return roles;
   }
 
-  /** Its password, as it is kept. */
+  /** The hash of the password. */
   public PasswordHash password() {
     return password;
   }

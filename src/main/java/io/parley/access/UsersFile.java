@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * Users from a file: each line a name, roles with commas between, and the password as {@link
- * PasswordHash} writes it; lines that begin with {@code #} are comments. A change takes effect
- * within seconds; a file that cannot be read leaves the users as they were, and is logged.
+ * Users from a file. Each line has a name, comma-separated roles, and a {@link PasswordHash}. Lines
+ * that begin with {@code #} are comments. A change takes effect within seconds. If the file cannot
+ * be read, the error is logged and the users stay unchanged.
  */
 public final class UsersFile implements Users {
   private static final System.Logger LOG = System.getLogger(UsersFile.class.getName());
@@ -31,7 +31,7 @@ public final class UsersFile implements Users {
   private volatile long lookedAt;
 
   /**
-   * Reads it.
+   * Reads the file.
    *
    * @throws IllegalArgumentException naming the file, the line, and what would be right
    */
@@ -81,7 +81,7 @@ public final class UsersFile implements Users {
     lookedAt = nanos.getAsLong();
   }
 
-  /** Who has not changed stays the same object. */
+  /** Parses the lines. An unchanged user stays the same object. */
   private Map<String, User> parse(List<String> lines, Map<String, User> before) {
     Map<String, User> parsed = new TreeMap<>();
     for (int i = 0; i < lines.size(); i++) {
@@ -121,7 +121,7 @@ public final class UsersFile implements Users {
     }
   }
 
-  /** Shows no word of the line: a hash in the wrong place would be in the log. */
+  /** An error that does not quote the line, because a misplaced hash would end up in the log. */
   private IllegalArgumentException wrong(int number) {
     return file.refused(
         "line %d: want a name, roles of %s with commas between, and a hash as HashPassword makes it"

@@ -14,12 +14,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Answers of calls that wait for something. JAX-RS has its own way to suspend a call; on WildFly
- * that costs as much as the commit that most calls wait for.
+ * Answers calls that wait for a result. JAX-RS can suspend a call too, but on WildFly that costs as
+ * much as the commit that most calls wait for.
  */
 @ApplicationScoped
 public class AsyncResponses {
-  /** Longer than a commit takes on a slow disk; a client that waits longer has mostly gone. */
+  /** Longer than a commit on a slow disk. Most clients have given up by then. */
   private static final Duration WAIT = Duration.ofSeconds(30);
 
   @Inject private HttpServletRequest request;
@@ -27,8 +27,8 @@ public class AsyncResponses {
   @Inject private Replication replication;
 
   /**
-   * Answers this call with what the stage ends with, or its problem, or after {@link #WAIT} with a
-   * problem. The call has to return nothing itself.
+   * Answers this call with the stage's result. Sends a problem if the stage fails or takes longer
+   * than {@link #WAIT}. The resource method must return nothing.
    */
   <T> void when(CompletionStage<T> stage, UriInfo uri, Function<T, Response> answer) {
     when(stage, uri, WAIT, answer);
@@ -36,7 +36,7 @@ public class AsyncResponses {
 
   <T> void when(
       CompletionStage<T> stage, UriInfo uri, Duration wait, Function<T, Response> answer) {
-    // Whether it is a level was looked at before the call began.
+    // The level was validated before the call began.
     Optional<ReplicationLevel> level = ReplicationLevel.of(request);
     if (level.isEmpty() || request.getMethod().equals("GET")) {
       new PendingResponse<>(stage, answer, Paths.of(uri), wait, true).keep(request);

@@ -24,7 +24,7 @@ public class AuditResource {
 
   @Inject private Node node;
 
-  /** The newest first. */
+  /** Lists audit events, newest first. */
   @GET
   public Response list(@QueryParam("limit") String limit, @QueryParam("after") String after) {
     return Responses.json(

@@ -28,11 +28,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * One line of a batch: a write, and its answer, which is that of the same write alone. Counters are
- * answered by name and value, because all else about them may be long.
+ * One line of a batch: a write and its response. The response is the same as for a single write,
+ * except that counters show only name and value, because the rest may be long.
  */
 record BatchLine<T>(Part<T> part, Response.Status status, Function<T, JsonObjectBuilder> json) {
-  /** What a refusal that waits for its turn takes, with its answer. */
+  /** The memory that a queued refusal and its response take. */
   private static final int REFUSAL_BYTES = 1000;
 
   private static final String OP = "op";
@@ -45,7 +45,9 @@ record BatchLine<T>(Part<T> part, Response.Status status, Function<T, JsonObject
   private static final List<String> OPS =
       List.of(APPEND, "increment", "decrement", "raise", "put", "delete");
 
-  /** Reads one line, which is JSON; throws a {@link RequestException} if it is no write. */
+  /**
+   * Reads one line, which is JSON; throws a {@link RequestException} if it is not a valid write.
+   */
   static BatchLine<?> read(byte[] line, Node node) {
     JsonFields fields = JsonFields.ofLine(line, "json");
     String op = fields.text(OP, "one of " + OPS).orElse("");
@@ -174,7 +176,7 @@ record BatchLine<T>(Part<T> part, Response.Status status, Function<T, JsonObject
     return new Value(mediaType.get(), value.bytes());
   }
 
-  /** In the charset that its media type says. */
+  /** Encodes the text in the charset of its media type. */
   private static Value text(JsonFields fields, String mediaType) {
     String text = fields.text("text", "text in a string").orElse("");
     Optional<Charset> known = MediaTypes.textCharset(mediaType);
@@ -184,7 +186,7 @@ record BatchLine<T>(Part<T> part, Response.Status status, Function<T, JsonObject
               .formatted(Quoted.of(mediaType)));
     }
     Charset charset = known.orElse(StandardCharsets.UTF_8);
-    // UTF-8 has no half of a surrogate pair.
+    // UTF-8 cannot encode a lone surrogate.
     if (!(charset.canEncode() && charset.newEncoder().canEncode(text))) {
       throw RequestException.invalid(
           "text: got %s, want what %s can write, as its mediaType says"
@@ -215,9 +217,7 @@ record BatchLine<T>(Part<T> part, Response.Status status, Function<T, JsonObject
                     : new Precondition.Stamps(false, Set.of(text)));
   }
 
-  /**
-   * What became of it: {@code status}, and as {@code body} what the same call alone would answer.
-   */
+  /** The line's result: the {@code status} and {@code body} that a single call would return. */
   JsonObjectBuilder answer(String instance) {
     return part.refusal()
         .map(Problems::of)

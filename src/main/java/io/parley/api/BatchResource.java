@@ -41,8 +41,8 @@ public class BatchResource {
   @Inject private AsyncResponses responses;
 
   /**
-   * Writes each line, or with {@code atomic=true} all or none. With an idempotency key: appends
-   * alone, all or none, once.
+   * Writes each line; with {@code atomic=true}, all lines or none. A batch with an idempotency key
+   * may hold only appends, and is written atomically and only once.
    */
   @POST
   public void write(
@@ -81,7 +81,7 @@ public class BatchResource {
     return "true".equals(text);
   }
 
-  /** Nothing is written if one of them is no write. */
+  /** Parses all lines first, so nothing is written if one is invalid. */
   private <T> List<T> lines(InputStream body, HttpHeaders headers, Function<byte[], T> read) {
     Settings settings = node.settings();
     int max = settings.get(Settings.MAX_LINES_BYTES);

@@ -65,7 +65,7 @@ final class CheckpointJson {
         .add("logicalTime", exact(header.logicalTime()));
   }
 
-  /** What came of a submission, and how its checkpoint stands after it. */
+  /** The result of a submission, and the checkpoint's status after it. */
   static JsonObjectBuilder submitted(HeaderCell header, CheckpointView view) {
     return Json.object()
         .add("id", header.id())

@@ -17,12 +17,12 @@ final class CheckpointPage {
   private static final char LIST = 'k';
   private static final Pattern PLACE = Pattern.compile("([0-9]{1,18}) ([A-Za-z0-9._-]{1,128})");
 
-  /** What the checkpoints of one page expect together, half a MiB of it; a page more is cheap. */
+  /** Limits the expected nodes on one page to about half a MiB. Another page is cheap. */
   private static final int MAX_NODES = 2_048;
 
   private CheckpointPage() {}
 
-  /** The place behind a checkpoint. */
+  /** The position after a checkpoint. */
   record Place(long opened, String id) {
     private static final Place FIRST = new Place(Long.MAX_VALUE, "");
 
@@ -33,7 +33,7 @@ final class CheckpointPage {
     }
   }
 
-  /** The place in a query; null: the beginning. */
+  /** Parses a cursor; null means the beginning. */
   static Place place(String after) {
     if (after == null) {
       return Place.FIRST;
@@ -50,7 +50,7 @@ final class CheckpointPage {
         LIST, "%d %s".formatted(view.checkpoint().openedAt(), view.checkpoint().id()));
   }
 
-  /** The status in a query; null: any. */
+  /** Parses a status filter; null means any status. */
   static Checkpoint.@Nullable Status status(String text) {
     if (text == null) {
       return null;
@@ -70,8 +70,8 @@ final class CheckpointPage {
   /**
    * A page.
    *
-   * @param all in their order
-   * @param status null: any
+   * @param all all checkpoints, sorted
+   * @param status null for any status
    */
   static JsonObjectBuilder of(
       List<CheckpointView> all, Checkpoint.@Nullable Status status, int limit, Place after) {

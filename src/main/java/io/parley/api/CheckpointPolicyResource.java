@@ -22,7 +22,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** When checkpoints are opened by themselves, and how long they are kept: the same on all nodes. */
+/**
+ * When automatic checkpoints open, and how long checkpoints are kept. All nodes share the policy.
+ */
 @Path("checkpoints/policy")
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
@@ -33,13 +35,13 @@ public class CheckpointPolicyResource {
 
   @Inject private AsyncResponses responses;
 
-  /** What is in force. */
+  /** Returns the current policy. */
   @GET
   public Response policy() {
     return Responses.json(CheckpointJson.policy(node.checkpoints().policy()));
   }
 
-  /** Changes what is given. */
+  /** Changes the given fields. */
   @PATCH
   public void change(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {
     JsonFields fields = RequestBody.fields(body, headers, FIELDS);
@@ -52,7 +54,9 @@ public class CheckpointPolicyResource {
         policy -> Responses.json(CheckpointJson.policy(policy)));
   }
 
-  /** As their registers hold them; {@code null} and zero are no interval. */
+  /**
+   * The changed fields as register values. An interval of {@code null} or zero means no interval.
+   */
   private static Map<Field, String> change(JsonFields fields) {
     Map<Field, String> change = new EnumMap<>(Field.class);
     if (fields.isNull("interval")) {

@@ -34,31 +34,31 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Global checkpoints: opening, looking, checking and ending them. */
+/** Opens, reads, verifies and ends global checkpoints. */
 @Path("checkpoints")
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
 public class CheckpointResource {
   private static final List<String> FIELDS = List.of("id", "expectedNodes", "timeout", "automatic");
 
-  /** Room for the ids of as many nodes as a checkpoint expects at most. */
+  /** Room for the ids of the maximum number of expected nodes. */
   private static final int MAX_OPENING_BYTES = 128 * 1024;
 
-  /** Reading large states takes minutes; who asks for it is ready to wait. */
+  /** Reading large states takes minutes, and the caller expects to wait. */
   private static final Duration VERIFICATION_WAIT = Duration.ofMinutes(10);
 
   @Inject private Node node;
 
   @Inject private AsyncResponses responses;
 
-  /** Opens one; the same once more is answered as it is. */
+  /** Opens a checkpoint. Repeating the request returns the existing checkpoint. */
   @POST
   public void open(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {
     CheckpointService.OpeningRequest opening =
         opening(RequestBody.fields(body, headers, FIELDS, MAX_OPENING_BYTES));
     boolean known =
         opening.id() != null && Checkpoint.of(node.state().checkpoints(), opening.id()).isPresent();
-    // Not inside the answer: what is injected is of the request's thread alone.
+    // Read this outside the callback: injected objects work only on the request thread.
     URI base = uri.getBaseUri();
     responses.when(
         node.checkpoints().open(opening),
@@ -103,7 +103,7 @@ public class CheckpointResource {
             CheckpointPage.place(after)));
   }
 
-  /** The one that became complete last. */
+  /** The most recently completed checkpoint. */
   @GET
   @Path("latest")
   public Response latest() {
@@ -125,7 +125,7 @@ public class CheckpointResource {
     return Responses.json(CheckpointJson.of(view));
   }
 
-  /** Hashes all of it again. */
+  /** Hashes the whole checkpoint again. */
   @POST
   @Path("{id}/verification")
   public void verify(
@@ -142,7 +142,7 @@ public class CheckpointResource {
         report -> Responses.json(CheckpointJson.report(report)));
   }
 
-  /** Aborts an open one, removes a finished one. */
+  /** Aborts an open checkpoint, or removes a finished one. */
   @DELETE
   @Path("{id}")
   public void end(@PathParam("id") String id, @Context UriInfo uri) {

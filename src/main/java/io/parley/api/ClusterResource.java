@@ -25,12 +25,15 @@ import java.util.Locale;
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
 public class ClusterResource {
-  /** Those that were written to last; a group has few that are written to, whatever it once had. */
+  /**
+   * Only the most recently written origins are shown. A cluster has few active origins, however
+   * many it once had.
+   */
   private static final int MAX_ORIGINS = 32;
 
   @Inject private Node node;
 
-  /** One look. */
+  /** Returns the current view of the cluster. */
   @GET
   public Response cluster() {
     List<OriginState> origins =

@@ -16,7 +16,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Locale;
 
-/** What happened to this node and to those that it knows. */
+/** Events of this node and its peers. */
 @Path("events")
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
@@ -25,7 +25,7 @@ public class EventResource {
 
   @Inject private Node node;
 
-  /** The newest first. */
+  /** Lists events, newest first. */
   @GET
   public Response list(@QueryParam("limit") String limit, @QueryParam("after") String after) {
     return Responses.json(

@@ -49,7 +49,7 @@ public class GossipResource {
     responses.when(node.administration().gossip(), uri, GossipResource::answer);
   }
 
-  /** Changes what is given. */
+  /** Changes the given fields. */
   @PATCH
   public void change(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {
     JsonFields fields = RequestBody.fields(body, headers, FIELDS);

@@ -28,7 +28,7 @@ import java.util.List;
 public class HistoryResource {
   @Inject private Node node;
 
-  /** One array for each figure, as charts take them; null where a step had nothing of it. */
+  /** One array per figure, ready for charts. A step without a value is null. */
   @GET
   public Response history(@QueryParam("after") String after) {
     List<History.Sample> samples = node.monitor().history().after(number(after));

@@ -19,7 +19,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 
-/** Where things are. */
+/** The index of the API. */
 @Path("")
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped

@@ -44,7 +44,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The log: appending, looking at it, and recording removals. */
+/** The log: appending, reading, and recording removals. */
 @Path("log")
 @ApplicationScoped
 public class LogResource {
@@ -65,7 +65,7 @@ public class LogResource {
   public void append(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {
     String mediaType = MediaTypes.ofBody(headers.getHeaderString(HttpHeaders.CONTENT_TYPE));
     String key = idempotencyKey(headers);
-    // Not inside the answer: what is injected is of the request's thread alone.
+    // Read this outside the callback: injected objects work only on the request thread.
     URI base = uri.getBaseUri();
     Settings settings = node.settings();
     EventLog log = node.log();
@@ -103,7 +103,7 @@ public class LogResource {
     return Paths.under(base, "log", "entries", origin.toString(), Long.toString(sequence));
   }
 
-  /** What says that it is JSON is JSON. */
+  /** Checks that a payload with a JSON media type is valid JSON. */
   static void requireJson(String mediaType, byte[] payload) {
     if (!MediaTypes.isJson(mediaType)) {
       return;
@@ -123,7 +123,7 @@ public class LogResource {
             });
   }
 
-  /** What the caller gives as key; null: nothing. */
+  /** The caller's idempotency key, or null if there is none. */
   static @Nullable String idempotencyKey(HttpHeaders headers) {
     List<String> keys = headers.getRequestHeader(IDEMPOTENCY_KEY);
     if (keys == null || keys.isEmpty()) {

@@ -48,7 +48,7 @@ public class MaximumResource {
         MaximumResource::json);
   }
 
-  /** One of them. */
+  /** One maximum. */
   @GET
   @Path("{name}")
   public Response maximum(@PathParam("name") String name) {
@@ -60,7 +60,7 @@ public class MaximumResource {
                 .orElseThrow(() -> NamedList.unknown("maximum", name))));
   }
 
-  /** Raises it to a value, if that is greater. */
+  /** Raises a maximum to the value, if the value is greater. */
   @POST
   @Path("{name}")
   public void raise(

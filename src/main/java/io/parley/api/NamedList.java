@@ -12,10 +12,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The list of one kind of named things, as its query asks for it.
+ * A query for a list of named items of one kind.
  *
  * @param letter tells the cursors of this list from those of others
- * @param prefix of the names
+ * @param prefix the prefix of the names
  * @param after the last name that the caller has seen; empty: none
  */
 record NamedList(char letter, String prefix, int limit, String after) {
@@ -30,13 +30,13 @@ record NamedList(char letter, String prefix, int limit, String after) {
         after == null ? "" : Cursor.decode(letter, after));
   }
 
-  /** The answer with this page. */
+  /** Builds the response for a page. */
   <T> Response answer(NamedPage<T> page, Function<T, JsonObjectBuilder> json) {
     return Responses.json(
         Paging.page(page.items(), page.next().map(name -> Cursor.encode(letter, name)), json));
   }
 
-  /** Why there is nothing under a name. */
+  /** The error for an unknown name. */
   static UnknownNameException unknown(String what, String name) {
     return new UnknownNameException(
         "%s: got %s, which nobody has written as far as this node knows"

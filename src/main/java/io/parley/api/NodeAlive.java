@@ -5,7 +5,9 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Liveness;
 
-/** Alive: the application answers. What a restart would not mend is a matter of readiness. */
+/**
+ * Liveness: the application responds. Problems that a restart would not fix belong to readiness.
+ */
 @Liveness
 @ApplicationScoped
 public class NodeAlive implements HealthCheck {

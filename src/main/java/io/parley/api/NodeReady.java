@@ -8,8 +8,8 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Readiness;
 
 /**
- * Ready: the database answers, the node has joined, and nothing is wrong. Why it is not, {@link
- * StatusResource} says: health is open to everybody.
+ * Ready: the database answers, the node has joined, and nothing is wrong. Health checks are public,
+ * so only {@link StatusResource} says why a node is not ready.
  */
 @Readiness
 @ApplicationScoped

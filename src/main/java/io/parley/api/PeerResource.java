@@ -64,7 +64,7 @@ public class PeerResource {
     responses.when(node.administration().peer(id), uri, peer -> Responses.json(PeerJson.of(peer)));
   }
 
-  /** Registers a peer, again if it was removed. */
+  /** Registers a peer, even if it was removed. */
   @PUT
   @Path("{node}")
   public void register(

@@ -111,7 +111,7 @@ public class RegisterResource {
         node.registers().put(name, mediaType, value, precondition), uri, RegisterResource::written);
   }
 
-  /** Writes "nothing". */
+  /** Deletes the value by writing a tombstone. */
   @DELETE
   @Path("{name}")
   @Produces(MediaType.APPLICATION_JSON)
@@ -128,7 +128,7 @@ public class RegisterResource {
     return stamped(Responses.jsonBuilder(Response.Status.OK, json(cell)), cell).build();
   }
 
-  /** What a write is answered. */
+  /** The response to a write. */
   static JsonObjectBuilder json(RegisterCell cell) {
     JsonObjectBuilder json =
         Json.object()

@@ -20,12 +20,12 @@ import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.time.Duration;
 
-/** What this node holds, as hashes, and whether its store still gives them. */
+/** The hashes of this node's replica, and whether the store still matches them. */
 @Path("replica")
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
 public class ReplicaResource {
-  /** Reading a large store takes minutes; who asks for it is ready to wait. */
+  /** Reading a large store takes minutes, and the caller expects to wait. */
   private static final Duration VERIFICATION_WAIT = Duration.ofMinutes(10);
 
   @Inject private Node node;
@@ -64,7 +64,7 @@ public class ReplicaResource {
     responses.when(node.verify(), uri, VERIFICATION_WAIT, ReplicaResource::report);
   }
 
-  /** Gives what this node stamped too far ahead timestamps of now. */
+  /** Gives current timestamps to the cells that this node stamped too far ahead. */
   @POST
   @Path("restamping")
   public void restamp(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {

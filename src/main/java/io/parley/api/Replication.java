@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 
 /**
- * Knows which nodes have a write by now: by what they say of themselves in each round of gossip.
+ * Tracks which nodes have a write, using the versions that they report in each gossip round.
  * Thread-safe.
  */
 @ApplicationScoped
@@ -33,12 +33,12 @@ public class Replication {
   private static final Duration LOOK_EVERY = Duration.ofMillis(20);
 
   /**
-   * Who has a write.
+   * The nodes that have a write.
    *
-   * @param enough whether they are as many as were asked for
+   * @param enough whether the requested number was reached
    */
   record Holders(List<String> nodes, boolean enough) {
-    /** The answer, with their names; 202 if they are too few. */
+    /** Adds the node names to the response. Sets status 202 if there are too few. */
     Response in(Response answer) {
       Response.ResponseBuilder response =
           Response.fromResponse(answer).header(ReplicationLevel.HEADER, String.join(", ", nodes));
@@ -67,13 +67,13 @@ public class Replication {
   }
 
   /**
-   * Who has all that this node has written by now: enough of them, or those whom there was time
-   * for.
+   * The nodes that have all of this node's writes so far. Completes when there are enough, or on
+   * timeout.
    */
   CompletionStage<Holders> of(ReplicationLevel level) {
     ReplicaState state = node.state();
     String self = state.current().node();
-    // All its incarnations: a repeated append may be of an earlier one.
+    // Include all incarnations: a retried append may belong to an earlier one.
     Map<Origin, Long> written = new TreeMap<>(state.version().asMap());
     written.keySet().removeIf(origin -> !origin.node().equals(self));
     Waiting one =
@@ -106,7 +106,7 @@ public class Replication {
         }
       }
     } catch (ParleyException e) {
-      // The node is stopping: what it knew is what there is to say.
+      // The node is stopping, so report the holders found so far.
       return one.holders().complete(new Holders(holders, false));
     }
     boolean enough = holders.size() >= one.level().count().applyAsInt(nodes);

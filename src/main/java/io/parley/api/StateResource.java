@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The states that nodes submit to checkpoints: taking them in, giving and proving them. */
+/** Receives, serves and proves the states that nodes submit to checkpoints. */
 @Path("checkpoints/{id}/nodes/{node}")
 @ApplicationScoped
 public class StateResource {
@@ -120,7 +120,7 @@ public class StateResource {
     return Optional.of(Hash.parse(stated.get(0)));
   }
 
-  /** The bytes. */
+  /** Returns the bytes of a state. */
   @GET
   @Path("state")
   @Produces(MediaType.APPLICATION_OCTET_STREAM)
@@ -134,7 +134,7 @@ public class StateResource {
     return states.get(AccessControl.callerOf(request).name(), id, owner, headers, Paths.of(uri));
   }
 
-  /** What a GET of all of it would be; it reads nothing. */
+  /** Returns the headers of a full GET without reading the state. */
   @HEAD
   @Path("state")
   @Produces(MediaType.APPLICATION_OCTET_STREAM)

@@ -23,8 +23,8 @@ import java.util.Optional;
 @ApplicationScoped
 public class StateResponses {
   /**
-   * States that are read at once. Each holds a thread of the server for as long as its client
-   * takes, so there are fewer than threads.
+   * The limit on concurrent state downloads. Each holds a server thread until its client is done,
+   * so the limit is below the thread count.
    */
   private static final int MAX = 8;
 
@@ -33,8 +33,8 @@ public class StateResponses {
   @Inject private Node node;
 
   /**
-   * The state, or the range that is asked for: read and checked as a whole, before there is a
-   * status that cannot be taken back.
+   * Returns the state or the requested range. Reads and verifies all of it first, because a sent
+   * status cannot be taken back.
    */
   Response get(String user, String id, String owner, HttpHeaders headers, String instance) {
     Optional<Response> known = unchanged(id, owner, headers);
@@ -54,7 +54,7 @@ public class StateResponses {
     }
   }
 
-  /** What the client has already needs nothing to be read. */
+  /** Returns 304 without reading the state if the client already has it. */
   private Optional<Response> unchanged(String id, String owner, HttpHeaders headers) {
     try (StoredState state = node.states().open(id, owner)) {
       return unchanged(headers, state.header())
@@ -100,7 +100,7 @@ public class StateResponses {
     return described(response, header).build();
   }
 
-  /** The same without the bytes, and without reading them. */
+  /** Returns only the headers, without reading the bytes. */
   Response head(String id, String owner, HttpHeaders headers) {
     try (StoredState state = node.states().open(id, owner)) {
       HeaderCell header = state.header();
@@ -108,7 +108,7 @@ public class StateResponses {
           unchanged(headers, header)
               ? Response.notModified()
               : Response.ok().type(MediaTypes.BYTES);
-      // Of what a 200 has (RFC 9110, 8.6).
+      // The length of the 200 response (RFC 9110, 8.6).
       response.header(HttpHeaders.CONTENT_LENGTH, header.size());
       return described(response, header).build();
     }
@@ -127,14 +127,14 @@ public class StateResponses {
         .header("Parley-Timestamp", Times.rfc3339(header.timestamp()));
   }
 
-  /** The range to send; empty: all of it. */
+  /** The range to send; empty for the whole state. */
   private static Optional<ByteRange> range(HttpHeaders headers, HeaderCell header) {
     List<String> asked = headers.getRequestHeader("Range");
     String condition = headers.getHeaderString("If-Range");
     if (asked == null || asked.size() != 1) {
       return Optional.empty();
     }
-    // A date, a weak tag or another one: what the client has is not part of this state.
+    // A date, a weak tag or a different tag: the client's bytes are not from this state.
     if (condition != null && !condition.strip().equals('"' + header.root().hex() + '"')) {
       return Optional.empty();
     }

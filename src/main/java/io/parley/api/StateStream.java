@@ -7,7 +7,7 @@ import jakarta.ws.rs.core.StreamingOutput;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** A state on its way to a client. For one thread; closes itself when it was written. */
+/** Streams a state to a client and then closes itself. Not thread-safe. */
 final class StateStream implements StreamingOutput, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(StateStream.class.getName());
 
@@ -27,7 +27,7 @@ final class StateStream implements StreamingOutput, AutoCloseable {
     return state.header();
   }
 
-  /** To write these bytes of it, all of which have just been read and checked. */
+  /** Reads and verifies a range, and selects it for writing. */
   StateStream checked(ByteRange sent) {
     state.check(sent.from(), sent.to());
     this.range = sent;

@@ -12,14 +12,14 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 
-/** How this node is, and why it is not ready. */
+/** This node's status, with the reasons if it is not ready. */
 @Path("status")
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
 public class StatusResource {
   @Inject private Node node;
 
-  /** What readiness follows from. */
+  /** Returns the facts that decide readiness. */
   @GET
   public Response status() {
     List<String> problems = node.problems();

@@ -31,7 +31,7 @@ record StoredBytes(String mediaType, byte[] bytes, String tag, Origin origin, lo
         entry.timestamp());
   }
 
-  /** Of a register that has a value. */
+  /** The bytes of a register that has a value. */
   static StoredBytes of(RegisterCell cell) {
     return new StoredBytes(
         Objects.requireNonNull(cell.mediaType()),
@@ -41,7 +41,7 @@ record StoredBytes(String mediaType, byte[] bytes, String tag, Origin origin, lo
         cell.timestamp());
   }
 
-  /** The answer to a read, by what it accepts and asks of the tag. */
+  /** Answers a read, honouring the Accept header and preconditions. */
   Response read(HttpHeaders headers, HttpServletRequest request) {
     String sent = sendable(mediaType);
     AcceptHeader.of(request::getAttribute).require(List.of(sent));
@@ -50,7 +50,7 @@ record StoredBytes(String mediaType, byte[] bytes, String tag, Origin origin, lo
             ? Response.notModified()
             : raw(sent, bytes);
     return response
-        // Of what a 200 has (RFC 9110, 8.6); so nobody takes a part of them for all.
+        // The length of the 200 response (RFC 9110, 8.6). It lets clients detect truncation.
         .header(HttpHeaders.CONTENT_LENGTH, bytes.length)
         .tag(new EntityTag(tag))
         .header("Parley-Origin", origin.toString())
@@ -62,7 +62,7 @@ record StoredBytes(String mediaType, byte[] bytes, String tag, Origin origin, lo
     return MediaTypes.valid(mediaType) ? mediaType : MediaTypes.BYTES;
   }
 
-  /** Stored bytes, which no browser may take for a page of this server. */
+  /** Stored bytes, which a browser must not treat as a page of this server. */
   static Response.ResponseBuilder raw(String mediaType, byte[] bytes) {
     return Response.ok(bytes, mediaType);
   }

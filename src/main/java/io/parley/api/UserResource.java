@@ -29,7 +29,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Those who may log in at this node with a password. */
+/** The users who may log in to this node with a password. */
 @Path("users")
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
@@ -75,7 +75,7 @@ public class UserResource {
                     "user: got \"%s\", which this node does not know".formatted(name)));
   }
 
-  /** Makes a user, or changes one. */
+  /** Creates or changes a user. */
   @PUT
   @Path("{name}")
   public Response put(

@@ -9,7 +9,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Refuses to watch what cannot be watched, before the stream is made and has answered 200. */
+/** Refuses an invalid watch query before the server opens the stream and answers 200. */
 @Provider
 @WatchAdmission.Required
 public class WatchAdmission implements ContainerRequestFilter {

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which counters and registers a caller wants to watch: by name, or all whose names begin so. */
+/** Which counters and registers a caller wants to watch: by name or by prefix. */
 record WatchQuery(
     Set<String> counter, Set<String> counters, Set<String> register, Set<String> registers) {
   static final String COUNTER = "counter";
@@ -16,7 +16,7 @@ record WatchQuery(
   static final String REGISTER = "register";
   static final String REGISTERS = "registers";
 
-  /** Each is looked at for every change. */
+  /** Limits names and prefixes, because every change is checked against each of them. */
   private static final int MAX = 64;
 
   /** Reads query parameters; throws a {@link RequestException} if they ask for nothing. */

@@ -26,7 +26,7 @@ import jakarta.ws.rs.sse.SseEventSink;
 import java.util.List;
 import java.util.Optional;
 
-/** Counters and registers as they are, and as they change. */
+/** Streams the current values of counters and registers, and their changes. */
 @Path("watch")
 @Produces(MediaType.SERVER_SENT_EVENTS)
 @ApplicationScoped
@@ -35,7 +35,7 @@ public class WatchResource {
 
   @Inject private EventStreams streams;
 
-  /** Sends an event for each that is there, and one whenever it has changed. */
+  /** Sends an event for each existing item, and another whenever an item changes. */
   @GET
   @EventStreamAdmission.Required
   @WatchAdmission.Required
@@ -62,7 +62,7 @@ public class WatchResource {
         AccessControl.callerOf(request));
   }
 
-  /** What a GET would be; it opens no stream. */
+  /** Returns the headers of a GET without opening a stream. */
   @HEAD
   @WatchAdmission.Required
   public Response head(

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** Counters as those who watch them see them. */
+/** Counters as watchers see them. */
 record WatchedCounters(Node node) implements Watchable {
   @Override
   public CellKind<?> kind() {

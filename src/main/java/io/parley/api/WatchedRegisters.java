@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** Registers as those who watch them see them: with their values, and deletions too. */
+/** Registers as watchers see them: with their values, and deletions too. */
 record WatchedRegisters(Node node) implements Watchable {
   @Override
   public CellKind<?> kind() {

@@ -1,11 +1,10 @@
 /**
- * The REST surface: JAX-RS resources, their JSON, and health. What all of them need is in the
- * packages below: {@code stream}, {@code guard}, {@code http}, {@code problem} and {@code text},
- * each of which may use those behind it in this list.
+ * The REST API: JAX-RS resources, their JSON, and health checks. Shared code is in the sub-packages
+ * {@code stream}, {@code guard}, {@code http}, {@code problem} and {@code text}. Each may use the
+ * ones after it in this list.
  *
- * <p>May use {@code node} and what is below it, Jakarta REST, JSON-P, CDI and MicroProfile Health.
- * JSON is read and written field by field: what a server does to bind objects differs from server
- * to server.
+ * <p>May use {@code node} and the layers below it, Jakarta REST, JSON-P, CDI and MicroProfile
+ * Health. JSON is read and written field by field, because object binding differs between servers.
  */
 @NullMarked
 package io.parley.api;

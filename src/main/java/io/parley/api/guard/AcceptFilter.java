@@ -13,8 +13,8 @@ import java.lang.reflect.Method;
 import java.util.List;
 
 /**
- * Refuses a call whose answer its client would not take, before anything happens. A call that does
- * not say what it produces looks by itself, once it knows.
+ * Refuses a call before it runs if the client would not accept the response. A method that declares
+ * no media type does this check itself, once it knows the type.
  */
 @Provider
 @Priority(Priorities.HEADER_DECORATOR)

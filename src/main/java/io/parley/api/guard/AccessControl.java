@@ -29,21 +29,21 @@ import java.util.Set;
 import java.util.function.IntConsumer;
 
 /**
- * Lets in who may make a call: the host that is asked is this server, the connection is encrypted
- * or of this machine, the caller has shown who it is, and one of its roles allows the call. All of
- * it before a body is read, and before anybody looks whether the path exists.
+ * Decides whether to admit a call. The host must be this server, and the connection must be
+ * encrypted or local. The caller must be authenticated and have a role that allows the call. These
+ * checks run before the body is read or the path is resolved.
  */
 @ApplicationScoped
 public class AccessControl {
   private static final String BASE = "/api/v1";
 
-  /** Where the caller is kept for what comes behind. */
+  /** The request attribute that holds the caller. */
   private static final String CALLER = AccessControl.class.getName() + ".caller";
 
-  /** Where it is kept that a call counts for its caller. */
+  /** The request attribute that marks a call as counted against its caller's quota. */
   private static final String COUNTED = AccessControl.class.getName() + ".counted";
 
-  /** Where the path is kept: it is asked for several times. */
+  /** The request attribute that caches the parsed path. */
   private static final String SEGMENTS = AccessControl.class.getName() + ".segments";
 
   private static final Caller ANYBODY = new Caller("", Set.of(), () -> true);
@@ -57,12 +57,12 @@ public class AccessControl {
     try {
       return node.settings().get(AccessSettings.PLAYGROUND);
     } catch (ParleyException e) {
-      // It has not started, or is stopping.
+      // The node has not started, or is stopping.
       return List.of();
     }
   }
 
-  /** Why the call is refused; empty: it is let in. */
+  /** Why the call is refused; empty if it is admitted. */
   Optional<Problem> problem(HttpServletRequest request) {
     try {
       return host(request).or(() -> proxies().problem(request)).or(() -> caller(request));
@@ -143,7 +143,7 @@ public class AccessControl {
             .with(HttpHeaders.RETRY_AFTER, seconds(pause.get().plusMillis(1))));
   }
 
-  /** What is to be run once the call has been answered: it counts no more for its caller. */
+  /** The action that releases the call's quota. Run it once the call is answered. */
   static Runnable leaving(HttpServletRequest request) {
     if (request.getAttribute(COUNTED) instanceof Quotas quotas) {
       String caller = callerOf(request).name();
@@ -152,7 +152,7 @@ public class AccessControl {
     return () -> {};
   }
 
-  /** What was refused because of who called, or how, is in the audit. */
+  /** Audits a call that was refused because of who called, or how. */
   void refused(HttpServletRequest request, Problem problem) {
     if (StoredEvent.REFUSALS.contains(problem.status()) && node.started()) {
       Caller caller = callerOf(request);
@@ -174,7 +174,7 @@ public class AccessControl {
         .orElse("");
   }
 
-  /** What is to be told the status of a call that administrators alone may make. */
+  /** A callback that audits the status of an admin-only call; empty for other calls. */
   Optional<IntConsumer> audited(HttpServletRequest request) {
     if (needed(request) != Role.ADMIN) {
       return Optional.empty();
@@ -216,7 +216,7 @@ public class AccessControl {
         .orElse(Role.ADMIN);
   }
 
-  /** Whether the answer is for administrators alone. */
+  /** Whether the response is only for administrators. */
   static boolean isConfidential(HttpServletRequest request) {
     return path(request).map(path -> Permissions.needed("GET", path)).orElse(Role.ADMIN)
         == Role.ADMIN;
@@ -232,8 +232,9 @@ public class AccessControl {
   }
 
   /**
-   * The segments below the base; empty if the path is no plain one, or lies elsewhere. An encoded
-   * slash parts segments here, so that no server can see less in it than this does.
+   * The path segments below the base; empty if the path is malformed, has dot segments, or is
+   * outside the API. An encoded slash also splits segments, so no server can find a segment that
+   * this check misses.
    */
   private static Optional<List<String>> read(HttpServletRequest request) {
     String uri = request.getRequestURI();

@@ -5,7 +5,7 @@ import jakarta.servlet.AsyncListener;
 import jakarta.servlet.ServletRequest;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Runs something once a call has been answered, however that ended. Thread-safe. */
+/** Runs an action once a call has been answered, whatever the outcome. Thread-safe. */
 public final class AnsweredListener implements AsyncListener {
   private static final String ATTRIBUTE = AnsweredListener.class.getName();
 
@@ -17,19 +17,19 @@ public final class AnsweredListener implements AsyncListener {
     this.answered = answered;
   }
 
-  /** Keeps it where {@link #of} finds it. */
+  /** Stores this listener where {@link #of} finds it. */
   void keep(ServletRequest request) {
     request.setAttribute(ATTRIBUTE, this);
   }
 
-  /** That of a call. */
+  /** The listener of a request. */
   public static AnsweredListener of(ServletRequest request) {
     return (AnsweredListener) request.getAttribute(ATTRIBUTE);
   }
 
   /**
-   * Somebody will say when the call has been answered. Without it a call ends with its first
-   * thread, for Payara does not say when one has ended whose client has gone.
+   * Promises a later call of {@link #answered()}. Otherwise a call ends with its first thread,
+   * because Payara does not report the end of a call whose client has gone.
    */
   public void later() {
     later = true;
@@ -39,7 +39,7 @@ public final class AnsweredListener implements AsyncListener {
     return later;
   }
 
-  /** The call has been answered; it may be said several times. */
+  /** Marks the call as answered. Idempotent. */
   public void answered() {
     if (done.compareAndSet(false, true)) {
       answered.run();

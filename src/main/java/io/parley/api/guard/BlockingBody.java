@@ -7,11 +7,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The body of a call whose own thread reads it: what all of them hold is bounded, and a large one
- * waits for its turn when it is whole. For one thread.
+ * A body that the request thread reads itself. All bodies share a memory limit. A large body waits
+ * for its turn once it is complete. Not thread-safe.
  */
 final class BlockingBody implements BodyObserver {
-  /** Of the 200 that Payara has. */
+  /** A share of Payara's 200 threads. */
   private static final int MAX_WAITING = 50;
 
   private final LargeCalls calls;
@@ -24,10 +24,9 @@ final class BlockingBody implements BodyObserver {
   private boolean refused;
 
   /**
-   * @param caller whose turn it is when it is large
-   * @param pieces what all bodies may hold together, in {@link BufferedBody#PIECE}s
-   * @param ended is run when no thread waits for the body or its turn any more, once or several
-   *     times
+   * @param caller the caller whose turn a large body uses
+   * @param pieces the memory limit for all bodies, in {@link BufferedBody#PIECE}s
+   * @param ended runs at least once when the thread stops waiting for the body or its turn
    */
   BlockingBody(LargeCalls calls, String caller, Semaphore pieces, Runnable ended) {
     this.ended = ended;
@@ -40,7 +39,7 @@ final class BlockingBody implements BodyObserver {
   public void arrived(int bytes) {
     length += bytes;
     int more = (int) ((length - 1) / BufferedBody.PIECE) - held;
-    // A server reads on behind a refusal, to the end of the body, and keeps nothing of it.
+    // After a refusal, the server reads the rest of the body and discards it.
     if (more > 0 && !refused) {
       if (!pieces.tryAcquire(more)) {
         refused = true;
@@ -75,7 +74,7 @@ final class BlockingBody implements BodyObserver {
     }
   }
 
-  /** The call needs it no more. */
+  /** Releases the body's memory and its turn. */
   void end() {
     ended.run();
     pieces.release(held);

@@ -26,27 +26,24 @@ import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 
 /**
- * Bodies that are still on their way when their call begins: they are taken in without a thread of
- * the server's, so that a client which is slow with one holds up nobody. What waits is bounded.
- * Thread-safe.
+ * Buffers bodies that are still arriving when their call begins. This needs no server thread, so a
+ * slow client blocks nobody. Buffer memory is bounded. Thread-safe.
  */
 @ApplicationScoped
 public class BodyBuffers {
-  /**
-   * What is submitted to a checkpoint is taken in piece by piece, by a bounded number of threads.
-   */
+  /** The path of state uploads. A bounded number of threads streams them. */
   private static final Pattern STATE = Pattern.compile(".*/checkpoints/[^/]+/nodes/[^/]+");
 
   private static final String PLACE = BodyBuffers.class.getName() + ".place";
 
   private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
-  /** An eighth of the heap: as much again is in what is made of them. */
+  /** An eighth of the heap. The parsed bodies take the same amount again. */
   private static final int SHARE = 8;
 
   /**
-   * Payara answers one or the other call that is dispatched again under load by an empty 200. There
-   * the thread of a call reads its body, and slow clients hold some of 200.
+   * Under load, Payara sometimes answers a redispatched call with an empty 200. So on Payara the
+   * request thread reads the body, and slow clients hold some of the 200 threads.
    */
   private static final boolean DISPATCHED_WELL =
       System.getProperty("com.sun.aas.instanceRoot") == null;
@@ -84,8 +81,8 @@ public class BodyBuffers {
   }
 
   /**
-   * The body of a call whose end has not come yet. Empty: the call can read it at once, has none,
-   * or takes it in piece by piece, as states are.
+   * A buffer for a body that is still arriving. Empty if the call can read its body directly, has
+   * none, or streams a state.
    */
   Optional<BufferedBody> of(HttpServletRequest request) throws IOException {
     if (!DISPATCHED_WELL || !Framing.hasBody(request) || isState(request) || !node.started()) {
@@ -107,8 +104,8 @@ public class BodyBuffers {
   }
 
   /**
-   * Why the thread of an admitted call may not wait for its body, where it has to. Empty: it may,
-   * and {@link #blocking} gives its place back.
+   * Reserves a slot if the request thread has to wait for its body. Returns a problem if the caller
+   * can get no slot. The body from {@link #blocking} releases the slot.
    */
   Optional<Problem> crowd(HttpServletRequest request) throws IOException {
     if (DISPATCHED_WELL || !Framing.hasBody(request) || isState(request) || !node.started()) {
@@ -132,7 +129,9 @@ public class BodyBuffers {
             .with(HttpHeaders.RETRY_AFTER, "1"));
   }
 
-  /** For a call whose thread reads the body; empty: it is a state, which is not kept in memory. */
+  /**
+   * Tracks a body that the request thread reads. Empty for a state, which is not kept in memory.
+   */
   Optional<BlockingBody> blocking(HttpServletRequest request) {
     Runnable whole =
         request.getAttribute(PLACE) instanceof SenderShares.Place place ? place::leave : () -> {};
@@ -142,7 +141,7 @@ public class BodyBuffers {
             new BlockingBody(large, AccessControl.callerOf(request).name(), pieces, whole));
   }
 
-  /** Why a body is refused that has no room. */
+  /** The error for a body that does not fit in the buffers. */
   static ReplicationException full() {
     return new ReplicationException(
         "body: those that are on their way fill an eighth of the heap; try again in a moment");
@@ -153,7 +152,7 @@ public class BodyBuffers {
         node.settings().get(Settings.MAX_VALUE), node.settings().get(Settings.MAX_LINES_BYTES));
   }
 
-  /** What no call takes in is refused by its length, before any of it is read. */
+  /** Refuses a body before reading it if its declared length is too large for any call. */
   Optional<Problem> problem(HttpServletRequest request) {
     long length = request.getContentLengthLong();
     return !node.started() || isState(request) || length <= max()
@@ -173,7 +172,7 @@ public class BodyBuffers {
     return !DISPATCHED_WELL && Framing.hasBody(request);
   }
 
-  /** The call has been answered: what its body still has is passed over without a thread. */
+  /** Discards the rest of an answered call's body without blocking a thread. */
   void passOver(HttpServletRequest request, HttpServletResponse response) throws IOException {
     if (!DISPATCHED_WELL || request.isAsyncStarted() || !Framing.hasBody(request)) {
       return;
@@ -182,7 +181,7 @@ public class BodyBuffers {
     if (in.isFinished()) {
       return;
     }
-    // The whole answer first: its client may wait for it, or be cut off later.
+    // Send the whole response first: the client may wait for it, or be cut off later.
     response.getOutputStream().close();
     RequestBody.passOver(in);
     if (!in.isFinished()) {

@@ -1,13 +1,13 @@
 package io.parley.api.guard;
 
-/** Is told of a body by who reads it; may throw what the call is then refused with. */
+/** Observes a body while it is read. May throw an exception to refuse the call. */
 interface BodyObserver {
-  /** For a body that nobody has to be told of. */
+  /** An observer that does nothing. */
   BodyObserver NONE = new BodyObserver() {};
 
-  /** So many bytes more have come. */
+  /** Called when more bytes have arrived. */
   default void arrived(int bytes) {}
 
-  /** It has ended; said once, before its reader knows. */
+  /** Called once at the end of the body, before the reader sees the end. */
   default void whole() {}
 }

@@ -21,24 +21,23 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One body on its way. The call goes on when it is whole, or when it is clear that it will not be:
- * then who reads it finds at its end what is wrong. Thread-safe.
+ * A body that is still arriving. The call resumes when the body is complete or has failed. After a
+ * failure, the reader gets the error at the end of the stream. Thread-safe.
  */
 final class BufferedBody implements ReadListener {
   private static final System.Logger LOG = System.getLogger(BufferedBody.class.getName());
 
-  /** What is taken of the common bound at once, bytes; the first piece of a body is free. */
+  /** The unit of the shared memory limit, in bytes. The first piece of a body is free. */
   static final int PIECE = 16 * 1024;
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   /**
-   * The server gives up a silent client by itself, after {@link #PATIENCE}; this is for one that
-   * does not.
+   * A fallback timeout, in case the server does not drop a silent client after {@link #PATIENCE}.
    */
   private static final Duration SILENCE = PATIENCE.multipliedBy(2);
 
-  /** What a reader finds behind the last byte that came. */
+  /** What a read does after the last received byte. */
   private interface End {
     int read() throws IOException;
   }
@@ -59,12 +58,12 @@ final class BufferedBody implements ReadListener {
   private @Nullable End end;
 
   /**
-   * @param max what is longer is not taken in whole: it is refused by who reads it
-   * @param pieces what all such bodies may hold together, in {@link #PIECE}s
-   * @param waiting where it is for as long as it waits for its client
-   * @param large lets it go on in its turn when it is large
-   * @param caller whose turn that is
-   * @param nanos a clock, of which only differences matter
+   * @param max the size limit; a longer body is not kept, and reading it fails
+   * @param pieces the memory limit for all bodies, in {@link #PIECE}s
+   * @param waiting holds this body while it waits for its client
+   * @param large schedules the call if the body is large
+   * @param caller the caller whose turn a large body uses
+   * @param nanos a monotonic clock
    */
   BufferedBody(
       ServletInputStream in,
@@ -82,13 +81,13 @@ final class BufferedBody implements ReadListener {
     this.turn = large.turn(caller, this::goOn, this::refuseLate);
   }
 
-  /** Begins to take it in; the call is dispatched again when that has ended. */
+  /** Starts receiving the body. The call is dispatched again when that ends. */
   void await(AsyncContext asynchronous) {
     synchronized (this) {
       call = asynchronous;
       since = nanos.getAsLong();
     }
-    // The client is given up by its pace.
+    // No timeout: the pace check drops slow clients.
     asynchronous.setTimeout(0);
     asynchronous.addListener(new AnsweredListener(this::answered));
     waiting.add(this);
@@ -104,18 +103,18 @@ final class BufferedBody implements ReadListener {
         take(piece, n);
       }
       if (isTooSlow()) {
-        // By this the server closes the connection. Before an answer it would wait for the rest.
+        // This makes the server close the connection. A response would wait for the whole body.
         throw new IOException("A client that sent " + pace + " was cut off");
       }
     }
   }
 
-  /** Or goes on for ever with what is refused. */
+  /** Whether the client is too slow, or keeps sending far beyond the limit. */
   private synchronized boolean isTooSlow() {
     return end == null && (pace.tooSlow(0) || length > 2L * max);
   }
 
-  /** What is refused is read to its end all the same, and not kept. */
+  /** Buffers received bytes. A refused body is still read to its end, but discarded. */
   private synchronized void take(byte[] piece, int n) {
     long now = nanos.getAsLong();
     pace.passed(now - since, n);
@@ -178,12 +177,12 @@ final class BufferedBody implements ReadListener {
     }
   }
 
-  /** Whether nothing has come for longer than a server bears with. */
+  /** Whether the client has been silent for too long. */
   synchronized boolean isSilent() {
     return end == null && nanos.getAsLong() - since > SILENCE.toNanos();
   }
 
-  /** Ends the call by an empty 408; a server may wait for its client meanwhile. */
+  /** Ends the call with an empty 408. The server may block on the client meanwhile. */
   void giveUp() {
     if (call != null && ends(() -> -1)) {
       complete(HttpServletResponse.SC_REQUEST_TIMEOUT);
@@ -227,7 +226,7 @@ final class BufferedBody implements ReadListener {
     }
   }
 
-  /** Whether it had not ended before. */
+  /** Records how the body ended. Returns false if it had already ended. */
   private synchronized boolean ends(End found) {
     waiting.remove(this);
     if (end != null) {
@@ -251,7 +250,10 @@ final class BufferedBody implements ReadListener {
     arrived.clear();
   }
 
-  /** What has arrived, and then how it ended; when the call goes on. */
+  /**
+   * The received bytes, followed by the end of the stream or the error. Call it after the request
+   * resumes.
+   */
   synchronized InputStream content() {
     List<InputStream> parts = new ArrayList<>();
     for (int i = 0; i < arrived.size(); i++) {

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
-/** A request whose body has been taken in before the call goes on. */
+/** A request whose body was buffered before the call resumed. */
 final class BufferedRequest extends HttpServletRequestWrapper {
   private final BufferedBody body;
   private final String uri;
@@ -22,9 +22,7 @@ final class BufferedRequest extends HttpServletRequestWrapper {
     this.url = request.getRequestURL().toString();
   }
 
-  /**
-   * As it was: of an absolute target a server knows only half when the call is dispatched again.
-   */
+  /** The original URI. After a redispatch, a server knows only part of an absolute target. */
   @Override
   public String getRequestURI() {
     return uri;

@@ -15,8 +15,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request whose body may take minutes: it is refused when who sends it is not to be let in any
- * more. Its answer may take as long, and is listened for.
+ * A request whose body may take minutes. Reading fails once the caller's login is no longer valid.
+ * The response may take as long, so a listener waits for it.
  */
 final class CallerRequest extends HttpServletRequestWrapper {
   private final Caller caller;
@@ -25,8 +25,8 @@ final class CallerRequest extends HttpServletRequestWrapper {
   private @Nullable ServletInputStream input;
 
   /**
-   * @param answered is told when the call has been answered, if that is not by its first thread
-   * @param body is told of the body while it is read
+   * @param answered notified when the call is answered asynchronously
+   * @param body observes the body while it is read
    */
   CallerRequest(
       HttpServletRequest request, Caller caller, AnsweredListener answered, BodyObserver body) {
@@ -46,7 +46,10 @@ final class CallerRequest extends HttpServletRequestWrapper {
     return heard(super.startAsync(request, response));
   }
 
-  /** Before anybody can answer it: later a server may use the request for another call. */
+  /**
+   * Adds the listener before the call can be answered. After that, the server may reuse the
+   * request.
+   */
   private AsyncContext heard(AsyncContext context) {
     context.addListener(answered);
     return context;

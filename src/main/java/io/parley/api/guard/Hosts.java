@@ -6,9 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Whose {@code Host} is served. A page of another site may have made its own name lead to this
- * server, and a browser would then take what is here for that page's own; but it sends that name.
- * An address is nobody's to make lead elsewhere.
+ * Decides which {@code Host} values are served, to prevent DNS rebinding. Another site can point
+ * its name at this server, and a browser then treats both as one origin. But the browser still
+ * sends that name. An IP address cannot be rebound.
  */
 public final class Hosts {
   private static final Pattern FORM =
@@ -19,9 +19,9 @@ public final class Hosts {
   private Hosts() {}
 
   /**
-   * Whether it is served.
+   * Whether this server serves the host.
    *
-   * @param host as the header has it; null: it was left out
+   * @param host the header's value; null if it is missing
    * @param names this server's names, in lower case
    */
   public static boolean serves(String host, Set<String> names) {

@@ -11,31 +11,33 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets calls with large bodies go on one after the other: what one of them takes of the processors
- * is enough for hundreds of small ones. The others wait without a thread, and callers take turns
- * however many calls each has. Thread-safe.
+ * Runs calls with large bodies one at a time, because each uses as much CPU as hundreds of small
+ * calls. The others wait without a thread. Callers take turns, however many calls each has.
+ * Thread-safe.
  */
 final class LargeCalls {
-  /** A body that is longer makes a large call. */
+  /** A call is large if its body is longer than this. */
   static final int BYTES = 256 * 1024;
 
-  /** Then the next one goes on beside it: its client may be slow to read the answer. */
+  /**
+   * After this time the next call starts anyway, because a client may be slow to read its response.
+   */
   static final Duration LONGEST_TURN = Duration.ofSeconds(5);
 
   static final Duration LONGEST_WAIT = Duration.ofSeconds(20);
 
   private final LongSupplier nanos;
 
-  /** By caller; whoever had a turn last is last. */
+  /** Waiting turns by caller. The most recently served caller comes last. */
   private final Map<String, ArrayDeque<Turn>> waiting = new LinkedHashMap<>();
 
   private @Nullable Turn running;
 
-  /** Who had the last turn: his next one comes after everybody else's. */
+  /** The caller who had the last turn. All other callers go first. */
   private String last = "";
 
   /**
-   * @param nanos a clock, of which only differences matter
+   * @param nanos a monotonic clock
    */
   LargeCalls(LongSupplier nanos) {
     this.nanos = nanos;
@@ -71,7 +73,7 @@ final class LargeCalls {
       goOn.run();
     }
 
-    /** The call has been answered, or its client has gone; may be said several times. */
+    /** Ends the turn when the call is answered or its client has gone. Idempotent. */
     void end() {
       Turn next = null;
       synchronized (LargeCalls.this) {
@@ -113,17 +115,17 @@ final class LargeCalls {
   }
 
   /**
-   * Neither of the two may throw.
+   * Creates a turn. Neither callback may throw.
    *
    * @param caller whose call it is
-   * @param goOn when it is the call's turn
-   * @param refuse in its place, when the call has waited for too long
+   * @param goOn runs when it is the call's turn
+   * @param refuse runs instead if the call has waited too long
    */
   Turn turn(String caller, Runnable goOn, Runnable refuse) {
     return new Turn(caller, goOn, refuse);
   }
 
-  /** Why a call is refused whose turn has not come. */
+  /** The error for a call that did not get its turn. */
   static ReplicationException late() {
     return new ReplicationException(
         "body: large requests take turns; this one waited longer than "
@@ -131,12 +133,12 @@ final class LargeCalls {
             + " s, or too many are waiting; try again later");
   }
 
-  /** How many wait. */
+  /** The number of waiting calls. */
   synchronized int waiting() {
     return waiting.values().stream().mapToInt(ArrayDeque::size).sum();
   }
 
-  /** Ends what takes too long; now and then. */
+  /** Ends waits and turns that have timed out. Call it periodically. */
   void look() {
     List<Turn> late = new ArrayList<>();
     Turn longest;

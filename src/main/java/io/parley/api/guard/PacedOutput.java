@@ -10,19 +10,19 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An answer's bytes on their way to a client, which is cut off when it takes them too slowly. A
- * client that takes nothing holds the thread that writes; so another one looks at it, and
- * interrupts it. One thread at a time writes.
+ * A response stream that cuts off a client that reads too slowly. A stalled client blocks the
+ * writing thread, so another thread checks and interrupts the writer. Only one thread writes at a
+ * time.
  */
 final class PacedOutput extends ServletOutputStream {
-  /** What waits for the client. */
+  /** An operation that may block on the client. */
   private interface Call {
     void run() throws IOException;
   }
 
   private static final System.Logger LOG = System.getLogger(PacedOutput.class.getName());
 
-  /** Who takes less while a client may take nothing is too slow. */
+  /** A client must read at least this many bytes within the stall timeout. */
   private static final int PIECE = 16 * 1024;
 
   private final ServletOutputStream out;
@@ -37,10 +37,10 @@ final class PacedOutput extends ServletOutputStream {
   private volatile boolean async;
 
   /**
-   * @param nanos a clock, of which only differences matter
-   * @param writing where it is for as long as it waits for its client
-   * @param caller whose answer it is
-   * @param welcome whether the client would be let in now
+   * @param nanos a monotonic clock
+   * @param writing holds this stream while it waits for its client
+   * @param caller the caller who gets the response
+   * @param welcome whether the caller's login is still valid
    */
   PacedOutput(
       ServletOutputStream out,
@@ -57,23 +57,20 @@ final class PacedOutput extends ServletOutputStream {
     this.welcome = welcome;
   }
 
-  /** Whose answer it is. */
+  /** The caller who gets the response. */
   String caller() {
     return caller;
   }
 
   /**
-   * For how long the client has kept the writer waiting, ns; 0: it does not now. Of an answer that
-   * holds a thread until its end, in all.
+   * How long the writer has waited for the client, in ns; 0 if it is not waiting now. For a
+   * response that holds a thread to its end, this includes earlier waits.
    */
   synchronized long waited() {
     return writer == null ? 0 : (async ? 0 : pace.waited()) + nanos.getAsLong() - since;
   }
 
-  /**
-   * Looks whether the client has kept the writer waiting for too long, or would not be let in any
-   * more; then it waits no more.
-   */
+  /** Cuts off the client if the writer has waited too long or the login is no longer valid. */
   synchronized void look() {
     if (writer != null
         && (pace.stalledOrTooSlow(nanos.getAsLong() - since) || !welcome.getAsBoolean())) {
@@ -81,7 +78,7 @@ final class PacedOutput extends ServletOutputStream {
     }
   }
 
-  /** Whoever waits for the client waits no more. */
+  /** Cuts off the client and interrupts the writer, if one is waiting. */
   synchronized void cutOff() {
     if (writer != null) {
       cut = true;
@@ -108,8 +105,8 @@ final class PacedOutput extends ServletOutputStream {
   }
 
   /**
-   * Closes the connection. A server first sends what it has buffered, and would wait for that as
-   * long as its own time-out lets it.
+   * Closes the connection without waiting. Otherwise the server would try to flush its buffer until
+   * its own timeout.
    */
   private void abandon() {
     begin();
@@ -134,7 +131,7 @@ final class PacedOutput extends ServletOutputStream {
     pace.passed(nanos.getAsLong() - since, bytes);
     cut |= pace.tooSlow(0) || !welcome.getAsBoolean();
     if (cut) {
-      // Meant for this wait alone: a database that is interrupted closes its files.
+      // The interrupt was only for this wait: an interrupted database closes its files.
       Thread.interrupted();
     }
     writer = null;
@@ -152,7 +149,7 @@ final class PacedOutput extends ServletOutputStream {
   @Override
   public void write(byte[] bytes, int from, int length) throws IOException {
     if (async) {
-      // One write for each time that it is ready; it does not wait for the client.
+      // Write only once each time the stream is ready. This write does not block.
       waiting(length, () -> out.write(bytes, from, length));
       return;
     }

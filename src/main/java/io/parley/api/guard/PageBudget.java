@@ -9,20 +9,25 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * What pages of entries may hold of the heap, all together, until their readers have taken them.
- * Whoever comes when it is spent is told to try again: a page is only a way to look. Thread-safe.
+ * Limits the heap that all pages of entries use until their clients have read them. When the budget
+ * is spent, callers are told to retry, which is safe for a read. Thread-safe.
  */
 @ApplicationScoped
 public class PageBudget {
-  /** A page ends with the entry with which its payloads reach this sum. */
+  /** A page ends with the entry that brings its payloads to this size. */
   public static final long PAGE_BYTES = 1L << 20;
 
-  /** A payload, its text, and the answer, while a page is made; and one entry beyond the sum. */
+  /**
+   * The memory factor while a page is built: payload, text and response, plus one entry over the
+   * limit.
+   */
   private static final int COST = 6;
 
   private static final int KIB = 1024;
 
-  /** An eighth of the heap: as much again is in the reader's output, the store, and other calls. */
+  /**
+   * An eighth of the heap. Output buffers, the store and other calls take the same amount again.
+   */
   private static final int SHARE = 8;
 
   private static final String HELD = PageBudget.class.getName() + ".held";
@@ -32,7 +37,7 @@ public class PageBudget {
   private final Semaphore kibibytes =
       new Semaphore((int) Math.max(making, Runtime.getRuntime().maxMemory() / SHARE / KIB));
 
-  /** A page's answer; what it holds is given back when the call has been answered. */
+  /** Builds the response for a page. Its budget is released once the call is answered. */
   public Response page(ServletRequest request, Supplier<byte[]> page) {
     if (!kibibytes.tryAcquire(making)) {
       throw new ReplicationException(
@@ -46,7 +51,7 @@ public class PageBudget {
     return Response.ok(body, MediaType.APPLICATION_JSON_TYPE).build();
   }
 
-  /** The call has been answered, whatever it was. */
+  /** Releases the budget that an answered call holds, if any. */
   void answered(ServletRequest request) {
     if (request.getAttribute(HELD) instanceof Integer held) {
       request.removeAttribute(HELD);

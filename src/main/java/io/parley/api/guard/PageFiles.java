@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The files of the page for people. They are those of the release and say nothing of this node, so
- * nobody logs in for them: it is the page that asks who is there, and the API that holds it to
- * that.
+ * The static files of the web page. They ship with the release and reveal nothing about this node,
+ * so they need no login. The page asks for credentials, and the API checks them.
  */
 final class PageFiles {
-  /** Below the application's own path. */
+  /** Relative to the context path. */
   private static final String FOLDER = "/page/";
 
   private static final Set<String> START = Set.of("", "/", "/index.html");
@@ -22,12 +21,15 @@ final class PageFiles {
 
   private PageFiles() {}
 
-  /** It runs its own scripts alone, and asks this server and those that are named alone. */
+  /**
+   * The content security policy: the page runs only its own scripts, and calls only this server and
+   * the given ones.
+   */
   static String policy(List<String> others) {
     return others.isEmpty() ? POLICY : POLICY + " " + String.join(" ", others);
   }
 
-  /** Whether one of them is asked for, and nothing is brought. */
+  /** Whether the request reads one of these files and has no body. */
   static boolean isOne(HttpServletRequest request) {
     String path = request.getRequestURI().substring(request.getContextPath().length());
     return READS.contains(request.getMethod())

@@ -23,9 +23,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The answer of a call that has returned and waits for something, mostly a commit. The thread of
- * the call waits for it a moment, because that costs less than another thread. After that the call
- * goes on without a thread, so that a store which hangs takes none from other calls.
+ * The response of a call that has returned but waits for a result, usually a commit. The request
+ * thread waits briefly, because that is cheaper than switching threads. Then the call waits without
+ * a thread, so a hanging store cannot starve other calls.
  */
 public final class PendingResponse<T> {
   private static final System.Logger LOG = System.getLogger(PendingResponse.class.getName());
@@ -35,8 +35,8 @@ public final class PendingResponse<T> {
   private static final long SOON_MILLIS = 50;
 
   /**
-   * So many threads may wait for a commit. That is fastest for a few clients; beside hundreds, the
-   * other threads are needed to take in their writes.
+   * Limits the threads that wait for a commit. Waiting is fastest with a few clients. With
+   * hundreds, the other threads must receive their writes.
    */
   private static final Semaphore WAITING =
       new Semaphore(4 * Runtime.getRuntime().availableProcessors());
@@ -48,10 +48,10 @@ public final class PendingResponse<T> {
   private final boolean soon;
 
   /**
-   * @param answer makes it of the result; what it throws is answered as a problem
+   * @param answer builds the response from the result; an exception becomes a problem
    * @param instance the path of the call
-   * @param wait after which the call is answered by a problem
-   * @param soon whether a thread may wait for it a moment, because it mostly comes within that
+   * @param wait the timeout, after which the call gets a problem
+   * @param soon whether the result usually comes fast enough for a thread to wait
    */
   public PendingResponse(
       CompletionStage<T> result,
@@ -66,12 +66,12 @@ public final class PendingResponse<T> {
     this.soon = soon;
   }
 
-  /** Has it sent once the call has returned. */
+  /** Registers this response to be sent once the call has returned. */
   public void keep(ServletRequest request) {
     request.setAttribute(ATTRIBUTE, this);
   }
 
-  /** Sends what the call waits for, if it does, and returns at the latest after a moment. */
+  /** Sends the call's pending response, if any. Waits only briefly for the result. */
   static void send(HttpServletRequest request, HttpServletResponse response, Scheduler scheduler)
       throws IOException {
     if (request.getAttribute(ATTRIBUTE) instanceof PendingResponse<?> pending) {
@@ -107,8 +107,8 @@ public final class PendingResponse<T> {
   }
 
   /**
-   * By a thread of the server's for each answer: a client that does not read holds up neither
-   * another one nor the writer.
+   * Sends each response on its own server thread, so a client that does not read blocks neither
+   * other clients nor the writer.
    */
   private void later(
       HttpServletRequest request, HttpServletResponse response, Scheduler scheduler) {
@@ -164,7 +164,7 @@ public final class PendingResponse<T> {
             .formatted(wait));
   }
 
-  /** That of a result which is there, or of its failure. */
+  /** The response for the completed result or its failure. */
   private Response response() {
     try {
       return answer.apply(result.join());

@@ -14,8 +14,9 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Sends the {@link PendingResponse}s of calls that have returned. Also of calls that went on once
- * their body was there; so it stands behind {@link RequestGuard}, and {@code web.xml} says both.
+ * Sends the {@link PendingResponse}s of calls that have returned. This includes calls that resumed
+ * after their body arrived, so the filter runs after {@link RequestGuard}. {@code web.xml}
+ * configures both.
  */
 public class PendingResponses extends HttpFilter {
   private static final long serialVersionUID = 1;

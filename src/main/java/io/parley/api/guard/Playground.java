@@ -5,8 +5,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 
 /**
- * The nodes of a cluster for learning, whose pages may call one another from a browser (Fetch
- * Standard, section 3.3, "CORS protocol"). They show who calls as always: a browser adds nothing.
+ * Lets the pages of a playground cluster call its other nodes from a browser (Fetch Standard,
+ * section 3.3, "CORS protocol"). The pages send credentials as usual; the browser adds none.
  */
 final class Playground {
   private static final String ORIGIN = "Origin";
@@ -14,7 +14,7 @@ final class Playground {
   private Playground() {}
 
   /**
-   * Whether the page of one of these nodes calls, and if so, lets it read the answer.
+   * Returns whether the call comes from one of these pages. If so, lets the page read the response.
    *
    * @param pages addresses without a path
    */
@@ -30,7 +30,7 @@ final class Playground {
     return true;
   }
 
-  /** Whether a browser only asks if it may call; answers it. */
+  /** Answers a preflight request. Returns false for any other request. */
   static boolean answered(HttpServletRequest request, HttpServletResponse response) {
     if (!request.getMethod().equals("OPTIONS")
         || request.getHeader("Access-Control-Request-Method") == null) {

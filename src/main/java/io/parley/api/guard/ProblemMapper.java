@@ -13,9 +13,7 @@ import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
 import java.io.IOException;
 
-/**
- * Answers every exception with its problem; redirects and what else is no error stay as they are.
- */
+/** Maps every exception to a problem. Redirects and other non-errors pass unchanged. */
 @Provider
 public class ProblemMapper implements ExceptionMapper<Throwable> {
 
@@ -35,7 +33,10 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
     return Problems.of(failure).response(Paths.of(uri));
   }
 
-  /** Not that of a client that waits to be asked for it: it is told at once. */
+  /**
+   * Discards the body, unless the client waits for 100 Continue. That client gets the response at
+   * once.
+   */
   private void passOverBody() {
     if (request.getHeader("Expect") != null) {
       return;
@@ -47,7 +48,7 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
     }
   }
 
-  /** Headers such as Allow are part of what the server says. */
+  /** Builds the problem and keeps the server's headers, such as Allow. */
   private Response withHeaders(Response answered, Throwable failure) {
     Response.ResponseBuilder problem = Problems.of(failure).builder(Paths.of(uri));
     answered

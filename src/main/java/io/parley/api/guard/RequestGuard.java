@@ -28,14 +28,14 @@ import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 
 /**
- * The one door to the application. Refuses calls of those who may not make them, and requests whose
- * line or headers are malformed, before the server's JAX-RS reads them: what that does with them
- * differs from server to server. {@code web.xml} has it first.
+ * The single entry point of the application. Refuses unauthorised calls and malformed request lines
+ * or headers before JAX-RS reads them, because servers handle those differently. It is the first
+ * filter in {@code web.xml}.
  */
 public class RequestGuard extends HttpFilter {
   private static final long serialVersionUID = 1;
 
-  /** What servers resolve, each at a moment of its own (RFC 3986, section 5.2.4). */
+  /** Dot segments, which servers resolve at different stages (RFC 3986, section 5.2.4). */
   private static final Set<String> DOTS = Set.of(".", "..");
 
   private static final Pattern ORIGIN = Pattern.compile("^https?://");
@@ -44,12 +44,12 @@ public class RequestGuard extends HttpFilter {
   private static final String CONTENT_TYPE = "Content-Type";
   private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
 
-  /** Of all that can be written, registers alone have a stamp to compare. */
+  /** Only register writes have a stamp to compare. */
   private static final Pattern CONDITIONAL = Pattern.compile(".*/v1/registers/[^/]+");
 
   private static final List<String> CONDITIONS = List.of("If-Match", "If-None-Match");
 
-  /** Headers whose meaning would depend on which of several somebody looks at. */
+  /** Headers that are ambiguous if repeated. */
   private static final List<String> ONCE = List.of("Host", "Origin");
 
   @Inject private transient SlowReaders readers;
@@ -116,7 +116,7 @@ public class RequestGuard extends HttpFilter {
       AnsweredListener answered)
       throws IOException, ServletException {
     Caller caller = AccessControl.callerOf(request);
-    // A stream of events is ended in good order, by those who keep it.
+    // EventStreams closes a stream cleanly when its login is no longer valid.
     boolean isStream = STREAMS.stream().anyMatch(request.getRequestURI()::endsWith);
     BooleanSupplier welcome = isStream ? () -> true : caller::isCurrent;
     Optional<IntConsumer> audit = access.audited(request);
@@ -148,7 +148,10 @@ public class RequestGuard extends HttpFilter {
     }
   }
 
-  /** Asynchronous calls have their status when they are answered, which may be by now. */
+  /**
+   * Audits the status. An asynchronous call has one only once it is answered, which may have
+   * happened already.
+   */
   private static void audit(
       IntConsumer audit, HttpServletRequest request, HttpServletResponse response) {
     Runnable answered = () -> audit.accept(response.getStatus());
@@ -240,8 +243,8 @@ public class RequestGuard extends HttpFilter {
   }
 
   /**
-   * A page of another site, open in a browser that reaches this server, must not write here: a
-   * browser names the page's origin with every request that is not a plain read.
+   * Refuses writes from a page of another site. A browser sends the page's origin with every
+   * request that is not a plain read.
    */
   private static Optional<Problem> foreignPage(HttpServletRequest request) {
     String origin = request.getHeader("Origin");

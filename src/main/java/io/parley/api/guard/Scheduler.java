@@ -11,9 +11,9 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One thread for what is due later and short: deadlines of answers, beats of streams. What is
- * cancelled is gone at once; the server's own scheduled executor keeps it, with the request and the
- * whole application, until its time has come. Thread-safe.
+ * One thread for short scheduled tasks, such as response timeouts and stream heartbeats. A
+ * cancelled task is removed at once. The server's own executor would keep it until it is due, along
+ * with the request and the whole application. Thread-safe.
  */
 @ApplicationScoped
 public class Scheduler {
@@ -28,7 +28,7 @@ public class Scheduler {
     executor = new ScheduledThreadPoolExecutor(1, this::thread);
     executor.setRemoveOnCancelPolicy(true);
     if (threads == null) {
-      // Whoever asks for it while the application ends gets a new one, without what servers give.
+      // An instance created during shutdown gets no injected resources.
       executor.shutdown();
     }
   }
@@ -44,13 +44,13 @@ public class Scheduler {
     return executor.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Runs {@code task} again and again, the first time after one period. */
+  /** Runs {@code task} periodically, the first time after one period. */
   public Future<?> every(Duration period, Runnable task) {
     return executor.scheduleAtFixedRate(
         () -> run(task), period.toMillis(), period.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** A failure would end the beat for good. */
+  /** Runs a task and logs failures, which would otherwise cancel all later runs. */
   private static void run(Runnable task) {
     try {
       task.run();

@@ -4,17 +4,17 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 
-/** What keeps a browser from doing with an answer what nobody meant. */
+/** Headers that stop a browser from misusing a response. */
 final class SecurityHeaders {
   private SecurityHeaders() {}
 
   /**
-   * @param playground the nodes that this node's page may ask beside it
+   * @param playground the other nodes that this node's page may call
    */
   static void set(
       HttpServletResponse response, HttpServletRequest request, List<String> playground) {
     boolean page = PageFiles.isOne(request);
-    // A stored payload may be a page with scripts: it runs none, loads nothing, and is in no frame.
+    // A stored payload may be HTML. It must not run scripts, load anything or be framed.
     response.setHeader(
         "Content-Security-Policy",
         page
@@ -23,8 +23,8 @@ final class SecurityHeaders {
     response.setHeader("X-Content-Type-Options", "nosniff");
     response.setHeader("Cross-Origin-Resource-Policy", "same-origin");
     response.setHeader("Referrer-Policy", "no-referrer");
-    // Not the page's files either: all releases date them alike, so no browser would notice
-    // another.
+    // Do not cache the page's files either. They have the same date in all releases, so a browser
+    // would miss an upgrade.
     if (!request.getRequestURI().startsWith(request.getContextPath() + "/api/")
         || AccessControl.isConfidential(request)) {
       response.setHeader("Cache-Control", "no-store");

@@ -5,15 +5,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The threads that wait for bodies, where a server has no other way to take them in: a caller may
- * have four times what is free then. So one who takes all he can leaves a fifth, and the next one a
- * fifth of that. Thread-safe.
+ * Shares out the threads that wait for bodies, on servers that must block to read them. A caller
+ * may hold four times the number of free threads. So one greedy caller leaves a fifth, and the next
+ * leaves a fifth of that. Thread-safe.
  *
  * <p>Source: Choudhury and Hahne, "Dynamic queue length thresholds for shared-memory packet
  * switches", 1998.
  */
 final class SenderShares {
-  /** Of the 200 threads that Payara has. */
+  /** A share of Payara's 200 threads. */
   static final int THREADS = 180;
 
   private static final int TIMES_THE_FREE = 4;
@@ -21,7 +21,7 @@ final class SenderShares {
   private final Map<String, Integer> waiting = new HashMap<>();
   private int all;
 
-  /** One thread that waits. */
+  /** The slot of one waiting thread. */
   final class Place {
     private final String caller;
     private boolean left;
@@ -30,7 +30,7 @@ final class SenderShares {
       this.caller = caller;
     }
 
-    /** It does not wait any more; may be said several times. */
+    /** Releases the slot. Idempotent. */
     void leave() {
       synchronized (SenderShares.this) {
         if (!left) {
@@ -42,7 +42,7 @@ final class SenderShares {
     }
   }
 
-  /** A place for one more thread; empty: the caller has too many. */
+  /** A slot for one more thread; empty if the caller has too many. */
   synchronized Optional<Place> enter(String caller) {
     if (waiting.getOrDefault(caller, 0) >= TIMES_THE_FREE * (THREADS - all)) {
       return Optional.empty();

@@ -3,13 +3,13 @@ package io.parley.api.guard;
 import jakarta.ws.rs.core.Application;
 import java.util.function.Supplier;
 
-/** Calls of the server from threads that are not a request's. */
+/** Calls into the server from threads other than request threads. */
 public final class ServerCalls {
   private ServerCalls() {}
 
   /**
-   * Calls the server under its own class loader: a pool thread that it starts meanwhile inherits
-   * the one that it finds, and may keep it for longer than this application is deployed.
+   * Calls the server under its own class loader. A pool thread that starts during the call inherits
+   * the current loader, and may keep it after this application is undeployed.
    */
   public static <T> T call(Supplier<T> action) {
     Thread thread = Thread.currentThread();
@@ -22,7 +22,7 @@ public final class ServerCalls {
     }
   }
 
-  /** The same without an answer. */
+  /** Like {@link #call}, without a result. */
   static void run(Runnable action) {
     var unused =
         call(

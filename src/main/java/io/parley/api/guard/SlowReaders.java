@@ -20,19 +20,21 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts off clients that take an answer too slowly: each holds a thread of the server. Thread-safe.
+ * Cuts off clients that read a response too slowly, because each holds a server thread.
+ * Thread-safe.
  */
 @ApplicationScoped
 public class SlowReaders {
   private static final Duration BEFORE_THE_START = Duration.ofSeconds(20);
   private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
-  /** On a usual network a page takes less, and a state more. */
+  /**
+   * A response is slow after this time. On a typical network a page takes less, and a state more.
+   */
   private static final long SLOW_NANOS = Duration.ofSeconds(2).toNanos();
 
   /**
-   * Responses that one caller may take for longer than that: half of the threads that a server has
-   * at least, which is 16 for each processor.
+   * The limit on slow responses per caller: half of a server's minimum of 16 threads per processor.
    */
   private static final int MAX_SLOW = 8 * Runtime.getRuntime().availableProcessors();
 
@@ -57,7 +59,9 @@ public class SlowReaders {
         .forEach((caller, slow) -> slow.stream().skip(share(caller)).forEach(PacedOutput::cutOff));
   }
 
-  /** All strangers together have less: they read the page's files, and are told who may come in. */
+  /**
+   * Anonymous callers share one smaller limit, because they get only the page's files and refusals.
+   */
   private static int share(String caller) {
     return caller.isEmpty() ? MAX_SLOW / 8 : MAX_SLOW;
   }
@@ -68,10 +72,10 @@ public class SlowReaders {
   }
 
   /**
-   * The response, whose client is watched.
+   * Wraps a response to detect a slow client.
    *
-   * @param caller who has a share of the threads that may wait; empty: a stranger
-   * @param welcome whether the client would be let in now
+   * @param caller the caller whose share of threads is used; empty if anonymous
+   * @param welcome whether the caller's login is still valid
    */
   HttpServletResponse watched(
       HttpServletResponse response, String caller, BooleanSupplier welcome) {

@@ -12,9 +12,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Closes connections, each in a thread of its own: a server may wait until the client has taken all
- * that was sent to it, which may be never. Who keeps it waiting is waited for no longer than {@link
- * #MAX_WAIT}. Each bean has one of its own, which is there until the bean has ended. Thread-safe.
+ * Closes each connection on its own thread, because a server may block until the client has read
+ * everything. The thread is interrupted after {@link #MAX_WAIT}. Each bean has its own instance,
+ * which lives as long as the bean. Thread-safe.
  */
 @Dependent
 public class StreamEnds implements Executor {
@@ -49,7 +49,7 @@ public class StreamEnds implements Executor {
     }
   }
 
-  /** The application ends, and with it whoever is still waited for. */
+  /** On shutdown, waits briefly for the closing threads and then interrupts them. */
   @PreDestroy
   public void stop() {
     long end = System.nanoTime() + MAX_WAIT.toNanos();

@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The proxies that end TLS before this server. They alone are served in clear over a network, and
- * they alone are believed when they say where a call comes from.
+ * The proxies that terminate TLS in front of this server. Only they may connect over a network
+ * without TLS. Only they are trusted to report a client's address.
  */
 record TrustedProxies(Set<InetAddress> addresses) {
   /** Each proxy appends the address of its caller. */
@@ -24,11 +24,11 @@ record TrustedProxies(Set<InetAddress> addresses) {
   private static final String IPV4 = BYTE + "(\\." + BYTE + "){3}";
   private static final String IPV6 = "[0-9A-Fa-f]{0,4}:[0-9A-Fa-f:.]{1,41}";
 
-  /** Some proxies add the port, which is another one for each connection. */
+  /** Some proxies add the port, which differs for each connection. */
   private static final Pattern FORWARDED =
       Pattern.compile("(" + IPV4 + "|\\[" + IPV6 + "]|" + IPV6 + ")(:[0-9]{1,5})?");
 
-  /** Why a connection is not served; empty: it is encrypted, of this machine, or a proxy's. */
+  /** Why a connection is refused; empty if it is encrypted, local, or from a trusted proxy. */
   Optional<Problem> problem(HttpServletRequest request) {
     if (request.isSecure()
         || address(request.getLocalAddr()).filter(InetAddress::isLoopbackAddress).isPresent()
@@ -66,7 +66,7 @@ record TrustedProxies(Set<InetAddress> addresses) {
     return !addresses.isEmpty() && address(remote).filter(addresses::contains).isPresent();
   }
 
-  /** Of an address as text, never of a name: nothing is looked up. */
+  /** Parses an IP address. The text is never a host name, so there is no DNS lookup. */
   private static Optional<InetAddress> address(String text) {
     try {
       return text == null || text.isEmpty()

@@ -8,16 +8,16 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * What still comes of a body after its call was answered. A server would wait for it, and hold a
- * thread; so it is passed over as it comes, and its client cut off if it is slow or does not stop.
+ * Discards the rest of a body after its call was answered. Otherwise the server would block a
+ * thread on it. Cuts off a client that is slow or does not stop.
  */
 final class UnwantedBody implements ReadListener {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  /** Many clients look for an answer only when they have sent their body. */
+  /** Many clients read the response only after they have sent the whole body. */
   private static final long MAX_BYTES = 64L << 20;
 
-  /** Nobody reads it, so it is one for all. */
+  /** This buffer is never read, so all calls share it. */
   private static final byte[] DISCARDED = new byte[BufferedBody.PIECE];
 
   private final ServletInputStream in;

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import org.jspecify.annotations.Nullable;
 
-/** A request of which the server's JAX-RS does not see one header. */
+/** A request that hides one header from JAX-RS. */
 final class WithoutHeader extends HttpServletRequestWrapper {
   private final String hidden;
 

@@ -1,7 +1,4 @@
-/**
- * What every call passes before it reaches a resource: who may make it, how much it may send, and
- * how slowly.
- */
+/** The checks before a call reaches a resource: access, size limits and minimum speed. */
 @NullMarked
 package io.parley.api.guard;
 

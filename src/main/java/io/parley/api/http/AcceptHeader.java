@@ -10,17 +10,17 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * What a client takes for an answer (RFC 9110, section 12.5.1).
+ * The media types that a client accepts (RFC 9110, section 12.5.1).
  *
- * @param ranges none: anything
+ * @param ranges empty if the client accepts anything
  */
 public record AcceptHeader(List<MediaRange> ranges) {
   private static final String ATTRIBUTE = AcceptHeader.class.getName();
 
   /**
-   * What was read of this request when it came in.
+   * The header that was parsed when the request arrived.
    *
-   * @param attributes the request's
+   * @param attributes the request's attributes
    */
   public static AcceptHeader of(Function<String, Object> attributes) {
     return attributes.apply(ATTRIBUTE) instanceof AcceptHeader accept
@@ -28,12 +28,12 @@ public record AcceptHeader(List<MediaRange> ranges) {
         : new AcceptHeader(List.of());
   }
 
-  /** Keeps it for who answers the request. */
+  /** Stores this header in the request's attributes. */
   public void keep(BiConsumer<String, Object> attributes) {
     attributes.accept(ATTRIBUTE, this);
   }
 
-  /** All lines as one list; empty if it is malformed. */
+  /** Parses all header lines as one list; empty if the list is malformed. */
   public static Optional<AcceptHeader> parse(List<String> lines) {
     HeaderScanner header = new HeaderScanner(String.join(",", lines));
     List<MediaRange> ranges = new ArrayList<>();

@@ -10,13 +10,13 @@ import java.util.regex.Pattern;
  * A range of a content's bytes (RFC 9110, section 14).
  *
  * @param from inclusive
- * @param to exclusive; not behind {@code from} if the content has none of the bytes that were asked
+ * @param to exclusive; at most {@code from} if the content has none of the bytes that were asked
  *     for
  */
 public record ByteRange(long from, long to) {
   private static final Pattern ONE = Pattern.compile("[ \t]*([0-9]*)-([0-9]*)[ \t]*");
 
-  /** More digits than the size of anything has. */
+  /** Enough digits for any real size. */
   private static final int MAX_DIGITS = 18;
 
   public static ByteRange all(long size) {
@@ -32,8 +32,8 @@ public record ByteRange(long from, long to) {
   }
 
   /**
-   * The one range of bytes that a header asks for; empty if it asks for another unit or for several
-   * ranges, to which the whole content is an answer too.
+   * Parses a single byte range. Empty for another unit or several ranges, where the whole content
+   * is a valid response.
    *
    * @throws RequestException if it is malformed
    */

@@ -8,8 +8,7 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The place in a list behind which to go on, as opaque text: base64url of the list's letter and the
- * key of the last item.
+ * A position in a list as opaque text: base64url of the list's letter and the key of the last item.
  */
 public final class Cursor {
   /** The longest key, a name of 200 characters, with room for its encoding. */
@@ -26,7 +25,7 @@ public final class Cursor {
   /**
    * The key in a cursor of this list.
    *
-   * @throws RequestException if {@code text} is no cursor, or one of another list
+   * @throws RequestException if {@code text} is not a cursor of this list
    */
   public static String decode(char list, String text) {
     byte[] bytes = bytes(text, MAX_CHARS);
@@ -38,9 +37,9 @@ public final class Cursor {
   }
 
   /**
-   * The same of a list whose keys are numbers.
+   * Decodes a cursor of a list with numeric keys.
    *
-   * @param text null: {@code none} is the answer
+   * @param text the cursor; if null, the result is {@code none}
    */
   public static long number(char list, @Nullable String text, long none) {
     if (text == null) {

@@ -14,22 +14,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Entity tags in requests (RFC 9110, sections 8.8.3 and 13): the tag of a register or an entry is
- * the stamp of its write, that of a state its root.
+ * Entity tags in requests (RFC 9110, sections 8.8.3 and 13). The tag of a register or an entry is
+ * its stamp. The tag of a state is its root.
  *
- * <p>Nothing has a modification date: two writes of one second would have the same, and a write
- * that arrives late an earlier one than has been read. So conditions on dates are passed over, as
- * sections 13.1.3 and 13.1.4 say.
+ * <p>Nothing has a modification date. Two writes in one second would share a date, and a late write
+ * could be older than one already read. So date conditions are ignored, as sections 13.1.3 and
+ * 13.1.4 say.
  */
 public final class EntityTags {
   private static final Pattern TAG = Pattern.compile("(W/)?\"([\\x21\\x23-\\x7e\\x80-\\xff]*+)\"");
 
-  /** Tags that a client can mean at once; each is looked at. */
+  /** Limits the tags in one header, because each is checked. */
   private static final int MAX_TAGS = 100;
 
   private EntityTags() {}
 
-  /** What a request asks of what is there. */
+  /** The preconditions of a request. */
   public static Precondition precondition(HttpHeaders headers) {
     return precondition(
         headers.getRequestHeader(HttpHeaders.IF_MATCH),
@@ -43,9 +43,9 @@ public final class EntityTags {
   }
 
   /**
-   * Whether a client that reads has this already, so that there is nothing to send.
+   * Whether the client already has this version, so there is nothing to send.
    *
-   * @throws RequestException if it asks for another one
+   * @throws RequestException if If-Match asks for a different version
    */
   public static boolean unchanged(Precondition asked, String tag) {
     if (asked.match().isPresent() && !asked.match().get().have(tag)) {
@@ -57,10 +57,9 @@ public final class EntityTags {
   }
 
   /**
-   * The tags of a list; empty: there is no such header.
+   * Parses a list of tags; empty if the header is missing.
    *
-   * @param weak whether a weak tag is as good as the strong one; if not it is kept as what no stamp
-   *     can equal
+   * @param weak whether weak tags can match; if not, they are kept in a form that equals no stamp
    */
   private static Optional<Stamps> stamps(String header, List<String> lines, boolean weak) {
     if (lines == null || lines.isEmpty()) {
@@ -91,7 +90,7 @@ public final class EntityTags {
     return tags;
   }
 
-  /** Where white space and commas from {@code at} on end. */
+  /** Skips white space and commas from {@code at}, and returns the next index. */
   private static int separated(String list, int at) {
     int end = at;
     while (end < list.length() && ", \t".indexOf(list.charAt(end)) >= 0) {

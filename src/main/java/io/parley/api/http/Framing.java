@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where a request's body ends (RFC 9112, section 6.3). Who stands before this server must not read
- * another body from the same bytes than it does, so what is in doubt is refused, and its connection
- * closed.
+ * Where a request's body ends (RFC 9112, section 6.3). A proxy and this server must agree on that.
+ * So an ambiguous request is refused, and its connection is closed.
  */
 public final class Framing {
   private static final String CODINGS = "Transfer-Encoding";
@@ -23,22 +22,22 @@ public final class Framing {
   private Framing() {}
 
   /**
-   * Whether what is read behind this request's head never ends, even if there is no body. Payara
-   * does so where a client offers another protocol, and closes the connection behind the answer;
-   * Java's own client offers HTTP/2 on each new connection.
+   * Whether the request's input stream never ends, even without a body. This happens on Payara when
+   * a client offers another protocol. Payara then closes the connection after the response. Java's
+   * own client offers HTTP/2 on each new connection.
    */
   public static boolean isEndless(HttpServletRequest request) {
     return PAYARA && request.getHeader(UPGRADE) != null;
   }
 
-  /** Whether its head announces a body, be it an empty one in chunks. */
+  /** Whether the headers announce a body, even an empty chunked one. */
   public static boolean hasBody(HttpServletRequest request) {
     return request.getContentLengthLong() > 0 || request.getHeader(CODINGS) != null;
   }
 
   /**
-   * Whether nothing may come behind this request on its connection. Servers read some chunk sizes
-   * that are none as 0, and what follows as another request: who stands before them may see a body.
+   * Whether this must be the last request on its connection. Servers read some invalid chunk sizes
+   * as 0 and the rest as another request, while a proxy may see a body.
    */
   public static boolean isLast(HttpServletRequest request) {
     return request.getHeader(CODINGS) != null || isEndless(request);

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /**
  * Reads a header's text from left to right, by the rules that headers share (RFC 9110, section
- * 5.6). For one thread.
+ * 5.6). Not thread-safe.
  */
 final class HeaderScanner {
   private static final String TOKEN_SIGNS = "!#$%&'*+-.^_`|~";
@@ -23,14 +23,14 @@ final class HeaderScanner {
     return at == text.length();
   }
 
-  /** Passes over white space. */
+  /** Skips white space. */
   void space() {
     while (!atEnd() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) {
       at++;
     }
   }
 
-  /** Passes over white space and the commas between the elements of a list, empty ones too. */
+  /** Skips white space and the commas between the elements of a list, empty ones too. */
   void listSpace() {
     space();
     while (take(',')) {
@@ -38,7 +38,7 @@ final class HeaderScanner {
     }
   }
 
-  /** Whether this is the next character; then it is passed. */
+  /** Consumes the next character if it matches, and returns whether it did. */
   boolean take(char wanted) {
     if (atEnd() || text.charAt(at) != wanted) {
       return false;
@@ -64,8 +64,8 @@ final class HeaderScanner {
   }
 
   /**
-   * Parameters up to the end of the element, names in lower case; a quoted value without its
-   * quotes. Of one that is given twice the first counts.
+   * Reads parameters up to the end of the element. Lower-cases names and unquotes values. If a name
+   * repeats, the first value wins.
    */
   Map<String, String> parameters() throws ParseException {
     Map<String, String> parameters = new LinkedHashMap<>();
@@ -105,7 +105,7 @@ final class HeaderScanner {
     return (c < ' ' && c != '\t') || c == 0x7f;
   }
 
-  /** What is here is the end of an element of a list. */
+  /** Checks that a list element ends here. */
   void endOfElement() throws ParseException {
     space();
     if (!atEnd() && text.charAt(at) != ',') {

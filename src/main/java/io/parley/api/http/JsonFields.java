@@ -22,16 +22,18 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The fields of a request's JSON object, read strictly: nothing unknown, nothing twice, nothing
- * nested but arrays of single values, nothing behind it.
+ * The fields of a request's JSON object. Refuses unknown fields, duplicates, trailing content, and
+ * any nesting except arrays of single values.
  *
- * <p>All errors are {@link RequestException}s that name the field, what was got and what would have
- * been right.
+ * <p>All errors are {@link RequestException}s that name the field, the actual value and the
+ * expected one.
  */
 public final class JsonFields {
   private static final Pattern WHOLE = Pattern.compile("0|-?[1-9][0-9]{0,18}");
 
-  /** More than any call takes: each costs some eighty bytes, and may be written with two. */
+  /**
+   * More than any call needs. A value takes about eighty bytes of heap, but as few as two of input.
+   */
   private static final int MAX_VALUES = 4096;
 
   /** More than any number that fits a long needs, however it is written. */
@@ -79,10 +81,9 @@ public final class JsonFields {
   }
 
   /**
-   * Reads the object of a line that is known to be JSON. Which fields it may have is asked by
-   * {@link #requireOnly}.
+   * Reads the object in a line of valid JSON. Use {@link #requireOnly} to check its field names.
    *
-   * @param raw a field that may hold anything, and is given by {@link #raw} alone
+   * @param raw a field that may hold any JSON; read it only with {@link #raw}
    */
   public static JsonFields ofLine(byte[] line, String raw) {
     return read(new String(line, StandardCharsets.UTF_8), raw, "got no JSON object, want one");
@@ -119,7 +120,7 @@ public final class JsonFields {
     return new Value(type, text);
   }
 
-  /** Refuses other fields than these. */
+  /** Refuses all fields except these. */
   public void requireOnly(List<String> known) {
     for (String name : values.keySet()) {
       if (!known.contains(name)) {
@@ -194,7 +195,7 @@ public final class JsonFields {
   }
 
   /**
-   * A whole number in [least, most], written as a JSON number or, so that no client rounds it, as a
+   * A whole number in [least, max], written as a JSON number or, so that no client rounds it, as a
    * string of digits.
    */
   public Optional<Long> whole(String name, long least, long max) {
@@ -232,7 +233,7 @@ public final class JsonFields {
         "%s: got %s, want a whole number from %d to %d".formatted(name, value.shown(), least, max));
   }
 
-  /** Text. */
+  /** A string field. */
   public Optional<String> text(String name, String want) {
     Value value = values.get(name);
     if (value == null) {
@@ -244,7 +245,7 @@ public final class JsonFields {
     return Optional.of(value.text());
   }
 
-  /** Text that no message shows. */
+  /** A string field that error messages never show. */
   public Optional<String> secret(String name) {
     Value value = values.get(name);
     if (value != null && value.type() != JsonParser.Event.VALUE_STRING) {
@@ -253,7 +254,7 @@ public final class JsonFields {
     return Optional.ofNullable(value).map(Value::text);
   }
 
-  /** An array of texts. */
+  /** An array of strings. */
   public Optional<List<String>> texts(String name, String want) {
     Value value = values.get(name);
     if (value == null) {
@@ -272,7 +273,7 @@ public final class JsonFields {
     return Optional.of(value.items().stream().map(Value::text).toList());
   }
 
-  /** An ISO 8601 duration. Of whole microseconds, because no finer one is kept anywhere. */
+  /** An ISO 8601 duration in whole microseconds, the finest unit that is stored. */
   public Optional<Duration> duration(String name) {
     return text(name, "an ISO 8601 duration in a string").map(text -> duration(name, text));
   }

@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
 
 /**
  * A request's body that is refused while it is read: when it is over its limit, when it stops
- * before it is whole, and when it comes so slowly that it would hold a thread for ever. For one
- * thread.
+ * before it is whole, and when it comes so slowly that it would hold a thread for ever. Not
+ * thread-safe.
  */
 public final class LimitedBody extends InputStream {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -23,7 +23,7 @@ public final class LimitedBody extends InputStream {
 
   /**
    * @param setting the limit's name, for the message
-   * @param nanos a clock, of which only differences matter
+   * @param nanos a monotonic clock
    */
   LimitedBody(InputStream body, int limit, String setting, LongSupplier nanos) {
     this.body = body;
@@ -47,7 +47,7 @@ public final class LimitedBody extends InputStream {
   public int read(byte[] target, int from, int length) {
     long before = nanos.getAsLong();
     int n = next(target, from, length);
-    // Only what the client takes: the store's own pauses are not its fault.
+    // Count only the wait for the client, not the store's pauses.
     pace.passed(nanos.getAsLong() - before, Math.max(0, n));
     read += Math.max(0, n);
     if (read > limit) {

@@ -9,18 +9,17 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Splits newline-delimited JSON: one JSON text a line, each line ended by LF or CR LF, the last one
- * by nothing too. An empty line is an error, as is any line that is not JSON; errors number lines
- * from 1.
+ * Splits newline-delimited JSON, with one JSON text per line. Lines end with LF or CR LF; the last
+ * ending is optional. Empty lines and invalid JSON are errors. Messages number lines from 1.
  */
 public final class Lines {
   private Lines() {}
 
   /**
-   * The lines without their ends.
+   * The lines without their endings.
    *
-   * @param maxLines at most so many
-   * @param maxBytes of one line
+   * @param maxLines the maximum number of lines
+   * @param maxBytes the maximum length of a line
    */
   public static List<byte[]> split(byte[] body, int maxLines, int maxBytes) {
     List<byte[]> lines = new ArrayList<>();

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Media types that a client takes (RFC 9110, section 12.5.1).
+ * Media types that a client accepts (RFC 9110, section 12.5.1).
  *
  * @param type in lower case; a star is any
  * @param subtype in lower case; a star is any
@@ -17,7 +17,7 @@ record MediaRange(String type, String subtype, Map<String, String> parameters, b
   private static final String ANY = "*";
   private static final String WEIGHT = "q";
 
-  /** The last form is not the RFC's, but that of Java's own client. */
+  /** The last form is not in the RFC, but Java's own client sends it. */
   private static final String WEIGHTS = "1(\\.0{0,3})?|0(\\.[0-9]{0,3})?|\\.[0-9]{1,3}";
 
   /** Reads one range with its weight, up to a comma or the end. */
@@ -36,8 +36,8 @@ record MediaRange(String type, String subtype, Map<String, String> parameters, b
   }
 
   /**
-   * Reads what stands without a weight, up to a comma or the end. A lone star is any type: Java's
-   * own client sends it.
+   * Reads a range without interpreting its weight, up to a comma or the end. A lone star is any
+   * type: Java's own client sends it.
    */
   static MediaRange readType(HeaderScanner header) throws ParseException {
     String type = header.token().toLowerCase(Locale.ROOT);
@@ -52,11 +52,12 @@ record MediaRange(String type, String subtype, Map<String, String> parameters, b
   }
 
   /**
-   * How exactly it means a media type; the most exact range decides. Negative: not at all.
+   * How closely this range matches a media type; negative if it does not match. The closest range
+   * decides.
    *
-   * <p>Parameters that the type does not have narrow a range that is wanted only when nothing else
-   * is said of the type, because clients name a charset for types that have none. They never widen
-   * what is refused.
+   * <p>An accepted range still matches, at a lower rank, if the type lacks its parameters, because
+   * clients name a charset for types that have none. A refused range matches only if all its
+   * parameters do.
    */
   int precision(MediaRange mediaType) {
     boolean held =

@@ -19,8 +19,7 @@ public final class MediaTypes {
   static final String MERGE_PATCH = "application/merge-patch+json";
   public static final String BYTES = "application/octet-stream";
 
-  // Every quantifier is possessive: what a client sends must not make the matcher try again and
-  // again.
+  // Every quantifier is possessive, so that client input cannot cause backtracking.
   private static final String TOKEN = "[!#$%&'*+.^_`|~0-9A-Za-z-]++";
   private static final String QUOTED =
       "\"(?:[^\"\\\\\\x00-\\x1f\\x7f-\\uffff]|\\\\[\\x20-\\x7e])*+\"";
@@ -78,8 +77,8 @@ public final class MediaTypes {
   }
 
   /**
-   * The charset of a kind of text; empty if it is none, or its charset is not known here. JSON is
-   * UTF-8 whatever a parameter says (RFC 8259, sections 8.1 and 11).
+   * The charset of a text media type; empty for other types and unknown charsets. JSON is UTF-8
+   * whatever a parameter says (RFC 8259, sections 8.1 and 11).
    */
   public static Optional<Charset> textCharset(String mediaType) {
     String essence = essence(mediaType);

@@ -13,7 +13,7 @@ public final class Names {
     return check("name", name, 1);
   }
 
-  /** A prefix to look for; null or empty: all. */
+  /** Checks a prefix. Null or empty matches all names. */
   public static String prefix(@Nullable String prefix) {
     return prefix == null ? "" : check("prefix", prefix, 0);
   }

@@ -3,8 +3,8 @@ package io.parley.api.http;
 import java.time.Duration;
 
 /**
- * How slow a client may be with bytes that it sends or takes: it may keep this node waiting for so
- * long in all, and then for as long as the bytes would take on a slow line. Not thread-safe.
+ * The minimum speed at which a client must send or read. The node waits for a grace period plus the
+ * time that the bytes would take on a slow link. Not thread-safe.
  */
 public final class Pace {
   /** Slower than any network on which anybody sends states. */
@@ -22,10 +22,10 @@ public final class Pace {
     this.patienceNanos = patience.toNanos();
   }
 
-  /** Some bytes have come through after some waiting. */
+  /** Records a wait and the bytes transferred during it. */
   public void passed(long nanos, long count) {
     if (waited > 2 * patienceNanos && !tooSlow(0)) {
-      // What went fast is no credit for going slowly for hours.
+      // A fast start must not earn credit for hours of slow transfer.
       waited = 0;
       bytes = 0;
     }
@@ -33,14 +33,14 @@ public final class Pace {
     bytes += count;
   }
 
-  /** For how long it has kept this node waiting, ns; what was long ago is not counted. */
+  /** How long the client has recently kept this node waiting, in ns. */
   public long waited() {
     return waited;
   }
 
-  /** Whether it is too slow, when it has kept this node waiting for some time more. */
+  /** Whether the client is too slow after this additional wait. */
   public boolean tooSlow(long nanos) {
-    // No line is so fast that more bytes came through in the time that a long has nanoseconds for.
+    // Cap the bytes so that the allowed nanoseconds fit in a long.
     long counted = Math.min(bytes, MAX_BYTES);
     long allowed =
         counted / MIN_BYTES_PER_SECOND * SECOND
@@ -49,8 +49,8 @@ public final class Pace {
   }
 
   /**
-   * The same, and whether nothing has come through in this time alone: of what went fast before it
-   * has no credit for that.
+   * Like {@link #tooSlow}, but also true if this one wait exceeds the grace period. Earlier speed
+   * does not excuse a stall.
    */
   public boolean stalledOrTooSlow(long nanos) {
     return nanos > patienceNanos || tooSlow(nanos);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Paging {
   static final int DEFAULT_LIMIT = 100;
 
-  /** Keeps one answer's memory and time small; a page more is cheap. */
+  /** Keeps one answer's memory and time small; another page is cheap. */
   static final int MAX = 1000;
 
   private Paging() {}
@@ -36,10 +36,10 @@ public final class Paging {
     return limit;
   }
 
-  /** Reads numbered items from the newest on. */
+  /** Reads numbered items, newest first. */
   @FunctionalInterface
   public interface Numbered<T> {
-    /** Those with a number below {@code before}, at most so many. */
+    /** Reads at most {@code max} items with a number below {@code before}. */
     List<T> read(long before, int max);
   }
 
@@ -67,8 +67,8 @@ public final class Paging {
   /**
    * A page of these items.
    *
-   * @param next the cursor behind an item
-   * @param more whether there are more behind the last of them
+   * @param next the cursor after an item
+   * @param more whether there are more after the last of them
    */
   public static <T> JsonObjectBuilder page(
       List<T> shown, boolean more, Function<T, JsonObjectBuilder> json, Function<T, String> next) {
@@ -81,7 +81,7 @@ public final class Paging {
   /**
    * A page of these items.
    *
-   * @param next the cursor with which one goes on; empty: there are no more
+   * @param next the cursor of the next page; empty on the last page
    */
   public static <T> JsonObjectBuilder page(
       List<T> shown, Optional<String> next, Function<T, JsonObjectBuilder> json) {

@@ -5,7 +5,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** Paths of requests and of what is stored. */
+/** Paths of requests and of stored resources. */
 public final class Paths {
   private Paths() {}
 

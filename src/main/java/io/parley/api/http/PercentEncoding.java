@@ -6,10 +6,10 @@ import java.util.Optional;
 
 /** Percent-encoding in a path or a query (RFC 3986, sections 2.1, 3.3 and 3.4). */
 public final class PercentEncoding {
-  /** What stands raw in a path, beside letters and digits. */
+  /** The characters that a path may hold unencoded, besides letters and digits. */
   private static final String PATH_SIGNS = "-._~!$&'()*+,;=:@/%";
 
-  /** Brackets need not: everybody sends them raw, and every server takes them. */
+  /** A query may also hold brackets: clients send them unencoded, and every server accepts them. */
   private static final String QUERY_SIGNS = PATH_SIGNS + "?[]";
 
   private PercentEncoding() {}
@@ -22,14 +22,14 @@ public final class PercentEncoding {
     return wellFormed(query, QUERY_SIGNS);
   }
 
-  /** Whether nothing stands raw in it that must be encoded, and what is encoded is UTF-8. */
+  /** Whether all characters that need encoding are encoded, as UTF-8. */
   private static boolean wellFormed(String text, String signs) {
     return text.chars()
             .allMatch(c -> c < 0x80 && (Character.isLetterOrDigit(c) || signs.indexOf(c) >= 0))
         && decoded(text).isPresent();
   }
 
-  /** Decoded; empty if a percent sign begins no byte, or the encoded bytes are not UTF-8. */
+  /** Decodes the text; empty if an escape is malformed or the bytes are not UTF-8. */
   public static Optional<String> decoded(String text) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     for (int i = 0; i < text.length(); i++) {

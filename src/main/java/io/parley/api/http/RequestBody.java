@@ -9,20 +9,20 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** Reads a request's body with a bound: what is over it is refused while it is read. */
+/** Reads a request's body, and refuses it as soon as it exceeds a limit. */
 public final class RequestBody {
   /** A body of a few fields needs no more. */
   private static final int MAX_FIELDS_BYTES = 64 * 1024;
 
   private static final int CHUNK = 16 * 1024;
 
-  /** More than a server takes in of a body before somebody asks for it. */
+  /** More than a server buffers before the application reads the body. */
   private static final int MAX_BUFFERED_BYTES = 256 * 1024;
 
   private RequestBody() {}
 
   /**
-   * Reads all of it.
+   * Reads the whole body.
    *
    * @param setting the limit's name, for the message
    */
@@ -36,8 +36,7 @@ public final class RequestBody {
   }
 
   /**
-   * The body to be read as it comes; what is wrong with it is a {@link RequestException} from a
-   * read.
+   * The body as a stream. Reads report errors as a {@link RequestException}.
    *
    * @param setting the limit's name, for the message
    */
@@ -74,9 +73,9 @@ public final class RequestBody {
   }
 
   /**
-   * Reads what a server may have taken in of a body already: Undertow fails on what it has buffered
-   * and nobody has read. What is behind it, the server drops by itself. Waits for nothing: a client
-   * that is slow with a body that is refused holds no thread.
+   * Discards the buffered part of a body, because Undertow fails on unread buffered bytes. The
+   * server drops the rest itself. Never blocks, so a slow client with a refused body holds no
+   * thread.
    */
   public static void passOver(InputStream body) throws IOException {
     byte[] chunk = new byte[CHUNK];
@@ -86,7 +85,7 @@ public final class RequestBody {
     }
   }
 
-  /** Reads the body of a call that takes none; {@code {}} is none. */
+  /** Checks that the body is empty or {@code {}}. */
   public static void none(InputStream body, HttpHeaders headers) {
     fields(body, headers, List.of());
   }

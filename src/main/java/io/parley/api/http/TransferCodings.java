@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The transfer codings of a request's body (RFC 9112, sections 6.1 and 6.3). Servers take any of
- * them for "chunked"; whoever stands before them may read another body from the same bytes.
+ * The transfer codings of a request's body (RFC 9112, sections 6.1 and 6.3). Servers treat any
+ * coding as "chunked", so a proxy may read a different body from the same bytes.
  */
 final class TransferCodings {
   private static final String CHUNKED = "chunked";
@@ -23,7 +23,7 @@ final class TransferCodings {
     UNKNOWN
   }
 
-  /** Judges all lines of the header as one list; none: there are no codings. */
+  /** Checks all header lines as one list. No lines means no codings. */
   static Verdict of(List<String> lines) {
     List<String> codings;
     try {

@@ -1,4 +1,4 @@
-/** What a request says: its headers, path, query and body, read by the letter of the RFCs. */
+/** Parses a request's headers, path, query and body strictly by the RFCs. */
 @NullMarked
 package io.parley.api.http;
 

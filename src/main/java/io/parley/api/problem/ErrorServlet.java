@@ -7,7 +7,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/** The error page of the whole application: what the server refuses by itself is a problem too. */
+/** The application's error page. Turns the server's own errors into problems. */
 @WebServlet(urlPatterns = ErrorServlet.PATH, asyncSupported = true)
 public class ErrorServlet extends HttpServlet {
   private static final long serialVersionUID = 1;
@@ -22,7 +22,7 @@ public class ErrorServlet extends HttpServlet {
     try {
       answer(request, response);
     } catch (IOException e) {
-      // Nobody is left to be told: the client is gone.
+      // The client has gone.
       LOG.log(System.Logger.Level.DEBUG, "A problem was not sent", e);
     }
   }

@@ -12,24 +12,24 @@ import java.util.TreeMap;
  *
  * @param type the type's URI
  * @param detail names the offending value and what would have been right
- * @param headers what the answer says beside its body
+ * @param headers extra response headers
  */
 public record Problem(
     String type, String title, int status, String detail, Map<String, String> headers) {
   /** The media type of a problem's JSON. */
   static final String MEDIA_TYPE = "application/problem+json";
 
-  /** When a client may try again what this node cannot do now, seconds. */
+  /** How many seconds a client should wait before it retries after a 503. */
   static final String RETRY_AFTER = "1";
 
-  /** Whoever sends a long path need not get it back. */
+  /** Longer paths are truncated in the response. */
   private static final int MAX_INSTANCE_CHARS = 1000;
 
   public static Problem of(ProblemKind kind, String detail) {
     return new Problem(kind.type(), kind.title(), kind.status(), detail, Map.of());
   }
 
-  /** The same with another header. */
+  /** A copy with one more header. */
   public Problem with(String header, String value) {
     Map<String, String> all = new TreeMap<>(headers);
     all.put(header, value);
@@ -37,7 +37,7 @@ public record Problem(
   }
 
   /**
-   * The answer.
+   * Builds the response.
    *
    * @param instance the path of the request
    */
@@ -55,7 +55,7 @@ public record Problem(
     return response;
   }
 
-  /** Whether the answer is to say when to try again, and nothing else does. */
+  /** Whether the response needs the default Retry-After header. */
   boolean retryAfter() {
     return status == Response.Status.SERVICE_UNAVAILABLE.getStatusCode()
         && !headers.containsKey(HttpHeaders.RETRY_AFTER);
@@ -79,7 +79,7 @@ public record Problem(
                 : instance.substring(0, MAX_INSTANCE_CHARS) + "…");
   }
 
-  /** The same, said of a part of the request. */
+  /** A copy whose detail names a part of the request. */
   Problem of(String part) {
     return new Problem(type, title, status, part + ": " + detail, headers);
   }

@@ -24,13 +24,13 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Which problem an exception is. */
+/** Maps exceptions to problems. */
 public final class Problems {
   private static final System.Logger LOG = System.getLogger(Problems.class.getName());
 
   private static final long LOG_EVERY_NANOS = Duration.ofMinutes(1).toNanos();
 
-  /** While a database is away all calls fail alike: one a minute tells why. */
+  /** While the database is down, all calls fail alike. Only one a minute logs a warning. */
   private static final AtomicLong STORE_LOGGED =
       new AtomicLong(System.nanoTime() - LOG_EVERY_NANOS);
 
@@ -99,7 +99,7 @@ public final class Problems {
     return ProblemKind.INTERNAL;
   }
 
-  /** What the server itself answers before a call reaches us. */
+  /** The problem for a response that the server made before the call reached a resource. */
   private static Problem of(Response response) {
     if (response.getStatus() == 405) {
       return Problem.of(
@@ -109,10 +109,7 @@ public final class Problems {
     return of(response.getStatus());
   }
 
-  /**
-   * The methods that a 405 allows; where there is GET there is HEAD, also if a server leaves it
-   * out.
-   */
+  /** The methods that a 405 allows. GET implies HEAD, even if a server leaves it out. */
   public static SortedSet<String> allowed(Response response) {
     SortedSet<String> methods = new TreeSet<>(response.getAllowedMethods());
     if (methods.contains(HttpMethod.GET)) {
@@ -121,7 +118,7 @@ public final class Problems {
     return methods;
   }
 
-  /** What a server has answered by itself. */
+  /** The problem for a status that the server set itself. */
   public static Problem of(int status) {
     return switch (status) {
       case 400 ->

@@ -1,12 +1,12 @@
 package io.parley.api.problem;
 
-/** A request that is refused here, before anything below has seen it. */
+/** A request that the API refuses before any lower layer sees it. */
 public final class RequestException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   private final ProblemKind kind;
 
-  /** With a detail that names the offending value and what would have been right. */
+  /** Takes a detail that names the offending value and the expected one. */
   public RequestException(ProblemKind kind, String detail) {
     super(detail);
     this.kind = kind;

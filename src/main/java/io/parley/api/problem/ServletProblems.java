@@ -3,7 +3,7 @@ package io.parley.api.problem;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 
-/** Problems where there is no JAX-RS to answer them. */
+/** Sends problems outside JAX-RS. */
 public final class ServletProblems {
   private ServletProblems() {}
 

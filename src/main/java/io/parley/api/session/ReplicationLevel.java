@@ -10,27 +10,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * On how many nodes a write is to be.
+ * How many nodes a write must reach.
  *
- * @param count how many, of so many nodes that there are
- * @param patience how long it may take
+ * @param count maps the total number of nodes to the required number
+ * @param patience how long to wait for them
  */
 public record ReplicationLevel(IntUnaryOperator count, Duration patience) {
   public static final String HEADER = "Parley-Nodes";
 
-  /** Of RFC 7240, section 4.3. */
+  /** The wait preference of RFC 7240, section 4.3. */
   private static final Pattern WAIT =
       Pattern.compile("(?:^|[,;\\s])wait=([0-9]{1,5})(?=$|[,;\\s])");
 
   private static final int DEFAULT_SECONDS = 10;
 
-  /** Shorter than any answer may take. */
+  /** Shorter than the response timeout. */
   private static final int MAX_SECONDS = 25;
 
   /**
-   * What a request asks for; empty: nothing.
+   * The level that a request asks for, if any.
    *
-   * @throws RequestException if it is no level
+   * @throws RequestException if the level is invalid
    */
   public static Optional<ReplicationLevel> of(HttpServletRequest request) {
     String text = request.getHeader(HEADER);

@@ -7,7 +7,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
 
-/** An answer that says what its node has: as of the moment when all that it tells has been read. */
+/** A response that reports its node's versions. They are taken after its content has been read. */
 public final class SessionResponse extends HttpServletResponseWrapper {
   private final Sessions sessions;
   private final boolean session;
@@ -25,7 +25,7 @@ public final class SessionResponse extends HttpServletResponseWrapper {
       try {
         setHeader(Sessions.HEADER, sessions.now(session));
       } catch (ParleyException e) {
-        // The node has not started, or is stopping: it has nothing to say.
+        // The node has not started, or is stopping: leave the header out.
       }
     }
     return super.getOutputStream();

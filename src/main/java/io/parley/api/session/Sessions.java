@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sessions across nodes: each answer says what its node has, and a request that says it again is
- * answered only by a node that has all of it. So a caller reads his own writes on every node, and
- * never goes back in time (Terry et al., "Session Guarantees for Weakly Consistent Replicated
+ * Sessions across nodes. Each response carries its node's versions. If a request sends them back,
+ * only a node that has those versions answers it. So callers read their own writes on every node
+ * and never go back in time (Terry et al., "Session Guarantees for Weakly Consistent Replicated
  * Data", 1994). Thread-safe.
  */
 @ApplicationScoped
@@ -32,7 +32,10 @@ public class Sessions {
   /** {@code n1~0000000000000001=12 n2~0000000000000007=3}: the versions of origins. */
   static final String HEADER = "Parley-Cursor";
 
-  /** Servers and proxies bound headers; of more origins, those that were written last count. */
+  /**
+   * Servers and proxies limit header sizes. If not all origins fit, the most recently written are
+   * kept.
+   */
   private static final int MAX_CHARS = 2000;
 
   private static final String VERSION = "[1-9][0-9]{0,17}";
@@ -43,15 +46,15 @@ public class Sessions {
 
   @Inject private Node node;
 
-  /** Each that waits holds a thread of the server's. */
+  /** Each waiting call holds a server thread. */
   private final Bulkhead waiting =
       new Bulkhead("calls that wait", 4 * Runtime.getRuntime().availableProcessors());
 
   /**
-   * What this node has now.
+   * This node's current versions as a cursor.
    *
-   * @param session whether the caller says what he has seen: only then is it worth to wait for a
-   *     commit that a read may have shown already
+   * @param session whether the caller sent a cursor; only then is it worth waiting for a commit
+   *     that a read may already have shown
    */
   String now(boolean session) {
     ReplicaState state = session ? node.settledState() : node.state();
@@ -65,9 +68,9 @@ public class Sessions {
   }
 
   /**
-   * Why a request cannot be answered here; empty: it can, by now.
+   * Why this node cannot answer a request; empty if it can, possibly after a short wait.
    *
-   * @param caller who makes it
+   * @param caller the caller's name
    */
   public Optional<Problem> problem(HttpServletRequest request, String caller) {
     try {
@@ -85,11 +88,11 @@ public class Sessions {
     return request.getMethod().equals("GET") && request.getHeader(HEADER) != null;
   }
 
-  /** Several count as one that has all. */
+  /** Merges the cursors into one version vector. */
   static VersionVector versions(List<String> cursors) {
     VersionVector all = VersionVector.empty();
     String items = String.join(" ", cursors).strip();
-    // A node that has nothing yet says so.
+    // A node without writes sends an empty cursor.
     for (String item : items.isEmpty() ? new String[0] : items.split("[ ,]+", -1)) {
       int equals = item.indexOf('=');
       if (equals < 0 || !item.substring(equals + 1).matches(VERSION)) {
@@ -119,7 +122,7 @@ public class Sessions {
     try {
       place = waiting.take(caller);
     } catch (ReplicationException e) {
-      // Too many wait already.
+      // Too many calls are already waiting.
       return Optional.of(behind(seen));
     }
     try {

@@ -1,4 +1,4 @@
-/** What a caller may rely on from one call to the next, and on how many nodes. */
+/** Session guarantees between calls, and how many nodes a write must reach. */
 @NullMarked
 package io.parley.api.session;
 

@@ -20,24 +20,24 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands under names: first as it is, then each that has changed, as it is by then. What
- * changes often is sent now and then, not each time; the last change is always sent.
+ * Events for named items: first their current values, then the latest value of each item that
+ * changes. Frequent changes are coalesced, but the last one is always sent.
  *
- * <p>A cursor is a version vector. Cells above it have come since, whichever node is asked; so a
- * name is sent again when one of them is of it.
+ * <p>A cursor is a version vector. On any node, cells above it are new to the client. An item is
+ * sent again if it has such a cell.
  */
 final class CellEvents implements EventSource {
   private static final int PAGE = 50;
 
-  /** Beyond it a page ends. */
+  /** A page ends once it reaches this size. */
   private static final int PAGE_CHARS = 128 * 1024;
 
-  /** Reads of cells and names that have changed, after either of which others come first. */
+  /** Limits on reads and on changed names. At either limit, the stream yields to others. */
   private static final int MAX_READS = 16;
 
   private static final int MAX_CHANGED = 1024;
 
-  /** Names behind {@code after} that are still to be listed. */
+  /** Names that follow {@code after} that are still to be listed. */
   private record Listing(Watchable kind, String prefix, String after) {}
 
   private record Changed(Watchable kind, String name) {}
@@ -51,13 +51,13 @@ final class CellEvents implements EventSource {
   private VersionVector position;
   private long entries = -1;
 
-  /** Whether the last look at the cells has not reached their end, and whose turn it was. */
+  /** Whether the last scan left cells unread, and at which origin it stopped. */
   private boolean unread;
 
   private @Nullable Origin stopped;
 
   /**
-   * From the beginning, or behind a cursor.
+   * From the beginning, or after a cursor.
    *
    * @param after what the client has seen
    * @param cells all of {@code state}
@@ -84,7 +84,10 @@ final class CellEvents implements EventSource {
     }
   }
 
-  /** What the client has seen elsewhere and is not here yet is new when it comes. */
+  /**
+   * Caps the cursor at this node's versions. Writes that the client saw elsewhere count as new when
+   * they arrive here.
+   */
   private static VersionVector known(VersionVector after, ReplicaState here) {
     VersionVector.Builder known = VersionVector.EMPTY.toBuilder();
     after
@@ -98,7 +101,7 @@ final class CellEvents implements EventSource {
     if (changed.isEmpty() && listings.isEmpty()) {
       unread = readChanges();
     } else {
-      // What has changed since the last look may have been announced already.
+      // The wake-up for changes since the last scan may have been used already.
       later.run();
     }
     for (int i = 0; i < MAX_READS && !listings.isEmpty() && changed.size() < PAGE; i++) {
@@ -106,7 +109,7 @@ final class CellEvents implements EventSource {
     }
     List<String> page = new ArrayList<>();
     int chars = 0;
-    // The last one is kept back while others may follow: it is the one that has an id.
+    // Hold back the last event while others may follow, because it carries the id.
     while ((changed.size() > 1 || (changed.size() == 1 && listings.isEmpty()))
         && page.size() < PAGE
         && chars < PAGE_CHARS) {
@@ -133,7 +136,7 @@ final class CellEvents implements EventSource {
         .ifPresent(name -> listings.addFirst(new Listing(listing.kind(), listing.prefix(), name)));
   }
 
-  /** Whether there are more behind the position now. */
+  /** Collects changes after the position, and returns whether more remain. */
   private boolean readChanges() {
     ReplicaState now = state.get();
     if (now.entries() != entries) {
@@ -159,7 +162,7 @@ final class CellEvents implements EventSource {
     return false;
   }
 
-  /** An origin that writes all the time must not hide those behind it. */
+  /** Rotates the origins, so that a busy one cannot starve the others. */
   private List<OriginState> inTurn(SortedMap<Origin, OriginState> origins) {
     if (stopped == null) {
       return List.copyOf(origins.values());
@@ -170,7 +173,7 @@ final class CellEvents implements EventSource {
     return turn;
   }
 
-  /** The version up to which there is no more to read. */
+  /** Reads some of an origin's changes, and returns the version reached. */
   private long read(Origin origin, long after, long upTo) {
     List<NamedCell> written = cells.writtenBy(origin, after, upTo);
     for (NamedCell cell : written) {

@@ -34,7 +34,7 @@ public final class EntryJson {
         entry.payload());
   }
 
-  /** The array of these entries, and the fields behind it. */
+  /** The array of these entries, and the fields after it. */
   public static byte[] page(List<Entry> entries, JsonObjectBuilder behind) {
     ByteArrayOutputStream page = new ByteArrayOutputStream();
     page.writeBytes(ITEMS);
@@ -53,7 +53,7 @@ public final class EntryJson {
     return page.toByteArray();
   }
 
-  /** The place behind an entry in log order. */
+  /** The position after an entry in log order. */
   public static String cursor(Entry entry) {
     return Cursor.encode(
         LIST, "%d %d %s".formatted(entry.timestamp(), entry.sequence(), entry.origin()));

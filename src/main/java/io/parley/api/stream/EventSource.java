@@ -7,21 +7,22 @@ import org.jspecify.annotations.Nullable;
 
 /** What a stream sends, page by page. For one thread at a time. */
 interface EventSource {
-  /** The next events. It is asked for them when all of the page before was sent. */
+  /** The next events. Called once the previous page has been sent. */
   Page next();
 
   /**
-   * Some events.
+   * A page of events.
    *
-   * @param more whether others wait behind them now
+   * @param more whether more events are ready now
    */
   record Page(List<Event> events, boolean more) {}
 
   /**
    * One event.
    *
-   * @param id where a client that has it goes on, at any node; null: where it would have before
-   * @param data JSON without ends of lines
+   * @param id where the client resumes after this event, at any node; null keeps the previous
+   *     position
+   * @param data JSON without line breaks
    */
   record Event(@Nullable VersionVector id, Supplier<String> data) {}
 }

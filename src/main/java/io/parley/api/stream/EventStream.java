@@ -17,15 +17,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * One client's stream of events: at most one task at a time reads a page and sends it, and reads
- * the next only when all of it was sent. A failure closes it; the client resumes by the id of the
- * last event it got. Thread-safe.
+ * One client's event stream. One task at a time reads a page and sends all of it before reading the
+ * next. A failure closes the stream, and the client resumes from its last event id. Thread-safe.
  */
 final class EventStream {
-  /** A client that takes nothing for so long has gone, or will never catch up. */
+  /** A client that reads nothing for this long has gone, or will never catch up. */
   private static final Duration STALLED = Duration.ofSeconds(20);
 
-  /** When a client that lost its stream comes back. */
+  /** How long a client waits before it reconnects. */
   private static final Duration RECONNECT = Duration.ofSeconds(1);
 
   private enum State {
@@ -50,10 +49,9 @@ final class EventStream {
   private final boolean calm;
 
   /**
-   * @param calm whether it hears of changes now and then, not after each commit
+   * @param calm whether the stream is woken periodically instead of after each commit
    * @param executor reads and sends pages
-   * @param ends closes the connection, which a server may do only when the client has taken all
-   *     that was sent
+   * @param ends closes the connection, which may block until the client has read everything
    */
   EventStream(
       SseEventSink sink,
@@ -74,7 +72,7 @@ final class EventStream {
     this.onClose = onClose;
   }
 
-  /** Who has opened it. */
+  /** The caller who opened the stream. */
   String caller() {
     return caller.name();
   }
@@ -83,7 +81,7 @@ final class EventStream {
     return calm;
   }
 
-  /** There may be something new to send. */
+  /** Signals that there may be new events to send. */
   void wake() {
     State before =
         state.getAndUpdate(
@@ -98,7 +96,7 @@ final class EventStream {
     }
   }
 
-  /** Time to send something, if only a comment, so that a client that has gone is noticed. */
+  /** Sends events or at least a comment, to detect a client that has gone. */
   void beat() {
     beatDue.set(true);
     wake();
@@ -109,7 +107,7 @@ final class EventStream {
     return beats.get();
   }
 
-  /** Ends the stream if its caller would not be let in any more, or takes nothing. */
+  /** Ends the stream if the login is no longer valid or the client has stopped reading. */
   void endIfOutdated() {
     if (!caller.isCurrent() || isStalled()) {
       close();

@@ -15,8 +15,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Refuses a stream of events that cannot be opened, while there is still a status to say so: once
- * the server has made the stream, it has answered 200.
+ * Refuses an event stream while an error status can still be sent. Once the server opens the
+ * stream, it has answered 200.
  */
 @Provider
 @EventStreamAdmission.Required

@@ -26,35 +26,36 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The open streams of events: woken by commits, kept alive by one timer for all, bounded in number,
- * closed with the application. Without streams it listens to nothing. Thread-safe.
+ * The open event streams. Commits wake them, and one timer keeps them all alive. Their number is
+ * limited, and they close with the application. No listener runs while there are no streams.
+ * Thread-safe.
  */
 @ApplicationScoped
 public class EventStreams {
   /** Shorter than the idle timeouts of proxies, which begin at 30 s. */
   private static final Duration KEEP_ALIVE = Duration.ofSeconds(15);
 
-  /** How long a stream may outlive what its caller was let in for. */
+  /** How long a stream may outlive its caller's login. */
   private static final Duration CHECK_EVERY = Duration.ofSeconds(1);
 
-  /** How often what is watched is looked at while there are commits. */
+  /** How often watches check for changes while there are commits. */
   private static final Duration CALM = Duration.ofMillis(100);
 
-  /** Those that may be admitted at the same moment: by now it is too late to refuse them. */
+  /** Headroom for streams that were admitted concurrently and can no longer be refused. */
   private static final int AT_ONCE = 64;
 
   /**
-   * Writes to a stream that show whether its client has closed it: the first is answered by the
-   * client's machine, the next one fails. One more, because answers take their time.
+   * The writes needed to detect a closed connection. The client's machine rejects the first, so the
+   * second fails. The third allows for network delay.
    */
   private static final int PROBES = 3;
 
   private static final Duration PROBE_EVERY = Duration.ofMillis(100);
 
-  /** So long one may wait for a place; a stream that takes no bytes is not waited for longer. */
+  /** How long a call may wait for a slot, even if a probed stream accepts no bytes. */
   private static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
-  /** Those that may wait for a place at the same moment: each holds a thread of the server. */
+  /** How many calls may wait for a slot at once. Each holds a server thread. */
   private static final int MAX_WAITING = 8;
 
   private static final System.Logger LOG = System.getLogger(EventStreams.class.getName());
@@ -77,9 +78,8 @@ public class EventStreams {
   private final Semaphore waiting = new Semaphore(MAX_WAITING);
 
   /**
-   * Fails if there are as many streams as are allowed, in all or for one user, and the client of
-   * each is still there: no server says when one has closed its connection, so whether it has is
-   * found by writing.
+   * Fails if the total or per-user stream limit is reached and all clients are still connected.
+   * Servers do not report closed connections, so this method probes by writing.
    */
   void requireRoom(Caller caller) {
     if (!hasRoom(caller) && waiting.tryAcquire()) {
@@ -103,7 +103,7 @@ public class EventStreams {
     }
   }
 
-  /** Writes to all streams until one has given way, or each has been written to. */
+  /** Writes to all streams until a slot is free or each has been probed. */
   private void probe(Caller caller) {
     Map<EventStream, Integer> before = new HashMap<>();
     all().forEach(stream -> before.put(stream, stream.beats()));
@@ -139,13 +139,13 @@ public class EventStreams {
     }
   }
 
-  /** Opens a stream of entries, for as long as who has asked for it may be here. */
+  /** Opens a stream of entries that lasts while the caller's login is valid. */
   void openLog(SseEventSink sink, Sse sse, VersionVector after, Caller caller) {
     open(sink, sse, new LogEvents(node.log(), after), false, caller);
   }
 
   /**
-   * Opens a stream of what is watched, as it is and as it changes.
+   * Opens a stream of the watched items' current values and changes.
    *
    * @param after what the client has seen; empty: nothing
    */
@@ -206,7 +206,7 @@ public class EventStreams {
     all().forEach(EventStream::beat);
   }
 
-  /** Users are removed, tokens expire, clients stop reading. */
+  /** Ends streams whose user was removed, whose token expired, or whose client stopped reading. */
   private void endOutdated() {
     all().forEach(EventStream::endIfOutdated);
   }

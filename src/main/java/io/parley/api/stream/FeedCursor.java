@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A place in the feed as text: a version vector, so it holds on every node. Each vector has one
- * text and each text that is accepted is the text of its vector.
+ * A feed position as text. It is a version vector, so it is valid on every node. The encoding is
+ * canonical: each vector has exactly one accepted text.
  *
  * <p>Base64url without padding of a format byte (1) and, for each origin in order: the length of
  * the node id (one byte, 0: the same as before) and its characters, the incarnation (8 bytes,
@@ -54,7 +54,7 @@ public final class FeedCursor {
    * Reads what {@link #encode} writes, and nothing else.
    *
    * @param text null: the beginning
-   * @throws RequestException if it is no cursor
+   * @throws RequestException if the text is not a cursor
    */
   public static VersionVector decode(String text) {
     if (text == null) {

@@ -35,7 +35,7 @@ public class FeedResource {
 
   @Inject private PageBudget budget;
 
-  /** A page; {@code next} is always there, because a consumer goes on asking. */
+  /** A page of the feed. It always has {@code next}, because consumers keep polling. */
   @GET
   @Path("feed")
   @Produces(MediaType.APPLICATION_JSON)
@@ -55,7 +55,7 @@ public class FeedResource {
         });
   }
 
-  /** The same as server-sent events, for as long as the client stays. */
+  /** The feed as server-sent events, until the client disconnects. */
   @GET
   @Path("events")
   @Produces(MediaType.SERVER_SENT_EVENTS)
@@ -69,7 +69,7 @@ public class FeedResource {
     streams.openLog(sink, sse, position(after, lastEventId), AccessControl.callerOf(request));
   }
 
-  /** What a GET would be; it opens no stream. */
+  /** Returns the headers of a GET without opening a stream. */
   @HEAD
   @Path("events")
   @Produces(MediaType.SERVER_SENT_EVENTS)
@@ -80,7 +80,7 @@ public class FeedResource {
     return Response.ok().type(MediaType.SERVER_SENT_EVENTS_TYPE).build();
   }
 
-  /** The end of the log, for looking; {@code feed} is where consumers go on from there. */
+  /** The latest entries, for display. Consumers can continue from the {@code feed} cursor. */
   @GET
   @Path("latest")
   @Produces(MediaType.APPLICATION_JSON)
@@ -96,7 +96,10 @@ public class FeedResource {
         });
   }
 
-  /** A client that comes back says where it was, and still has the query that it began with. */
+  /**
+   * The start position. The last event id wins, because a reconnecting client repeats its original
+   * query.
+   */
   public static VersionVector position(String after, String lastEventId) {
     VersionVector begin = FeedCursor.decode(after);
     return lastEventId == null || lastEventId.isEmpty() ? begin : FeedCursor.decode(lastEventId);

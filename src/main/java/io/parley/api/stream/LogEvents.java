@@ -10,7 +10,7 @@ import java.util.List;
 
 /** The feed as events, one for each entry. */
 final class LogEvents implements EventSource {
-  /** Entries of one page: with a slow client, so many wait in memory, no more. */
+  /** Entries per page. At most this many wait in memory for a slow client. */
   private static final int PAGE = 50;
 
   private final EventLog log;

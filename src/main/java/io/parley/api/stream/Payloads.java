@@ -12,8 +12,8 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * A payload as a field of a JSON answer: {@code json} if it is JSON by its media type and in fact,
- * else {@code text} if it is text by its media type and in fact, else {@code base64}.
+ * A payload as a field of a JSON response. The field is {@code json} or {@code text} if both the
+ * media type and the bytes are of that kind, and {@code base64} otherwise.
  */
 public final class Payloads {
   private static final byte[] TEXT = "\"text\":".getBytes(StandardCharsets.US_ASCII);
@@ -33,8 +33,8 @@ public final class Payloads {
   }
 
   /**
-   * The field, with its name. JSON is checked and then copied as it was written: values made of it
-   * would take some forty times its bytes.
+   * The field, with its name. JSON is checked and then copied as it was written: parsed values
+   * would take about forty times the memory.
    */
   public static byte[] field(String mediaType, byte[] payload) {
     Optional<String> text =
@@ -45,7 +45,7 @@ public final class Payloads {
           .getBytes(StandardCharsets.ISO_8859_1);
     }
     if (MediaTypes.isJson(mediaType) && JsonText.fault(text.get()).isEmpty()) {
-      // Only between values there are ends of lines; a server-sent event must not have any.
+      // JSON has line breaks only between tokens. A server-sent event must have none.
       return ("\"json\":" + text.get().strip().replace('\r', ' ').replace('\n', ' '))
           .getBytes(StandardCharsets.UTF_8);
     }

@@ -11,8 +11,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Two threads that read for all streams of events: whoever watches much holds up others who watch,
- * and not the node's own work. Thread-safe.
+ * A pool of two threads that reads for all event streams. A heavy watcher delays only other
+ * watchers, not the node's own work. Thread-safe.
  */
 @ApplicationScoped
 public class StreamReaders implements Executor {
@@ -47,7 +47,7 @@ public class StreamReaders implements Executor {
     executor.execute(task);
   }
 
-  /** Interrupts nobody: a database that is interrupted closes its files. */
+  /** Stops without interrupting, because an interrupted database closes its files. */
   @PreDestroy
   void stop() {
     executor.shutdown();

@@ -3,10 +3,10 @@ package io.parley.api.stream;
 import java.util.Set;
 
 /**
- * What one stream is asked to watch of a kind.
+ * The items of one kind that a stream watches.
  *
- * @param names each by itself
- * @param prefixes all whose names begin so
+ * @param names exact names
+ * @param prefixes name prefixes
  */
 public record WatchFilter(Watchable kind, Set<String> names, Set<String> prefixes) {
   /** Copies the sets. */

@@ -5,17 +5,17 @@ import io.parley.replica.CellKind;
 import java.util.List;
 import java.util.Optional;
 
-/** What stands under names and can be watched. Thread-safe. */
+/** A kind of named item that can be watched. Thread-safe. */
 public interface Watchable {
-  /** The cells that change it. */
+  /** The kind of cell that changes these items. */
   CellKind<?> kind();
 
-  /** Names that begin with {@code prefix} and come behind {@code after}, at most so many. */
+  /** At most {@code max} names that begin with {@code prefix} and follow {@code after}. */
   NamedPage<String> names(String prefix, String after, int max);
 
-  /** The names of those that every entry of the log changes. */
+  /** The names of the items that change with every log entry. */
   List<String> ofTheLog();
 
-  /** How it stands now, as JSON without ends of lines; empty if there is none. */
+  /** The item's current value as JSON without line breaks; empty if it does not exist. */
   Optional<String> json(String name);
 }

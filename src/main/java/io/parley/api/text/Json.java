@@ -8,11 +8,11 @@ import jakarta.json.spi.JsonProvider;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Responses as JSON, built field by field: the same bytes on every server, whatever it has for
- * binding objects.
+ * Builds JSON field by field, so every server sends the same bytes regardless of its object
+ * binding.
  */
 public final class Json {
-  /** Kept: looking the provider up reads the class path. */
+  /** Cached, because looking up the provider scans the class path. */
   public static final JsonProvider PROVIDER = JsonProvider.provider();
 
   private Json() {}
@@ -25,9 +25,7 @@ public final class Json {
     return PROVIDER.createArrayBuilder();
   }
 
-  /**
-   * The value in UTF-8. A lone surrogate, which UTF-8 cannot hold, stays what it was: an escape.
-   */
+  /** The value in UTF-8. A lone surrogate, which UTF-8 cannot hold, is written as an escape. */
   public static byte[] bytes(JsonValue value) {
     String text = value.toString();
     if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {

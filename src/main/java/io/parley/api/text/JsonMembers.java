@@ -10,7 +10,7 @@ public final class JsonMembers {
   /**
    * The text of each member's value, in their order.
    *
-   * @param object the text of one JSON object, which {@link JsonText} has found to be right
+   * @param object the text of one JSON object, which {@link JsonText} has validated
    */
   public static List<String> values(String object) {
     List<String> values = new ArrayList<>();

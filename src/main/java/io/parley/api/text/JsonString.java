@@ -4,8 +4,8 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A text as a string of JSON (RFC 8259, section 7), in UTF-8. At most six bytes for each of its
- * units, and nothing beside them: the library's own takes hundreds for a control character.
+ * Encodes text as a JSON string (RFC 8259, section 7) in UTF-8. Needs at most six bytes per char.
+ * The library's encoder allocates hundreds for a control character.
  */
 public final class JsonString {
   private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);

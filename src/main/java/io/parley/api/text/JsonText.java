@@ -14,7 +14,7 @@ import java.util.Set;
  * Whether text is one JSON value and nothing else (RFC 8259), with no name twice in an object.
  *
  * <p>Reads event by event, so nesting costs no stack; beyond {@link #MAX_DEPTH} it is refused,
- * because whoever reads it back may need stack for it.
+ * because a later reader may parse it recursively.
  */
 public final class JsonText {
   /** Far beyond what people write, far below what overflows a stack. */

@@ -6,7 +6,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Decoding that replaces nothing: bytes that are not text of the charset are not text. */
+/** Decodes text strictly: malformed bytes are refused, never replaced. */
 public final class StrictText {
   private StrictText() {}
 

@@ -1,4 +1,4 @@
-/** Text and JSON, read and written strictly: nothing is replaced, guessed or passed over. */
+/** Text and JSON, read and written strictly: nothing is replaced, guessed or skipped. */
 @NullMarked
 package io.parley.api.text;
 
