@@ -7,7 +7,7 @@ import io.parley.node.writer.Writer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Hands what the membership says to the writer, which alone touches the protocol. */
+/** Passes membership changes to the writer, because only the writer may touch the protocol. */
 final class Membership implements MembershipObserver {
   private static final System.Logger LOG = System.getLogger(Membership.class.getName());
 
@@ -15,7 +15,7 @@ final class Membership implements MembershipObserver {
   private final PeerRegistry peers;
 
   /**
-   * @param writer there before the transport listens
+   * @param writer available before the transport starts listening
    */
   Membership(Supplier<Writer> writer, PeerRegistry peers) {
     this.writer = writer;

@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
-/** What a node tells about itself to Prometheus. Thread-safe. */
+/** A node's Prometheus metrics. Thread-safe. */
 final class Metrics {
   private static final Duration[] LATENCIES = {
     Duration.ofMillis(1),
@@ -51,7 +51,7 @@ final class Metrics {
   private final MultiGauge offsets;
   private volatile Supplier<List<Peer>> peers = List::of;
 
-  /** Held here, because the registry lets go of what it reads. */
+  /** Strong references to the meters' sources, because the registry holds only weak ones. */
   private final List<Supplier<?>> sources = new CopyOnWriteArrayList<>();
 
   Metrics() {
@@ -89,7 +89,7 @@ final class Metrics {
     this.peers = peers;
     gauge(
         "parley.forks",
-        "Histories that are another one at a peer",
+        "Histories that differ at a peer",
         status,
         s -> s.forks().values().stream().mapToInt(List::size).sum());
     gauge("parley.log.entries", "Entries of all logs", state, ReplicaState::entries);
@@ -145,12 +145,12 @@ final class Metrics {
         TransportStatistics::messagesReceived);
     count(
         "parley.messages.sent.bytes",
-        "Their encoded bytes",
+        "Encoded bytes of sent messages",
         transport,
         TransportStatistics::bytesSent);
     count(
         "parley.messages.received.bytes",
-        "Their encoded bytes",
+        "Encoded bytes of received messages",
         transport,
         TransportStatistics::bytesReceived);
     gauge("parley.outbox", "Messages that wait to be sent", transport, TransportStatistics::outbox);
@@ -165,7 +165,7 @@ final class Metrics {
     }
   }
 
-  /** Watches what is fetched of states, and how checkpoints stand. */
+  /** Watches state transfers and the status of checkpoints. */
   void watchCheckpoints(
       Supplier<List<CheckpointView>> checkpoints,
       Supplier<TransferStatistics> transfer,
@@ -188,7 +188,7 @@ final class Metrics {
         CheckpointCounts::failedVerifications);
     gauge(
         "parley.transfer.states.missing",
-        "States of which something is not here yet",
+        "States that have not fully arrived",
         transfer,
         t -> t.wanted() - t.whole());
     count("parley.transfer.requests", "Requests sent", transfer, TransferStatistics::requestsSent);
@@ -209,7 +209,7 @@ final class Metrics {
         TransferStatistics::retries);
     count(
         "parley.transfer.healed",
-        "Damaged chunks that a peer had whole",
+        "Damaged chunks that were repaired from a peer",
         transfer,
         TransferStatistics::healed);
     sources.add(lane);
@@ -247,7 +247,7 @@ final class Metrics {
         .register(registry);
   }
 
-  /** All of them, with a line for each peer that there is now. */
+  /** The registry of all metrics, with a row for each current peer. */
   PrometheusMeterRegistry registry() {
     offsets.register(
         peers.get().stream()
@@ -262,7 +262,7 @@ final class Metrics {
     return registry;
   }
 
-  /** The writer has committed a transaction with so many local writes. */
+  /** Records a commit's duration and its number of local writes. */
   void committed(int writes, long commitNanos) {
     committed.record(commitNanos, TimeUnit.NANOSECONDS);
     if (writes > 0) {
@@ -270,12 +270,12 @@ final class Metrics {
     }
   }
 
-  /** An entry was committed here so long after its timestamp at another node. */
+  /** Records the delay from an entry's timestamp at another node to its commit here. */
   void converged(long micros) {
     converged.record(micros, TimeUnit.MICROSECONDS);
   }
 
-  /** A local write was answered. */
+  /** Records the latency of a local write. */
   void answered(long nanos) {
     answered.record(nanos, TimeUnit.NANOSECONDS);
   }

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class Node {
 
-  /** By lookup: whatever other name it bears here, WildFly gives a CDI bean the default one. */
+  /** Injected by lookup, because WildFly otherwise gives a CDI bean the default data source. */
   @Resource(lookup = "java:comp/env/jdbc/parley")
   private DataSource dataSource;
 
@@ -60,21 +60,22 @@ public class Node {
 
   /**
    * Starts the node: migrates the schema, reads the origins, joins the cluster. Throws if it
-   * cannot. It hears nobody before {@link #listen}.
+   * cannot. It receives no messages before {@link #listen}.
    */
   public void start() {
     workers = new Workers(threads);
     running = RunningNode.start(dataSource, factory, transaction, workers);
   }
 
-  /** Hears the other nodes from now on; for beats to follow. */
+  /** Starts receiving messages from other nodes. Start the timers after this. */
   public void listen() {
     running().listen();
   }
 
   /**
-   * Leaves the cluster and answers what waits; leaves no thread behind. Also when this bean ends
-   * before the one that has started it: servers differ in the order, and one server by itself.
+   * Leaves the cluster, answers waiting requests and stops all threads. Also runs if this bean is
+   * destroyed before the bean that started it. That order varies between servers, and even between
+   * runs.
    */
   @PreDestroy
   public synchronized void stop() {
@@ -106,7 +107,10 @@ public class Node {
     return running().writer.state();
   }
 
-  /** The same, once it has all that a read has shown by now; waits for a commit at most. */
+  /**
+   * Like {@link #state}, but includes everything that a read has returned so far. Waits for at most
+   * one commit.
+   */
   public ReplicaState settledState() {
     return running().writer.settledState();
   }
@@ -116,7 +120,7 @@ public class Node {
     return running().log;
   }
 
-  /** What stands under names, of any kind. */
+  /** Named cells of any kind. */
   public CellService cells() {
     return running().cells;
   }
@@ -126,7 +130,7 @@ public class Node {
     return running().counters;
   }
 
-  /** Writes that come together. */
+  /** Batches of writes. */
   public BatchService batches() {
     return running().batches;
   }
@@ -166,7 +170,7 @@ public class Node {
     return running().checkpoints.verify(id);
   }
 
-  /** The beat for checkpoints, and for trying a store again that could not write. */
+  /** Handles the beat that drives checkpoints and retries a failed store. */
   public void checkpointsDue() {
     RunningNode node = running;
     if (node != null) {
@@ -194,12 +198,12 @@ public class Node {
     return running().audit;
   }
 
-  /** How this node and the others are, and were. */
+  /** The current and past health of this node and its peers. */
   public NodeMonitor monitor() {
     return running().monitor;
   }
 
-  /** Pages of the log, for looking. */
+  /** Pages of the log, for browsing. */
   public LogReader logReader() {
     return running().logReader;
   }
@@ -209,10 +213,7 @@ public class Node {
     return running().stateReader;
   }
 
-  /**
-   * Reads the whole store again and compares it with the hashes; one at a time, a second one joins
-   * the first.
-   */
+  /** Reads the whole store and compares it with the hashes. Concurrent calls share one run. */
   public CompletionStage<VerificationReport> verify() {
     return running().verifier.verify();
   }
@@ -232,19 +233,21 @@ public class Node {
     }
   }
 
-  /** What keeps this node from being ready, each in one sentence; empty: it is ready. */
+  /** The reasons why this node is not ready, one sentence each; empty if it is ready. */
   public List<String> problems() {
     RunningNode node = running;
     return node == null ? List.of("node: not started") : node.monitor.problems();
   }
 
-  /** What an administrator should know though the node is ready, each in one sentence. */
+  /** Warnings that do not affect readiness, one sentence each. */
   public List<String> warnings() {
     RunningNode node = running;
     return node == null ? List.of() : node.monitor.warnings();
   }
 
-  /** Whether it takes writes: it knows what other nodes know of it. */
+  /**
+   * Whether this node accepts writes. It does once it has learned what other nodes know about it.
+   */
   public boolean joined() {
     RunningNode node = running;
     return node != null && node.writer.status().writable();

@@ -16,10 +16,10 @@ import javax.sql.DataSource;
 /**
  * The database of this node.
  *
- * @param store of the replica
- * @param beside transactions for all else that is kept in it
- * @param notes the same for what nobody waits for; their failures say nothing of writes
- * @param failure whether it takes writes
+ * @param store the replica's store
+ * @param beside transactions for all other data in the database
+ * @param notes transactions for background records; their failures do not count as write failures
+ * @param failure tracks whether the database accepts writes
  */
 record NodeDatabase(
     EntityManagerFactory factory,
@@ -29,9 +29,9 @@ record NodeDatabase(
     WriteFailure failure) {
 
   /**
-   * Brings its schema up to date.
+   * Opens the database and migrates its schema.
    *
-   * @param forced whether an H2 database is to have on the disk what was answered
+   * @param forced whether H2 must sync a write to disk before the write is answered
    */
   static NodeDatabase open(
       DataSource dataSource,
@@ -56,7 +56,10 @@ record NodeDatabase(
     return new NodeDatabase(factory, store, beside, transactions, failure);
   }
 
-  /** To be called each second. The writer hears of what is lost, and brings it back. */
+  /**
+   * Runs the store's maintenance; call it every second. A failure is reported to the writer, which
+   * recovers from it.
+   */
   void relieve() {
     try {
       store.relieve();

@@ -7,7 +7,7 @@ import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.writer.Writer;
 import io.parley.replica.Usage;
 
-/** What is read of a running node whenever somebody asks for its metrics. */
+/** The gauges that are read from a running node on each request for metrics. */
 final class NodeGauges {
   private NodeGauges() {}
 
@@ -33,7 +33,7 @@ final class NodeGauges {
         HazelcastTransport::credentialChanges);
     metrics.gauge(
         "parley.protocol.version",
-        "The version of the protocol in which this node writes what goes to all",
+        "The protocol version that this node uses for messages to all peers",
         () -> transport,
         HazelcastTransport::versionForAll);
     metrics.gauge(
@@ -75,7 +75,7 @@ final class NodeGauges {
     metrics.watchTransport(transport::statistics);
     metrics.gauge(
         "parley.duplicate.node.ids",
-        "Node ids that several members bear",
+        "Node ids that several members use",
         transport::statistics,
         statistics -> statistics.duplicateNodeIds().size());
     metrics.watchCheckpoints(

@@ -5,8 +5,8 @@ import jakarta.persistence.EntityManager;
 import java.util.function.Consumer;
 
 /**
- * Transactions beside the writer's, whose failures it is told: what the database cannot write for
- * one it cannot for the other.
+ * Transactions that run outside the writer and report their failures to it. If the database cannot
+ * write for them, it cannot write for the writer either.
  */
 public record ReportedTransactions(Transactions transactions, Consumer<RuntimeException> failures)
     implements Transactions {

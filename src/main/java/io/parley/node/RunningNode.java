@@ -59,7 +59,7 @@ final class RunningNode implements AutoCloseable {
   /** The writer may be in a transaction. */
   private static final Duration STOP_DEADLINE = Transactions.TIMEOUT.plusSeconds(5);
 
-  /** How often what is too old to be asked for again is forgotten. */
+  /** How often expired idempotency keys are deleted. */
   private static final long FORGET_EVERY_BEATS = 60;
 
   private static final long STORE_PEERS_EVERY_BEATS = 5;
@@ -139,7 +139,7 @@ final class RunningNode implements AutoCloseable {
             entropy.nextLong(),
             settings.get(Settings.MAX_AHEAD),
             entropy);
-    // What it is given is called once it listens: there is a writer then.
+    // The transport runs these callbacks only once it listens. The writer exists by then.
     this.transport =
         new HazelcastTransport(
             settings.hazelcast(),
@@ -205,13 +205,13 @@ final class RunningNode implements AutoCloseable {
             clock,
             Administration.storedInterval(settings.get(Settings.INTERVAL), changed));
     NodeGauges.register(metrics, settings, writer, transport, checkpoints, monitor);
-    // There is nothing to write yet; but Payara loads no class for an application that is ending.
+    // Nothing to write yet. This preloads classes, because Payara loads none during undeployment.
     audit.flush();
     transport.start();
     LOG.log(System.Logger.Level.INFO, "Parley node {0} has started", replica.state().current());
   }
 
-  /** Hears the other nodes from now on. */
+  /** Starts receiving messages from other nodes. */
   void listen() {
     transport.listen();
   }
@@ -246,7 +246,7 @@ final class RunningNode implements AutoCloseable {
     return () -> commitListeners.remove(listener);
   }
 
-  /** In steps, so that writes come in between. */
+  /** Deletes expired idempotency keys in steps, so that writes can run in between. */
   private void forget(long before) {
     if (store.forget(before, FORGET_AT_ONCE) == FORGET_AT_ONCE) {
       writer.tell(gossip -> forget(before));
@@ -273,7 +273,7 @@ final class RunningNode implements AutoCloseable {
     }
   }
 
-  /** For what is made before the writer, and calls it later. */
+  /** Gives late access to the writer for components that are created before it. */
   private Writer writer() {
     return writer;
   }
@@ -296,12 +296,15 @@ final class RunningNode implements AutoCloseable {
         System.Logger.Level.INFO, "Parley node {0} has stopped", settings.get(Settings.NODE_ID));
   }
 
-  /** What fails must not leave the rest running: a port, threads, and classes with them. */
+  /**
+   * Runs one shutdown step. A failure must not skip the later steps, or a port, threads and their
+   * classes would leak.
+   */
   private static void end(String what, Runnable ending) {
     try {
       ending.run();
     } catch (RuntimeException | LinkageError e) {
-      LOG.log(System.Logger.Level.WARNING, "Ending " + what + " failed; the rest is ended", e);
+      LOG.log(System.Logger.Level.WARNING, "Ending " + what + " failed; shutdown continues", e);
     }
   }
 }

@@ -20,11 +20,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Reads the whole store again, in pages, and compares what it gives with the hashes that were kept
- * (I6). Log entries never change, so they are read beside the writer, however many there are.
+ * Reads the whole store again, in pages, and compares its contents with the recorded hashes (I6).
+ * Log entries never change, so they are read without blocking the writer, however many there are.
  */
 final class Verification {
-  /** Counters and registers may change while they are read; so many tries find a quiet moment. */
+  /** How many times to try reading counters and registers, which may change during a read. */
   private static final int TRIES = 3;
 
   private final Store store;
@@ -35,8 +35,8 @@ final class Verification {
   private long cells;
 
   /**
-   * @param quietly runs what it is given while nothing is written: the counters and registers of
-   *     one origin that never held still
+   * @param quietly runs a task while writes are blocked; used for an origin whose counters and
+   *     registers keep changing
    */
   Verification(Store store, Supplier<ReplicaState> states, Consumer<Runnable> quietly) {
     this.store = store;
@@ -77,7 +77,7 @@ final class Verification {
     entries += log.size();
   }
 
-  /** False if they may have changed meanwhile; then nothing is counted. */
+  /** Returns false, and counts nothing, if the cells may have changed during the read. */
   private boolean checkCells(OriginState kept, boolean quiet) {
     Hash wanted = kept.cells().digest();
     SetHash.Accumulator hash = SetHash.empty().accumulate();
@@ -103,7 +103,10 @@ final class Verification {
     return true;
   }
 
-  /** What to report of rows that make no cell; a store that cannot be read now is no mismatch. */
+  /**
+   * Describes rows that cannot be decoded. Rethrows if the store is just unavailable, because that
+   * is not a mismatch.
+   */
   private static String unreadable(StoreException e) {
     if (!(e.getCause() instanceof IllegalArgumentException)) {
       throw e;

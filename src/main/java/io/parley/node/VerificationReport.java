@@ -4,7 +4,7 @@ import io.parley.crdt.Origin;
 import java.util.List;
 
 /**
- * What reading the whole store again has shown.
+ * The result of verifying the whole store.
  *
  * @param entries log entries that were read and hashed
  * @param cells counters' shares and registers that were read and hashed
@@ -12,11 +12,11 @@ import java.util.List;
 public record VerificationReport(long entries, long cells, List<Mismatch> mismatches) {
 
   /**
-   * An origin whose stored cells do not give the hash that was kept when they were written.
+   * An origin whose stored cells do not match their recorded hash.
    *
    * @param part {@code log} or {@code cells}
-   * @param stored what the store's cells give now, lower-case hex; or why they cannot be read
-   * @param kept what was kept when they were written, lower-case hex
+   * @param stored the hash of the stored cells in lower-case hex, or why they cannot be read
+   * @param kept the hash recorded when they were written, in lower-case hex
    */
   public record Mismatch(Origin origin, String part, String stored, String kept) {}
 

@@ -8,7 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Verifies the store when asked. Whoever asks meanwhile gets the same report. Thread-safe. */
+/** Verifies the store on request. Concurrent callers get the same report. Thread-safe. */
 final class Verifier {
   private final Store store;
   private final Writer writer;
@@ -47,7 +47,7 @@ final class Verifier {
     }
   }
 
-  /** While the writer runs it, nothing is written. */
+  /** Runs the check on the writer, so that nothing is written meanwhile. */
   private void quietly(Runnable check) {
     writer
         .control(

@@ -6,17 +6,17 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads that a node works with, beside those of requests. Its own: the server's executor is
- * there for all applications, and one that fills it would stop the node's writer. Thread-safe.
+ * The node's thread pool for background work. The node does not use the server's shared executor,
+ * because another application could fill it and stall the writer. Thread-safe.
  */
 final class Workers extends ThreadPoolExecutor {
-  /** Each may hold a connection to the database, of which there are 20. */
+  /** Each thread may hold one of the 20 database connections. */
   private static final int THREADS = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
 
   private static final int IDLE_SECONDS = 10;
 
   /**
-   * @param factory the server's, so that they may use what the application may
+   * @param factory the server's factory, so that the threads run in the application's context
    */
   Workers(ThreadFactory factory) {
     super(

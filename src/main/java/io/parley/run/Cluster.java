@@ -237,7 +237,8 @@ public final class Cluster {
   }
 
   /**
-   * Starts again what ends; returns when the cluster is told to stop, fails when no node is left.
+   * Restarts nodes that exit. Returns when the cluster is told to stop, and fails when no node is
+   * left.
    */
   private void supervise() throws IOException, InterruptedException, RunFailure {
     List<NodeProcess> up = new ArrayList<>(nodes);

@@ -4,17 +4,17 @@ import java.util.Locale;
 
 /** The databases that servers are configured for. */
 public enum Database {
-  /** In the server's process, a file for each node: to try it. */
+  /** Embedded in the server, with one file per node. Use it to try Parley. */
   H2,
-  /** A server of its own: to rely on it. */
+  /** A separate database server. Use it in production. */
   POSTGRESQL;
 
-  /** As people write it, and as the folder of its scripts is called. */
+  /** The name that users type, which also names the folder of its scripts. */
   String id() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Part of the name of a server's configuration; empty for the one that every server has. */
+  /** The suffix of a server configuration's name; empty for H2, which every server has. */
   String suffix() {
     return this == H2 ? "" : "-" + id();
   }

@@ -14,8 +14,8 @@ import java.util.Random;
 
 /**
  * A small shop that writes a little to all nodes, so that there is something to see: orders,
- * visits, the greatest order so far, and an offer that changes. A node that does not answer is
- * passed over.
+ * visits, the largest order so far, and an offer that changes. A node that does not answer is
+ * skipped.
  */
 final class Demonstration implements Runnable {
   private static final Duration PAUSE = Duration.ofMillis(250);

@@ -27,7 +27,7 @@ final class Directories {
     }
   }
 
-  /** Makes a directory that only its owner reads, where the file system knows of owners. */
+  /** Creates a directory that only its owner can read, if the file system has POSIX permissions. */
   static void createPrivate(Path directory) throws IOException {
     Files.createDirectories(directory);
     if (Files.getFileStore(directory).supportsFileAttributeView("posix")) {

@@ -35,7 +35,7 @@ final class DomainXml {
     this.document = document;
   }
 
-  /** Reads that of the domain in this directory. */
+  /** Reads the file of the domain in this directory. */
   static DomainXml of(Path domain) throws IOException {
     Path file = domain.resolve("config").resolve("domain.xml");
     try {
@@ -66,8 +66,8 @@ final class DomainXml {
   }
 
   /**
-   * Lets every listener listen on the loopback address, whatever the server does as it comes. Its
-   * data grid and its message broker cannot, so they are off.
+   * Binds every listener to loopback, whatever the server's defaults are. Disables the data grid
+   * and the message broker, which cannot be bound that way.
    */
   void listenLocally() throws IOException {
     for (String kind : List.of("network-listener", "iiop-listener", "jmx-connector")) {
@@ -87,7 +87,7 @@ final class DomainXml {
     only("network-config").getParentNode().appendChild(broker);
   }
 
-  /** Every port that the server listens on as it comes, by number: where it can be changed. */
+  /** Replaces the server's default port numbers wherever they are configurable. */
   void movePorts(Map<Integer, Integer> to) throws IOException {
     for (Element element : find("//*[@port or @value]", document)) {
       for (String name : List.of("port", "value")) {
@@ -100,8 +100,8 @@ final class DomainXml {
   }
 
   /**
-   * Draws the domain's indicator anew: whoever states it administers without a password, and it is
-   * the same in all servers as they come.
+   * Generates a new admin indicator for the domain. Anyone who knows it can administer without a
+   * password, and all servers ship with the same one.
    */
   void drawIndicator() throws IOException {
     for (Element element : find("/domain/secure-admin", document)) {
@@ -109,7 +109,7 @@ final class DomainXml {
     }
   }
 
-  /** Sets the server's system properties; what else there is stays. */
+  /** Sets these system properties of the server and keeps the others. */
   void systemProperties(Map<String, String> properties) throws IOException {
     Element server = find("/domain/servers/server[@name='server']", document).get(0);
     List<Element> present = find("system-property", server);

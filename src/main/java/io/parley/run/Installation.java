@@ -4,12 +4,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * An unpacked server and what it runs with. Beside it lie the jars that it needs and does not have:
- * Hibernate in {@code payara-lib}, a database's driver in {@code postgresql-lib}.
+ * An unpacked server and what it runs with. The extra jars that it needs are next to it: Hibernate
+ * in {@code payara-lib}, a database's driver in {@code postgresql-lib}.
  *
  * @param home where it was unpacked
  * @param javaHome the JDK that runs it
- * @param dedicated whether it runs Parley alone; if not, it keeps all that it has for others
+ * @param dedicated whether it runs only Parley; if not, it keeps all its features for other
+ *     applications
  */
 public record Installation(Path home, Path javaHome, Database database, boolean dedicated) {
   public Installation {
@@ -21,7 +22,7 @@ public record Installation(Path home, Path javaHome, Database database, boolean 
     }
   }
 
-  /** With the JDK that runs this, and H2. */
+  /** An installation that uses the current JDK and H2. */
   public static Installation of(Path home) {
     return new Installation(home, Path.of(System.getProperty("java.home")), Database.H2, true);
   }
@@ -36,12 +37,12 @@ public record Installation(Path home, Path javaHome, Database database, boolean 
     return javaHome.resolve("bin").resolve("java").toString();
   }
 
-  /** Where the jars of that name lie, {@code payara} or a database's. */
+  /** The directory of the extra jars for {@code payara} or for a database. */
   Path libraries(String of) {
     return home.resolveSibling(of + "-lib");
   }
 
-  /** The server's file that must be there, or else this is another product's. */
+  /** Returns a file that this product must have. Throws if it is missing. */
   Path required(String product, String file) {
     Path path = home.resolve(file);
     if (!Files.isRegularFile(path)) {

@@ -10,17 +10,23 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Puts newer libraries before those of an unpacked WildFly, which have known holes: {@code
+ * Overrides the vulnerable libraries of an unpacked WildFly with newer ones. {@code
  * server-config/security.md} names them. {@code server-config/wildfly/install.sh} does the same.
  */
 final class NewerModules {
-  /** Name, line and number of a release. Another line is for another server. */
+  /**
+   * Matches a jar's name, release line and patch number. A different line is for a different
+   * server.
+   */
   private static final Pattern JAR =
       Pattern.compile("([a-z0-9-]+)-([0-9]+\\.[0-9]+)\\.([0-9]+)\\.Final\\.jar");
 
   private NewerModules() {}
 
-  /** Does nothing where the server's own is as new, or of another line. */
+  /**
+   * Installs the newer jars. Skips one if the server's jar is at least as new or from another
+   * release line.
+   */
   static void put(WildFly wildFly) throws IOException {
     Path own = wildFly.modules().resolve("system/layers/base");
     for (Path newer : jars(wildFly.installation().libraries("wildfly"), 1)) {
@@ -55,7 +61,7 @@ final class NewerModules {
         && Integer.parseInt(one.group(3)) > Integer.parseInt(other.group(3));
   }
 
-  /** The server looks for a module in its modules folder itself before it looks at its own ones. */
+  /** The server searches the top of its modules folder before its bundled modules. */
   private static void put(Path newer, Path older, Path module) throws IOException {
     Files.createDirectories(module);
     Files.copy(newer, module.resolve(name(newer)), StandardCopyOption.REPLACE_EXISTING);

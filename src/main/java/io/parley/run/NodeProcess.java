@@ -32,7 +32,9 @@ final class NodeProcess {
   /** Answers 200 as soon as the node takes requests. */
   static final String READY_PATH = "/parley/api/v1/replica";
 
-  /** Nobody is let in without credentials: who says so is Parley, with its users read. */
+  /**
+   * The status for a call without credentials. It shows that Parley is up and has loaded its users.
+   */
   private static final int ANSWERED = 401;
 
   private static final int PROBE_TIMEOUT_MILLIS = 2_000;
@@ -94,7 +96,8 @@ final class NodeProcess {
   }
 
   /**
-   * Looks at how far the node is; takes {@value #PROBE_TIMEOUT_MILLIS} ms for each of two calls.
+   * Probes the node's state with up to two calls, each with a timeout of {@value
+   * #PROBE_TIMEOUT_MILLIS} ms.
    */
   State state() {
     if (process == null || !process.isAlive()) {
@@ -142,10 +145,7 @@ final class NodeProcess {
         + causes();
   }
 
-  /**
-   * What is at the bottom of the log's stack traces: behind them the end of the log has no room for
-   * it.
-   */
+  /** The causes from the log's stack traces. Long traces push them out of the log's tail. */
   private String causes() {
     Set<String> causes = new LinkedHashSet<>();
     try (RandomAccessFile content = new RandomAccessFile(log().toFile(), "r")) {

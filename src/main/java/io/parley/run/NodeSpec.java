@@ -8,15 +8,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a node is, whatever server it runs on. Its directory holds {@code server}, which is made
- * anew at each start, {@code log}, and {@code data}, the database; these two are kept.
+ * Describes a node independently of its server product. Its directory holds {@code server}, {@code
+ * log} and {@code data} (the database). Each start recreates {@code server} and keeps the other
+ * two.
  *
  * @param id its name
  * @param directory where its files are
  * @param ports HTTP, management, Hazelcast
- * @param given settings that do not follow from the rest, or are to be others, by name
- * @param administered whether the server takes commands of everybody at its management port, where
- *     it does so as it comes
+ * @param given additional or overriding settings, by name
+ * @param administered whether the management port stays open to everybody, if that is the server's
+ *     default
  */
 public record NodeSpec(
     String id, Path directory, List<Port> ports, Map<String, String> given, boolean administered) {
@@ -35,17 +36,17 @@ public record NodeSpec(
     return ports.get(1);
   }
 
-  /** The server's own files, made anew at each start. */
+  /** The server's own files, recreated at each start. */
   public Path server() {
     return directory.resolve("server");
   }
 
-  /** The database, if it is one of files. */
+  /** The directory of a file-based database. */
   public Path data() {
     return directory.resolve("data");
   }
 
-  /** What the server writes. */
+  /** The server's log file. */
   public Path log() {
     return directory.resolve("log").resolve("server.log");
   }

@@ -4,13 +4,14 @@ import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 
 /**
- * The main class of a node's JVM: runs the server's own, and ends the JVM when the process that
- * started it is gone, however that ended. A parent killed by SIGKILL can clean up nothing itself.
- * Uses no other class of Parley: it stands alone on the class path, which a server's applications
- * see.
+ * The main class of a node's JVM. It runs the server's main class and exits when the parent process
+ * is gone. A parent killed by SIGKILL cannot clean up itself. This class uses no other Parley
+ * class. It is the only one on the class path, which the server's applications can see.
  */
 public final class ParentWatchdog {
-  /** Short, so that the ports are free again soon after; a look costs some microseconds. */
+  /**
+   * The polling interval. It is short, so that the ports are freed soon; a poll takes microseconds.
+   */
   private static final long LOOK_MILLIS = 500;
 
   /** A shutdown takes about a second; one that hangs is cut off. */
@@ -40,7 +41,7 @@ public final class ParentWatchdog {
   }
 
   private static void watch(long parent) {
-    // Asked of the system, not of the argument: a parent that is gone already is nobody's parent.
+    // Ask the system for the real parent, because the given process may already be gone.
     ProcessHandle handle =
         ProcessHandle.current().parent().filter(p -> p.pid() == parent).orElse(null);
     while (handle != null && !isGone(handle)) {
@@ -53,7 +54,7 @@ public final class ParentWatchdog {
     Runtime.getRuntime().halt(EXIT_ORPHANED);
   }
 
-  /** A JVM that may open no more files sees no process, itself neither. */
+  /** A JVM that is out of file descriptors sees no process, not even itself. */
   private static boolean isGone(ProcessHandle process) {
     return !process.isAlive() && ProcessHandle.current().isAlive() && !process.isAlive();
   }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/** An unpacked Payara Server with domains for Parley beside its own, for each use one. */
+/** An unpacked Payara Server with an extra Parley domain for each kind of installation. */
 record Payara(Installation installation) implements ServerProduct {
   private static final String MAIN_CLASS = "com.sun.enterprise.glassfish.bootstrap.ASMain";
 
@@ -46,7 +46,7 @@ record Payara(Installation installation) implements ServerProduct {
     return domain().resolve("config").resolve("java-arguments");
   }
 
-  /** Made from the server's own {@code domain1} and the {@code *.asadmin} scripts. */
+  /** Builds the domain from the server's own {@code domain1} and the {@code *.asadmin} scripts. */
   @Override
   public void configure(Path directory) throws IOException, InterruptedException, RunFailure {
     Scripts scripts = Scripts.read(directory, installation, ".asadmin");
@@ -67,7 +67,7 @@ record Payara(Installation installation) implements ServerProduct {
     for (String part : List.of("config", "endpoints", "init-info", "lib")) {
       Directories.copy(domain().resolve(part), server.resolve(part));
     }
-    // The server wants the folder, and nobody the page that welcomes to the server.
+    // The server needs this folder, but we do not want its welcome page.
     Files.createDirectories(server.resolve("docroot"));
     logTo(node.log(), server.resolve("config").resolve("logging.properties"));
     if (!node.administered()) {
@@ -88,8 +88,8 @@ record Payara(Installation installation) implements ServerProduct {
   }
 
   /**
-   * The administrator has no password as it comes, so that every user of this machine could deploy;
-   * now it has one that nobody knows. {@code asadmin} of the same user comes in without one.
+   * Gives the administrator a password that nobody knows. By default there is none, so any user of
+   * this machine could deploy. The same user's {@code asadmin} still works without a password.
    */
   private static void lockAdministrator(Path users) throws IOException {
     byte[] hashAndSalt = new byte[40];
@@ -105,7 +105,7 @@ record Payara(Installation installation) implements ServerProduct {
     Files.write(settings, lines);
   }
 
-  /** As {@link java.util.Properties} reads it. */
+  /** Escapes text for {@link java.util.Properties}. */
   private static String escaped(String text) {
     StringBuilder escaped = new StringBuilder();
     text.chars()

@@ -15,8 +15,8 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes Parley's domain from a fresh one of Payara's: starts it once, on ports that nobody else
- * uses, and runs the scripts by {@code asadmin}, as an administrator does.
+ * Builds Parley's domain from a fresh Payara domain. Starts it once on free ports and runs the
+ * scripts with {@code asadmin}, as an administrator would.
  */
 final class PayaraSetup {
   private static final int ADMINISTRATION = 4848;
@@ -25,7 +25,7 @@ final class PayaraSetup {
   private static final List<Integer> PORTS =
       List.of(ADMINISTRATION, 8080, 8181, 3700, 3820, 3920, 8686);
 
-  /** A start takes about 10 s, all commands together as long; more on a busy machine. */
+  /** A start takes about 10 s, and the commands take another 10 s. A busy machine needs longer. */
   private static final long DEADLINE_SECONDS = 240;
 
   private final Payara payara;
@@ -69,7 +69,10 @@ final class PayaraSetup {
     Files.write(payara.launchArguments(), javaArguments());
   }
 
-  /** Hibernate is for all applications where there is but one, else for those that ask for it. */
+  /**
+   * Installs Hibernate globally on a dedicated server, and otherwise only for applications that ask
+   * for it.
+   */
   private void copyLibraries() throws IOException {
     Installation installation = payara.installation();
     Path all = domain.resolve("lib");
@@ -118,7 +121,10 @@ final class PayaraSetup {
     }
   }
 
-  /** A command that fails does not end the others, nor is it told by the exit code: look for it. */
+  /**
+   * Runs the scripts and searches the output for failures. A failed command neither stops the
+   * others nor changes the exit code.
+   */
   private void apply(Scripts scripts, int port)
       throws IOException, InterruptedException, RunFailure {
     Path all = Files.createTempFile("parley", ".asadmin");
@@ -175,7 +181,7 @@ final class PayaraSetup {
       throws IOException, InterruptedException, RunFailure {
     List<String> command = new ArrayList<>();
     command.addAll(
-        // What it says is looked through, so it says it in one language.
+        // We parse the output, so force English.
         List.of(
             payara.installation().java(),
             Program.BRIEF,

@@ -23,7 +23,7 @@ public record Port(int number, String purpose, String setting) {
   /** Whether nothing listens on this port of the loopback address now. */
   public boolean isFree() {
     try (ServerSocket socket = new ServerSocket()) {
-      // As a server binds it: what lingers in TIME_WAIT does not count, a listener does.
+      // Bind as a server does: a listener blocks the port, but a socket in TIME_WAIT does not.
       socket.setReuseAddress(true);
       socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), number));
       return true;

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Programs of a server's that end by themselves, and the arguments of {@code java} for those. */
+/** Runs a server's short-lived tools and builds their {@code java} arguments. */
 final class Program {
-  /** For a JVM that ends before optimised code pays. */
+  /** The option for a JVM that exits before optimised code pays off. */
   static final String BRIEF = "-XX:TieredStopAtLevel=1";
 
   private static final int SHOWN_LINES = 30;
@@ -22,8 +22,8 @@ final class Program {
   /**
    * The arguments of {@code java} that run a server's main class in a JVM that ends with this one.
    *
-   * @param home the server's, for the one class of Parley's that it needs: the applications of a
-   *     server see its class path, and would find the others there too
+   * @param home the server's home, which gets a copy of only the watchdog class, because
+   *     applications can see everything on the server's class path
    */
   static List<String> watched(Path home, String classPath, String mainClass) throws IOException {
     Path alone = home.resolve("parley-watched");
@@ -46,8 +46,8 @@ final class Program {
   /**
    * Runs a program to its end.
    *
-   * @return what it wrote
-   * @throws RunFailure with the end of what it wrote, if it fails or takes longer than that
+   * @return its output
+   * @throws RunFailure with the end of its output, if it fails or misses the deadline
    */
   static List<String> run(
       String purpose, List<String> command, Map<String, String> environment, long deadlineSeconds)
@@ -83,7 +83,7 @@ final class Program {
     return ":\n" + String.join("\n", shown);
   }
 
-  /** Bytes that are no text are no reason to fail. */
+  /** Reads the output and tolerates invalid UTF-8. */
   private static List<String> read(Path output) throws IOException {
     return new ArrayList<>(
         new String(Files.readAllBytes(output), java.nio.charset.StandardCharsets.UTF_8)

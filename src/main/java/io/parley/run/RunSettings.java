@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * @param portStep from one node's HTTP and management ports to the next one's
  * @param hazelcastPort the Hazelcast port of the first node; the next ones count up from it
  * @param deadline how long the nodes may take until all are ready
- * @param demo whether a little is written all the time, so that there is something to see
+ * @param demo whether to write sample data continuously
  * @param passedOn Parley's own settings, {@code parley.*}, that every node gets as they are
  */
 record RunSettings(
@@ -54,7 +54,7 @@ record RunSettings(
   private static final List<String> KNOWN =
       List.of(SERVER, NODES, HTTP_PORT, MANAGEMENT_PORT, PORT_STEP, HAZELCAST_PORT, DEADLINE, DEMO);
 
-  /** What differs from node to node, so that one value for all would be wrong. */
+  /** The settings that differ between nodes and so cannot be set for all at once. */
   private static final List<String> PER_NODE =
       List.of(
           "parley.node-id",
@@ -84,7 +84,7 @@ record RunSettings(
   }
 
   /**
-   * Reads the settings; what is not given has its default.
+   * Reads the settings; missing ones take their defaults.
    *
    * @throws IllegalArgumentException for a bad value or an unknown {@code parley.run} name; it
    *     names the setting, the value and what is allowed

@@ -23,10 +23,10 @@ record Scripts(List<String> lines) {
   }
 
   /**
-   * Reads the files of a directory's folders whose names end with {@code suffix}, those of a folder
-   * in the order of their names: what is {@code needed}, then what is for a {@code dedicated}
-   * server, then what a database other than H2 needs. One like {@code 45-http.payara6.asadmin} is
-   * for the server alone that was unpacked as {@code payara6}.
+   * Reads the scripts whose names end with {@code suffix}. The folder order is {@code needed}, then
+   * {@code dedicated} for a dedicated server, then the folder of a database other than H2. Within a
+   * folder, files are read in name order. A file such as {@code 45-http.payara6.asadmin} applies
+   * only to the server unpacked as {@code payara6}.
    */
   static Scripts read(Path directory, Installation installation, String suffix) throws IOException {
     String home = installation.home().getFileName().toString();
@@ -55,12 +55,12 @@ record Scripts(List<String> lines) {
     return lines;
   }
 
-  /** Whether {@code stamp} says that something was made from these scripts. */
+  /** Whether {@code stamp} shows that these scripts were already applied. */
   boolean stamped(Path stamp) throws IOException {
     return Files.exists(stamp) && Files.readString(stamp).equals(sha256());
   }
 
-  /** Leaves {@code stamp}, once something was made from these scripts. */
+  /** Writes {@code stamp} to record that these scripts were applied. */
   void stamp(Path stamp) throws IOException {
     Files.writeString(stamp, sha256());
   }

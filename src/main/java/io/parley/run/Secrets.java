@@ -19,7 +19,7 @@ public final class Secrets {
 
   private Secrets() {}
 
-  /** The file at this path, as absolute; makes it, with 256 random bits, if there is none. */
+  /** Returns the file's absolute path. Creates the file with 256 random bits if it is missing. */
   public static Path file(Path path) throws IOException {
     if (Files.notExists(path)) {
       byte[] random = new byte[BYTES];
@@ -31,7 +31,7 @@ public final class Secrets {
     return path.toAbsolutePath();
   }
 
-  /** What curl reads when {@code CURL_HOME} names the directory: who logs in. */
+  /** Writes the credentials that curl reads when {@code CURL_HOME} names the directory. */
   static void curl(Path path, String user, Path password) throws IOException {
     Files.deleteIfExists(path);
     Files.createFile(path, closed());
@@ -41,7 +41,7 @@ public final class Secrets {
         StandardCharsets.US_ASCII);
   }
 
-  /** Settings as {@link Properties} reads them; a password may be among them. */
+  /** Writes settings in {@link Properties} format. They may include a password. */
   static void properties(Path path, Map<String, String> settings) throws IOException {
     Files.deleteIfExists(path);
     Files.createFile(path, closed());
@@ -52,7 +52,7 @@ public final class Secrets {
     }
   }
 
-  /** Takes a file from everybody else; before a secret is written into it. */
+  /** Restricts a file to its owner. Call it before writing a secret to the file. */
   static void close(Path path) throws IOException {
     if (isPosix()) {
       Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));

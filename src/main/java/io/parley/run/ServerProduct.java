@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A server product, unpacked: all that differs from product to product when nodes run on it. */
+/** An unpacked server product. It hides the differences between the products that nodes run on. */
 public sealed interface ServerProduct permits WildFly, Payara {
   /** The products' names, as people write them. */
   List<String> NAMES = List.of("wildfly", "payara");
@@ -24,15 +24,14 @@ public sealed interface ServerProduct permits WildFly, Payara {
   }
 
   /**
-   * Makes Parley's configuration from the server's own and the scripts of a directory, in the order
-   * of their names, and the jars beside the server. Does nothing if it was made from the same
-   * scripts before.
+   * Builds Parley's configuration from the server's default, a directory's scripts in name order,
+   * and the jars next to the server. Does nothing if the same scripts were already applied.
    *
    * @throws RunFailure with the end of the server's output, if a script is refused
    */
   void configure(Path scripts) throws IOException, InterruptedException, RunFailure;
 
-  /** Makes a node's server directory anew, from the configuration; nothing is deployed. */
+  /** Recreates a node's server directory from the configuration. Deploys nothing. */
   void prepare(NodeSpec node) throws IOException;
 
   /** The folder from which a node's server deploys what it finds. */

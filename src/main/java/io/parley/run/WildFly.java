@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** An unpacked WildFly with configurations for Parley beside its own, for each use one. */
+/** An unpacked WildFly with an extra Parley configuration for each kind of installation. */
 record WildFly(Installation installation) implements ServerProduct {
-  /** Where the driver of PostgreSQL is as a module; server-config says so to administrators. */
+  /** The module directory of the PostgreSQL driver, as documented in server-config. */
   private static final String DRIVER = "modules/io/parley/postgresql/main";
 
   /** Configuring takes about 5 s; a server that cannot start hangs, and must not hang us. */
@@ -24,7 +24,7 @@ record WildFly(Installation installation) implements ServerProduct {
     return installation.home();
   }
 
-  /** The file's name of Parley's configuration. */
+  /** The file name of Parley's configuration. */
   String configuration() {
     return "parley" + installation.suffix() + ".xml";
   }
@@ -41,7 +41,10 @@ record WildFly(Installation installation) implements ServerProduct {
     return home().resolve("standalone").resolve("configuration");
   }
 
-  /** Made from the server's own {@code standalone.xml} and the {@code *.cli} scripts. */
+  /**
+   * Builds the configuration from the server's own {@code standalone.xml} and the {@code *.cli}
+   * scripts.
+   */
   @Override
   public void configure(Path directory) throws IOException, InterruptedException, RunFailure {
     NewerModules.put(this);

@@ -31,8 +31,7 @@ final class WildFlyCommand {
       List.of(
           "-Djdk.serialFilter=maxdepth=32;maxrefs=20000;maxarray=1048576;java.base/*;"
               + "com.hazelcast.**;!*",
-          // No idle thread of the server's own keeps what it once did for an application; see
-          // 70-threads.cli.
+          // Keep no idle server threads, which would retain an application; see 70-threads.cli.
           "-Dorg.jboss.as.server-service.core.threads=0");
 
   /** As in standalone.conf, which says why. */
@@ -49,8 +48,7 @@ final class WildFlyCommand {
     List<String> command = new ArrayList<>();
     command.add(wildFly.installation().java());
     command.add("-Xmx512m");
-    // Whoever started it starts it again; a node that lacks a thread here and there only seems to
-    // be one.
+    // Exit and let the parent restart the node. A node that has lost threads only looks healthy.
     command.add("-XX:+ExitOnOutOfMemoryError");
     command.addAll(COMPILATION);
     command.addAll(OPENED);
@@ -59,8 +57,7 @@ final class WildFlyCommand {
     if (wildFly.installation().dedicated()) {
       command.addAll(DEDICATED);
     }
-    // WildFly Preview looks through each new jar for what has become of it in Jakarta EE: 20 s for
-    // ours.
+    // WildFly Preview scans each new jar to convert it to Jakarta EE, which takes 20 s for ours.
     command.add("-Dorg.wildfly.unsupported.skip.jakarta.transformer=true");
     command.add("-Djboss.home.dir=" + wildFly.home());
     command.add("-Djboss.server.base.dir=" + node.server());

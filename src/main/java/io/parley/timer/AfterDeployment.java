@@ -6,12 +6,12 @@ import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
 
 /**
- * Serves nothing: it is the last servlet to be loaded at startup, and so the last of the
- * application that a deployment calls.
+ * Signals the end of deployment and serves no requests. It is the last servlet loaded at startup,
+ * so it is the last application code that a deployment calls.
  *
- * <p>Payara ends a deployment by closing the JARs of the WAR for a moment. A class that another
- * thread is loading just then fails to load; if a static initialiser needs it, for ever. So other
- * threads are left alone until then.
+ * <p>Payara briefly closes the WAR's JARs at the end of a deployment. A class that another thread
+ * is loading just then fails to load. The failure is permanent if a static initialiser needs the
+ * class. So background work starts only after that.
  */
 public class AfterDeployment extends GenericServlet {
   private static final long serialVersionUID = 1;

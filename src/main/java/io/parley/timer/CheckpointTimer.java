@@ -13,8 +13,8 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 
 /**
- * Beats for checkpoints: opening by the policy, submitting, fetching, removing. The policy's own
- * interval is looked at with each beat, so that a change takes effect with the next one.
+ * Beats for checkpoints: opening by the policy, submitting, fetching, removing. Each beat reads the
+ * policy's interval, so a change takes effect with the next one.
  *
  * <p>The container locks nothing, as in {@link RoundTimer}.
  */
@@ -22,7 +22,10 @@ import java.time.Duration;
 @TransactionManagement(TransactionManagementType.BEAN)
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 public class CheckpointTimer {
-  /** The least interval of the policy; and how soon what a peer did not answer is asked again. */
+  /**
+   * The policy's shortest interval, and the delay before an unanswered request to a peer is
+   * retried.
+   */
   private static final Duration BEAT = Duration.ofSeconds(1);
 
   private final IntervalTimer timer = new IntervalTimer();
@@ -31,7 +34,7 @@ public class CheckpointTimer {
 
   @Resource private TimerService timers;
 
-  /** Beats from the next look on. */
+  /** Starts the timer at the next {@link #look}. */
   public void start() {
     timer.every(BEAT);
   }
@@ -43,7 +46,7 @@ public class CheckpointTimer {
     node.checkpointsDue();
   }
 
-  /** Sets the timer where it is to be set, and makes up for a beat that is overdue. */
+  /** Sets the timer if needed, and makes up for an overdue beat. */
   public void look() {
     if (timer.look(timers)) {
       node.checkpointsDue();

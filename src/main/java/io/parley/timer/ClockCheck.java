@@ -5,9 +5,8 @@ import org.hibernate.boot.registry.StandardServiceRegistryBuilder;
 import org.hibernate.service.spi.ServiceContributor;
 
 /**
- * Ends a deployment whose clock cannot be used. Hibernate calls it before it opens the database,
- * which nothing of the application does earlier: what a database says of such a clock names other
- * things.
+ * Fails the deployment if the clock is unusable. Hibernate calls this before the application first
+ * opens the database. The database's own error for such a clock would be misleading.
  */
 public final class ClockCheck implements ServiceContributor {
   @Override

@@ -8,11 +8,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bean's interval timer, and whether it beats. The timers of servers wait by the wall clock: when
- * that is set back they are silent for as long.
+ * A bean's interval timer, with a check that it still fires. Server timers follow the wall clock.
+ * If the clock is set back, they stall for that long.
  *
- * <p>{@link #look} is for one thread, and no lock may be held by its caller: a server that cancels
- * a timer waits for the beat that is just under way. The rest is thread-safe and never waits.
+ * <p>Only one thread may call {@link #look}, and it must hold no lock. A server that cancels a
+ * timer waits for the running beat. The other methods are thread-safe and never block.
  */
 final class IntervalTimer {
   private static final System.Logger LOG = System.getLogger(IntervalTimer.class.getName());
@@ -37,21 +37,21 @@ final class IntervalTimer {
     this.nanos = nanos;
   }
 
-  /** Is to beat at this interval from the next look on. */
+  /** Sets the interval, which takes effect at the next {@link #look}. */
   void every(Duration newInterval) {
     interval = newInterval;
   }
 
-  /** It has beaten. */
+  /** Records a beat. */
   void beat() {
     last = nanos.getAsLong();
     revived = false;
   }
 
   /**
-   * Sets the server's timer if its interval has changed, or a beat is overdue; whether one was. Of
-   * a timer that has not beaten since it was last set anew, beats are not waited for: the clock is
-   * stepped again and again, or is where no timer can be set.
+   * Sets the server's timer if the interval changed or a beat is overdue. Returns whether a beat
+   * was overdue. A timer that has not fired since it was last revived gets no grace period. In that
+   * case the clock keeps jumping, or shows a time at which no timer can be set.
    */
   boolean look(TimerService timers) {
     Duration wanted = interval;
@@ -72,7 +72,7 @@ final class IntervalTimer {
       timers.createIntervalTimer(
           wanted.toMillis(), wanted.toMillis(), new TimerConfig(null, false));
     } catch (RuntimeException e) {
-      // Before 1970 a server sets none: then the looks beat alone.
+      // A server sets no timer before 1970. The calls to look() then supply all beats.
       LOG.log(System.Logger.Level.DEBUG, "The server sets no timer now", e);
     }
     return !changed;

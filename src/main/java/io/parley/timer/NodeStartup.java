@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the node with the application, so that a bad setting stops the deployment, and stops it
- * with it. Until the deployment is done, nothing is heard and nothing beats.
+ * Starts and stops the node with the application, so a bad setting fails the deployment. The node
+ * receives no messages and runs no timers until the deployment is done.
  */
 @Singleton
 @Startup
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public class NodeStartup {
   private static final System.Logger LOG = System.getLogger(NodeStartup.class.getName());
 
-  /** Far longer than what a server does between its last call to the application and the end. */
+  /** Far longer than a server needs to finish deploying after its last call to the application. */
   private static final Duration REST_OF_DEPLOYMENT = Duration.ofMillis(250);
 
   private static final Duration AGAIN = Duration.ofSeconds(5);
@@ -43,7 +43,8 @@ public class NodeStartup {
   @Resource private ManagedThreadFactory threads;
 
   /**
-   * One of its own: threads of the server's would outlive the application, and hold its classes.
+   * A private executor, because the server's threads would outlive the application and retain its
+   * classes.
    */
   private @Nullable ScheduledThreadPoolExecutor executor;
 
@@ -53,8 +54,8 @@ public class NodeStartup {
   }
 
   /**
-   * Takes part in the cluster in a moment, when the deployment is done. By elapsed time: a timer of
-   * the server would wait as long as the wall clock is set back just then.
+   * Starts taking part in the cluster shortly, once the deployment is done. The delay uses elapsed
+   * time, because a server timer would stall if the wall clock were set back.
    */
   public void deployed() {
     executor = new ScheduledThreadPoolExecutor(1, this::thread);

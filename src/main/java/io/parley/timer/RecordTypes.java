@@ -10,9 +10,9 @@ final class RecordTypes {
   private RecordTypes() {}
 
   /**
-   * Makes the JDK forget those of this application. Its static method handles keep the type that
-   * they were adapted to last (JDK-8078641) and, by it, the class loader; so adapt them to a type
-   * of the JDK.
+   * Makes the JDK release this application's types. The JDK's static method handles cache the type
+   * that they were last adapted to (JDK-8078641), which retains the class loader. This method
+   * adapts them to a JDK type instead.
    */
   static void forget() {
     MethodHandles.Lookup lookup = MethodHandles.lookup();

@@ -13,17 +13,18 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 
 /**
- * Beats once each interval; once each {@link #JOINING} until the node has joined, whatever the
- * interval. A beat only marks the round as due, so a slow round never makes beats pile up: those
- * that come before it is served are one.
+ * Beats once per interval, or once per {@link #JOINING} until the node has joined. A beat only
+ * marks the round as due, so beats never pile up behind a slow round.
  *
- * <p>The container locks nothing: a beat would wait for the look that waits for it.
+ * <p>The container locks nothing, because a beat and {@link #look} would deadlock.
  */
 @Singleton
 @TransactionManagement(TransactionManagementType.BEAN)
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 public class RoundTimer {
-  /** A node that has just started should not wait for a rare round to learn what is known of it. */
+  /**
+   * The interval while joining. A new node should not wait long to learn what peers know about it.
+   */
   private static final Duration JOINING = Duration.ofMillis(500);
 
   private final IntervalTimer timer = new IntervalTimer();
@@ -35,7 +36,7 @@ public class RoundTimer {
   private volatile boolean started;
   private volatile boolean joining;
 
-  /** Beats from the next look on. */
+  /** Starts the timer at the next {@link #look}. */
   public void start() {
     joining = true;
     started = true;
@@ -48,7 +49,7 @@ public class RoundTimer {
     node.roundDue();
   }
 
-  /** Sets the timer where it is to be set, and makes up for a beat that is overdue. */
+  /** Sets the timer if needed, and makes up for an overdue beat. */
   public void look() {
     if (!started) {
       return;

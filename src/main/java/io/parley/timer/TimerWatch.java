@@ -6,8 +6,8 @@ import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
 
 /**
- * Sets the timers, and looks by the elapsed time whether they beat; sets anew one that does not:
- * the wall clock was set back, or the server lost it.
+ * Sets the timers and uses elapsed time to check that they fire. Resets a timer that stalled
+ * because the wall clock was set back or the server lost it.
  */
 @Singleton
 @TransactionManagement(TransactionManagementType.BEAN)
@@ -21,7 +21,7 @@ public class TimerWatch {
 
   @EJB private CheckpointTimer checkpoints;
 
-  /** One look; for a thread that beats by elapsed time. */
+  /** Checks the timers once. Call it from a thread that is scheduled by elapsed time. */
   public void look() {
     try {
       rounds.look();

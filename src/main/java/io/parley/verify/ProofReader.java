@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Reads a proof as {@link ProofJson} describes it: exactly its fields, each of its type and in its
- * bounds. Whether they fit together is for {@link ChunkProof} to say.
+ * Reads a proof as {@link ProofJson} describes it. Requires exactly those fields and checks their
+ * types and bounds. {@link ChunkProof} checks that they are consistent.
  */
 final class ProofReader {
   /** A path in the largest tree has fewer hashes. */
@@ -227,7 +227,7 @@ final class ProofReader {
         : in + (in.isEmpty() || name.isEmpty() ? "" : ".") + name;
   }
 
-  /** Bad input as it appears in a message: one short line, nothing that moves a terminal. */
+  /** Formats bad input for a message: one short line without terminal control characters. */
   static String shown(Object value) {
     String text =
         value instanceof Map<?, ?>

@@ -8,9 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads one JSON value and nothing behind it (RFC 8259): objects as maps, arrays as lists, strings,
- * truths, and numbers as they are written. Refuses null, a name twice in one object, lone
- * surrogates and deep nesting; so there is one way to understand what it takes.
+ * Reads one JSON value and nothing after it (RFC 8259): objects as maps, arrays as lists, strings,
+ * booleans, and numbers as they are written. Refuses null, duplicate names in one object, lone
+ * surrogates and deep nesting, so accepted input is unambiguous.
  *
  * <p>The caller bounds the text's length.
  */
@@ -36,7 +36,7 @@ final class StrictJson {
     this.text = text;
   }
 
-  /** The value; the exception says where the text is none. */
+  /** Parses the text. The exception says where it is invalid. */
   static Object parse(String text) throws UnreadableException {
     StrictJson reader = new StrictJson(text);
     Object value = reader.value(0);
@@ -175,7 +175,7 @@ final class StrictJson {
     at++;
   }
 
-  /** The next character; U+0000, which JSON has nowhere, at the end. */
+  /** The next character, or U+0000 at the end. Valid JSON never contains a raw U+0000. */
   private char peek() {
     return at < text.length() ? text.charAt(at) : '\0';
   }

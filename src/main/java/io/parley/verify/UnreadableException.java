@@ -1,6 +1,6 @@
 package io.parley.verify;
 
-/** Arguments or a file that cannot be read as what they should be; the message says what is. */
+/** An argument or a file is invalid or unreadable. The message says what is wrong. */
 final class UnreadableException extends Exception {
   UnreadableException(String message) {
     super(message);

@@ -64,7 +64,9 @@ public final class Verify {
     System.exit(run(List.of(args), System.out, System.err));
   }
 
-  /** The command without the process: gives the exit status. Reads files and changes nothing. */
+  /**
+   * Runs the command and returns the exit status without exiting. Reads files and changes nothing.
+   */
   static int run(List<String> args, PrintStream out, PrintStream err) {
     if (args.contains("--help")) {
       out.print(HELP);
@@ -198,14 +200,14 @@ public final class Verify {
         : proof.verifyState(hasher.head(), root);
   }
 
-  /** Of a state that no header can have. */
+  /** The faults of a state whose size no header allows. */
   private static List<String> sizeFaults(ChunkProof proof, Hash root, String got) {
     List<String> faults = new ArrayList<>(proof.faults(root));
     faults.add("bytes of the state: got %s, want %d".formatted(got, proof.header().state().size()));
     return faults;
   }
 
-  /** The file's bytes; one more than {@code max} if it has more. */
+  /** Reads at most one byte more than {@code max}, so the caller can detect an oversized file. */
   private byte[] read(String option, int max) throws UnreadableException {
     try (InputStream in = open(option)) {
       return in.readNBytes(max + 1);

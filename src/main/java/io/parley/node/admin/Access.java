@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Who may call this node: its users, and how they show who they are. Thread-safe. */
+/** This node's users and their authentication. Thread-safe. */
 public final class Access {
   private static final System.Logger LOG = System.getLogger(Access.class.getName());
 
@@ -31,7 +31,7 @@ public final class Access {
   private static final String OWN_FILE = "parley-admin-password";
   private static final long MAX_FILE_BYTES = 4096;
 
-  /** Where servers keep data of their own that others do not read: WildFly, then Payara. */
+  /** The properties that name a server's private data directory: WildFly, then Payara. */
   private static final List<String> DATA_DIRECTORIES =
       List.of("jboss.server.data.dir", "com.sun.aas.instanceRoot");
 
@@ -49,7 +49,7 @@ public final class Access {
   }
 
   /**
-   * Reads the users, and makes the first one.
+   * Loads the users, and creates the first one if needed.
    *
    * @throws IllegalArgumentException naming a setting or file and what would be right
    */
@@ -90,7 +90,7 @@ public final class Access {
           accounts.all().stream()
               .anyMatch(u -> !u.name().equals(ADMIN) && u.roles().contains(Role.ADMIN));
       if (admin.isEmpty() && others) {
-        LOG.log(Level.INFO, "{0} was removed by another administrator, and stays so", ADMIN);
+        LOG.log(Level.INFO, "{0} was removed by another administrator, and stays removed", ADMIN);
       } else if (admin.filter(a -> a.password().matches(password)).isEmpty()) {
         // Its roles may have been taken away by another administrator, too.
         accounts.put(
@@ -136,12 +136,12 @@ public final class Access {
                         + " data"));
   }
 
-  /** Who makes a call. */
+  /** Identifies callers. */
   public Authenticator authenticator() {
     return authenticator;
   }
 
-  /** How much each caller may take. */
+  /** The limits for each caller. */
   public Quotas quotas() {
     return quotas;
   }
@@ -152,7 +152,7 @@ public final class Access {
   }
 
   /**
-   * The users, to change them.
+   * The editable user accounts.
    *
    * @throws MergeConflictException if they come from a file
    */

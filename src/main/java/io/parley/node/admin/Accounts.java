@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The users of this node, as its administrators make them. They are in its database and nowhere
- * else: gossip, exports and checkpoints do not carry them. Thread-safe.
+ * The users that administrators create on this node. They are in its database and nowhere else:
+ * gossip, exports and checkpoints do not carry them. Thread-safe.
  */
 public final class Accounts implements Users {
   private static final Limit USERS = Limit.fixed("users", User.MAX);
@@ -28,7 +28,7 @@ public final class Accounts implements Users {
   private final SecureRandom random;
   private final Map<String, User> users = new ConcurrentSkipListMap<>();
 
-  /** Reads them. */
+  /** Loads the stored users. */
   Accounts(StoredUsers stored, SecureRandom random) {
     this.stored = stored;
     this.random = random;
@@ -46,12 +46,12 @@ public final class Accounts implements Users {
   }
 
   /**
-   * Makes a user, or changes one: from now on the earlier password, and what was open by it, is
-   * out.
+   * Creates or changes a user. A replaced password stops working at once, and so does everything
+   * opened with it.
    *
-   * @param password null: as it is
-   * @param roles null: as they are
-   * @return whether it is new
+   * @param password null keeps the current password
+   * @param roles null keeps the current roles
+   * @return whether the user is new
    * @throws IllegalArgumentException if a value is not allowed, or one that a new user needs is
    *     missing
    * @throws MergeConflictException if nobody would be an administrator
@@ -86,9 +86,9 @@ public final class Accounts implements Users {
   }
 
   /**
-   * Removes a user: it is out at once.
+   * Removes a user, who loses access at once.
    *
-   * @throws UnknownNameException if there is none
+   * @throws UnknownNameException if there is no such user
    * @throws MergeConflictException if nobody would be an administrator
    */
   public synchronized void remove(String name) {

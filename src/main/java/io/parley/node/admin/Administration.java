@@ -28,7 +28,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Peers, gossip settings and rounds; what is changed is stored before it takes effect. Thread-safe.
+ * Manages peers, gossip settings and rounds. A change is stored before it takes effect.
+ * Thread-safe.
  */
 public final class Administration {
   private static final String FANOUT = "gossip.fanout";
@@ -44,7 +45,7 @@ public final class Administration {
   private final NodeClock clock;
   private volatile Duration interval;
 
-  /** Over this node's one writer; {@code interval} is the time between rounds that is in force. */
+  /** Uses this node's writer. {@code interval} is the current time between rounds. */
   public Administration(
       Writer writer,
       Committer committer,
@@ -63,8 +64,8 @@ public final class Administration {
   }
 
   /**
-   * The settings with what an administrator has changed before; what is stored and no longer
-   * allowed is passed over.
+   * Applies an administrator's stored changes to the defaults. Ignores stored values that are no
+   * longer valid.
    */
   public static GossipSettings stored(GossipSettings defaultValue, Map<String, String> stored) {
     return new GossipSettings(
@@ -74,7 +75,7 @@ public final class Administration {
         defaultValue.maxMessageBytes());
   }
 
-  /** As {@link #stored(GossipSettings, Map)}, the time between rounds. */
+  /** Like {@link #stored(GossipSettings, Map)}, for the time between rounds. */
   public static Duration storedInterval(Duration defaultValue, Map<String, String> stored) {
     return stored(stored, INTERVAL, Settings.INTERVAL).orElse(defaultValue);
   }
@@ -131,8 +132,8 @@ public final class Administration {
   }
 
   /**
-   * Registers a peer, again if it was removed. Fails with {@link IllegalArgumentException} for this
-   * node's own id, and when there is no room.
+   * Registers a peer, even one that was removed. Fails with {@link IllegalArgumentException} for
+   * this node's own id, and when there is no room.
    */
   public CompletionStage<PeerView> register(String node) {
     return writer.control(
@@ -143,7 +144,7 @@ public final class Administration {
   }
 
   /**
-   * Removes a peer: its place is free at once, and what it sends is refused until it is registered
+   * Removes a peer and frees its slot at once. Its messages are refused until it is registered
    * again.
    */
   public CompletionStage<PeerView> remove(String node) {
@@ -171,8 +172,8 @@ public final class Administration {
   }
 
   /**
-   * Changes what is not null: stored, then in force at once. Fails with {@link
-   * IllegalArgumentException} if not allowed.
+   * Stores the non-null fields, then applies them at once. Fails with {@link
+   * IllegalArgumentException} if a value is not allowed.
    */
   public CompletionStage<GossipView> change(GossipChange change) {
     return writer.control(
@@ -211,7 +212,7 @@ public final class Administration {
     }
   }
 
-  /** What is not changed stays with the configuration. */
+  /** Returns only the changed settings. The others keep following the configuration. */
   private static Map<String, String> texts(GossipChange change) {
     Map<String, String> texts = new TreeMap<>();
     put(texts, FANOUT, change.fanout());
@@ -228,10 +229,10 @@ public final class Administration {
   }
 
   /**
-   * Gives what this node wrote with timestamps that are too far ahead for others new ones; answers
-   * how many cells there were. Every peer is asked first, and this node sends nothing meanwhile.
-   * Fails with {@link ReplicationException} if a peer is not there to say that it has none of them,
-   * with {@link MergeConflictException} if one has.
+   * Gives new timestamps to this node's writes that are too far ahead for its peers, and reports
+   * the number of cells. Asks every peer first, and sends nothing else meanwhile. Fails with {@link
+   * ReplicationException} if a peer cannot confirm that it has none of those cells. Fails with
+   * {@link MergeConflictException} if a peer has one.
    */
   public CompletionStage<Restamping> restamp() {
     CompletableFuture<Set<String>> silent = new CompletableFuture<>();
@@ -274,7 +275,7 @@ public final class Administration {
   }
 
   private static void requireThere(Peer peer) {
-    // A clock is known of a peer whose digest has come lately.
+    // A peer's clock offset is known only if its digest arrived recently.
     if (peer.state() != Peer.State.REMOVED
         && (peer.state() != Peer.State.LIVE || peer.clock().offset().isEmpty())) {
       throw unheard(peer.node());
@@ -303,7 +304,7 @@ public final class Administration {
     }
   }
 
-  /** Runs one round now, also when paused. */
+  /** Runs one round now, even when paused. */
   public CompletionStage<GossipView> runRound() {
     return writer.control(
         gossip -> {

@@ -14,25 +14,25 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Who did what an administrator may do, and who was refused: in the database and, as one line of
- * JSON each, in the log. Refusals that are alike within a second are one line with their number, so
- * that whoever is refused a thousand times a second fills neither. Thread-safe.
+ * Records administrative calls and refused calls in the database, and in the log as one JSON line
+ * each. Similar refusals within a second become one line with a count, so a flood of them fills
+ * neither. Thread-safe.
  */
 public final class AuditTrail {
   private static final System.Logger LOG = System.getLogger("io.parley.audit");
 
-  /** Of changes, and as many of refusals: who is refused all the time pushes no change out. */
+  /**
+   * How many changes are kept, and separately how many refusals, so refusals never evict a change.
+   */
   static final int KEPT = 5_000;
 
-  /** Of one second; those beyond it are counted together. */
+  /** The limit on buffered events in one second. Further refusals are counted together. */
   static final int MAX_AT_ONCE = 256;
 
-  /**
-   * By these nobody changes anything: what reads the audit every minute must push out no change.
-   */
+  /** Read-only methods. They are not stored, so polling the audit trail never evicts a change. */
   private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
 
-  /** Before the name of a user who has not shown that it is he; no name begins so. */
+  /** The prefix for a user name that was not authenticated. No real name starts with it. */
   public static final String UNPROVED = "?";
 
   private static final String OTHERS = "…";
@@ -67,7 +67,7 @@ public final class AuditTrail {
     this(stored, micros, line -> LOG.log(Level.INFO, line));
   }
 
-  /** The same with another log. */
+  /** Writes to the given log instead. */
   public AuditTrail(StoredAudit stored, LongSupplier micros, Consumer<String> log) {
     this.stored = stored;
     this.micros = micros;
@@ -75,14 +75,14 @@ public final class AuditTrail {
   }
 
   /**
-   * An administrator's call has been answered. Reads are in the log alone.
+   * Records an administrator's answered call. Reads go only to the log.
    *
    * @param sender where it came from
    */
   public void done(String caller, String sender, String method, String path, int status) {
     StoredEvent event =
         new StoredEvent(0, micros.getAsLong(), caller, sender, method, path, status, 1);
-    // In the log at once: whoever ends this process now hides nothing.
+    // Log it at once, so that killing this process hides nothing.
     log.accept(line(event));
     if (READS.contains(method)) {
       return;
@@ -93,22 +93,22 @@ public final class AuditTrail {
       full = done.size() >= MAX_AT_ONCE;
     }
     if (full) {
-      // Whoever makes so many writes them himself: none is dropped.
+      // The caller that fills the buffer flushes it, so no event is dropped.
       flush();
     }
   }
 
   /**
-   * A call was refused.
+   * Records a refused call.
    *
-   * @param caller empty: unknown; a user's name behind a question mark: it was not proved
+   * @param caller empty if unknown; starts with a question mark if the name was not authenticated
    */
   public void refused(String caller, String sender, String method, String path, int status) {
     StoredEvent event =
         new StoredEvent(0, micros.getAsLong(), caller, sender, method, path, status, 1);
     synchronized (this) {
       String known = METHODS.contains(method) ? method : OTHERS;
-      // What users tried is told one by one. Strangers choose paths at will, to fill the audit.
+      // Record each path only for users. Strangers could vary paths to flood the audit trail.
       boolean stranger = caller.isEmpty() || caller.startsWith(UNPROVED);
       Key key =
           new Key(event.caller(), event.sender(), known, stranger ? "" : event.path(), status);
@@ -121,7 +121,10 @@ public final class AuditTrail {
     }
   }
 
-  /** Events with a number below {@code before}, the newest first; what has just happened is in. */
+  /**
+   * Events with a number below {@code before}, the newest first. Includes events that were still
+   * buffered.
+   */
   public List<StoredEvent> before(long before, int max) {
     flush();
     return stored.before(before, max);
@@ -132,7 +135,7 @@ public final class AuditTrail {
     return !done.isEmpty() || !refused.isEmpty();
   }
 
-  /** Writes what has happened since the last time. */
+  /** Writes the buffered events. */
   public void flush() {
     List<StoredEvent> events;
     List<StoredEvent> refusals;
@@ -157,7 +160,7 @@ public final class AuditTrail {
         stored.add(events, KEPT);
       }
     } catch (StoreException e) {
-      LOG.log(Level.WARNING, "The audit of {0} calls is in the log alone: {1}", events.size(), e);
+      LOG.log(Level.WARNING, "The audit of {0} calls is only in the log: {1}", events.size(), e);
     }
   }
 
@@ -173,7 +176,7 @@ public final class AuditTrail {
             event.times());
   }
 
-  /** As JSON, in printable ASCII alone: nobody ends a line, or moves the cursor, by his name. */
+  /** Quotes text as JSON in printable ASCII, so a name cannot end a line or move the cursor. */
   private static String quoted(String text) {
     StringBuilder quoted = new StringBuilder("\"");
     text.chars()

@@ -5,9 +5,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an administrator changes; null: as it was.
+ * An administrator's changes. A null field keeps its current value.
  *
- * @param splitFrom nodes from which this one is to take nothing, for ten minutes
+ * @param splitFrom the nodes whose messages this node drops for ten minutes
  */
 public record GossipChange(
     @Nullable Integer fanout,

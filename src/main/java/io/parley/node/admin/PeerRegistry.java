@@ -17,24 +17,24 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Changes who is a peer, and keeps what is stored of peers level with it: also of those that a
- * change gave a place to, or took it from. Only by the thread that touches the protocol.
+ * Changes the set of peers and keeps the stored peers in sync. This includes peers that gain or
+ * lose a slot as a side effect. Only the protocol's thread may use it.
  */
 public final class PeerRegistry {
   private static final System.Logger LOG = System.getLogger(PeerRegistry.class.getName());
 
-  /** A node and its peers are as many as a checkpoint expects. */
+  /** A node and all its peers must fit in one checkpoint. */
   private static final Limit PLACES = Limit.fixed("peers", Limits.MAX_EXPECTED_NODES - 1);
 
   private final StoredPeers peers;
   private final Map<String, StoredPeer> stored = new HashMap<>();
 
-  /** Over what is stored of peers. */
+  /** Creates a registry backed by the stored peers. */
   public PeerRegistry(StoredPeers peers) {
     this.peers = peers;
   }
 
-  /** At the start, before anyone is a member. */
+  /** Restores the stored peers at startup, before any member joins. */
   public void restore(Gossip gossip) {
     for (StoredPeer peer : peers.all()) {
       stored.put(peer.node(), peer);
@@ -56,7 +56,9 @@ public final class PeerRegistry {
     gossip.spoke(peer.node(), peer.protocol());
   }
 
-  /** A node joined the transport; once it has said something it is expected, and stored. */
+  /**
+   * Handles a node joining the transport. After its first message, the node is expected and stored.
+   */
   public void up(Gossip gossip, String node, String address) {
     gossip.peerUp(node, address);
     store(gossip);
@@ -70,7 +72,7 @@ public final class PeerRegistry {
     }
   }
 
-  /** A node left the transport; the later it did, the later it is forgotten. */
+  /** Handles a node leaving the transport. Nodes that left earlier are forgotten first. */
   public void down(Gossip gossip, String node) {
     gossip.peerDown(node);
     StoredPeer peer = stored.get(node);
@@ -81,8 +83,8 @@ public final class PeerRegistry {
   }
 
   /**
-   * Stored before it takes effect; see {@link Gossip#register}. Refuses one peer too many with a
-   * {@link LimitReachedException}.
+   * Stores the registration, then applies it; see {@link Gossip#register}. Throws {@link
+   * LimitReachedException} if there are too many peers.
    */
   void register(Gossip gossip, String node) {
     gossip.checkPeer(node);
@@ -96,7 +98,7 @@ public final class PeerRegistry {
     store(gossip);
   }
 
-  /** Stored before it takes effect; see {@link Gossip#remove}. */
+  /** Stores the removal, then applies it; see {@link Gossip#remove}. */
   void remove(Gossip gossip, String node) {
     gossip.checkPeer(node);
     put(new StoredPeer(node, StoredPeer.State.REMOVED, Optional.empty(), 0));
@@ -114,8 +116,8 @@ public final class PeerRegistry {
   }
 
   /**
-   * Stores who has become a peer that is expected, so that it is after a restart; now and then.
-   * What could not be stored is, with the next change.
+   * Stores newly expected peers, so that they are still expected after a restart. Called
+   * periodically. A failed write is retried on the next call.
    */
   public void store(Gossip gossip) {
     Map<String, Peer> places = places(gossip);

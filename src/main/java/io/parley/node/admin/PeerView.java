@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * A peer beside this node.
+ * A peer compared with this node.
  *
  * @param behind versions that this node has and the peer is not known to have
  * @param ahead versions that the peer has and this node lacks
- * @param protocol the version that is spoken with it; empty: it is no member, or speaks no common
- *     one
- * @param duplicate whether several members bear its id
- * @param forks origins of which it has another history than this node
+ * @param protocol the protocol version in use; empty if the peer is not a member or shares no
+ *     version
+ * @param duplicate whether several members use its id
+ * @param forks origins whose history differs between the peer and this node
  */
 public record PeerView(
     Peer peer, long behind, long ahead, OptionalInt protocol, boolean duplicate, List<Fork> forks) {
@@ -22,7 +22,7 @@ public record PeerView(
     forks = List.copyOf(forks);
   }
 
-  /** Whether both are known to have the same. */
+  /** Whether both nodes are known to have the same versions. */
   public boolean inSync() {
     return behind == 0 && ahead == 0;
   }

@@ -20,7 +20,7 @@ public final class CheckpointCounts {
     failedVerifications.incrementAndGet();
   }
 
-  /** Roots that were stated wrong, and chunks and lists that were found damaged. */
+  /** Counts wrongly stated roots, damaged chunks and damaged manifests. */
   public long failedVerifications() {
     return failedVerifications.get() + whenSent.getAsLong();
   }

@@ -3,14 +3,14 @@ package io.parley.node.checkpoint;
 import java.util.List;
 
 /**
- * What hashing a checkpoint's states again has shown.
+ * The result of verifying a checkpoint's states.
  *
- * @param valid whether all matches
+ * @param valid whether everything matches
  * @param chunks that were read
  * @param mismatches what does not match, each in one sentence; at most {@link #MAX} of them
  */
 public record CheckpointReport(boolean valid, long chunks, List<String> mismatches) {
-  /** Nobody reads more. */
+  /** The limit on reported mismatches; nobody would read more. */
   public static final int MAX = 1000;
 
   /** Copies the list. */

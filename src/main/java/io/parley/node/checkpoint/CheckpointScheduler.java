@@ -22,17 +22,17 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node does about checkpoints by itself, at each beat and after each commit that changes
- * them: it submits, opens by the policy, and removes what is too old. Thread-safe.
+ * Submits snapshots, opens checkpoints according to the policy and removes old ones. Runs on each
+ * beat and after each commit that changes checkpoints. Thread-safe.
  */
 final class CheckpointScheduler {
-  /** Removals of one transaction. */
+  /** The limit on removals per transaction. */
   private static final int REMOVALS = 32;
 
-  /** Chunks of one step: writes, and all else that is due, come in between. */
+  /** How many chunks one step sweeps. Writes and other due work run between steps. */
   private static final int SWEPT_CHUNKS = 64;
 
-  /** So often it looks for what nobody needs, even if nothing changed: a crash may leave some. */
+  /** How often to sweep unused chunks even if nothing changed, because a crash may leave some. */
   private static final int SWEEP_EVERY_BEATS = 60;
 
   private final Writer writer;
@@ -45,7 +45,7 @@ final class CheckpointScheduler {
   private final RankedDelay opening = new RankedDelay();
   private final RankedDelay removing = new RankedDelay();
 
-  /** The checkpoints at the last look, and the states that they had; null: look again. */
+  /** The checkpoints last seen and, below, their states. Null forces another check. */
   private @Nullable CheckpointCells looked;
 
   private @Nullable Set<Hash> swept;
@@ -71,7 +71,7 @@ final class CheckpointScheduler {
     this.task = new SerialTask(executor, this::run);
   }
 
-  /** The timer's beat, or a change. */
+  /** Requests a run, on the timer's beat or after a change. */
   void beat() {
     task.ask();
   }
@@ -95,7 +95,7 @@ final class CheckpointScheduler {
   }
 
   /**
-   * How many live nodes have a lesser id: they come before this one. When two think that it is
+   * How many live nodes have a lower id and so come before this one. If two nodes think that it is
    * their turn, two checkpoints are opened, or one removal is written twice.
    */
   private static int before(GossipStatus status, ReplicaState state) {

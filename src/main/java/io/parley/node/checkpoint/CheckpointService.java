@@ -36,9 +36,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Global checkpoints: opening, submitting, ending, looking, and the policy. Thread-safe.
+ * Global checkpoints: opening, submitting, ending, reading, and the policy. Thread-safe.
  *
- * <p>What is refused fails with {@link UnknownNameException}, {@link NodeNotRegisteredException},
+ * <p>A refused request fails with {@link UnknownNameException}, {@link NodeNotRegisteredException},
  * {@link StaleStateException}, {@link MergeConflictException} or {@link LimitReachedException}, and
  * changes nothing.
  */
@@ -56,12 +56,12 @@ public final class CheckpointService {
   }
 
   /**
-   * What is to be opened; null where it is left out.
+   * A request to open a checkpoint. A null field takes its default.
    *
-   * @param id a fresh one
-   * @param expected this node and its peers that are not removed
-   * @param timeout the policy's
-   * @param automatic true
+   * @param id defaults to a fresh id
+   * @param expected defaults to this node and its peers that are not removed
+   * @param timeout defaults to the policy's timeout
+   * @param automatic defaults to true
    */
   public record OpeningRequest(
       @Nullable String id,
@@ -69,7 +69,7 @@ public final class CheckpointService {
       @Nullable Duration timeout,
       @Nullable Boolean automatic) {}
 
-  /** Opens a checkpoint; the same once more is answered the same. */
+  /** Opens a checkpoint. Repeating a request gives the same answer. */
   public CompletionStage<CheckpointView> open(OpeningRequest opening) {
     Duration timeout = opening.timeout() == null ? policy().timeout() : opening.timeout();
     // The policy's bounds hold for every opening.
@@ -89,7 +89,7 @@ public final class CheckpointService {
         CELL_BYTES);
   }
 
-  /** On the writer: who may be expected is decided when the opening is written. */
+  /** Runs on the writer, so the expected nodes are checked when the opening is written. */
   private SortedSet<String> expected(@Nullable Collection<String> asked) {
     SortedSet<String> registered = registered();
     if (asked == null) {
@@ -104,7 +104,7 @@ public final class CheckpointService {
     return new TreeSet<>(asked);
   }
 
-  /** This node, and its peers that are not removed and have ever said something. */
+  /** This node, and its peers that are not removed and have sent at least one message. */
   SortedSet<String> registered() {
     TreeSet<String> registered = new TreeSet<>();
     registered.add(writer.state().current().node());
@@ -114,7 +114,10 @@ public final class CheckpointService {
     return registered;
   }
 
-  /** As {@link #submit}, for a caller: what is new to the checkpoint must fit in the store. */
+  /**
+   * Like {@link #submit}, for an API caller. A state that is new to the checkpoint must fit within
+   * the storage limit.
+   */
   CompletionStage<Checkpoints.Submitted> submitWithin(
       Limit bytes, String id, String node, long logicalTime, StateHead head) {
     return writer.submit(
@@ -135,7 +138,7 @@ public final class CheckpointService {
         granted(batch -> Checkpoints.submit(batch, id, node, logicalTime, head)), CELL_BYTES);
   }
 
-  /** Refuses what can be refused before the bytes have come. */
+  /** Runs the checks that are possible before the bytes arrive. */
   void checkSubmission(String id, String node, long logicalTime) {
     try {
       Checkpoints.checkSubmission(
@@ -145,12 +148,12 @@ public final class CheckpointService {
     }
   }
 
-  /** Aborts an open one, removes a finished one. */
+  /** Aborts an open checkpoint, or removes a finished one. */
   public CompletionStage<Checkpoints.Ended> end(String id) {
     return writer.submit(granted(batch -> Checkpoints.end(batch, id)), CELL_BYTES);
   }
 
-  /** The checkpoint of this id. */
+  /** The checkpoint with this id. */
   public CheckpointView find(String id) {
     return Checkpoint.of(writer.state().checkpoints(), id)
         .map(this::view)
@@ -160,12 +163,12 @@ public final class CheckpointService {
                     "checkpoint: got \"" + id + "\", want one that is known at this node"));
   }
 
-  /** All of them, the latest opened first. */
+  /** All checkpoints, most recently opened first. */
   public List<CheckpointView> all() {
     return Checkpoint.all(writer.state().checkpoints()).stream().map(this::view).toList();
   }
 
-  /** The one that became complete last; empty if none did. */
+  /** The most recently completed checkpoint, if any. */
   public Optional<CheckpointView> latest() {
     return all().stream()
         .filter(view -> view.status() == Checkpoint.Status.COMPLETE)
@@ -181,7 +184,7 @@ public final class CheckpointService {
 
   // ---- policy ----
 
-  /** What is in force. */
+  /** The current policy. */
   public CheckpointPolicy policy() {
     return policy(name -> store.only(RegisterCell.KIND, name));
   }
@@ -212,14 +215,14 @@ public final class CheckpointService {
     try {
       return change.apply(before, new String(register.get().value(), StandardCharsets.UTF_8));
     } catch (IllegalArgumentException e) {
-      // What a later release allows, this one may not: it keeps to what it knows.
+      // A later release may allow values that this one does not. Keep the previous value.
       return before;
     }
   }
 
   /**
-   * Changes these fields on all nodes; answers what is in force then, here. Fails with {@link
-   * IllegalArgumentException} if a value is not allowed.
+   * Changes these fields on all nodes and returns the resulting policy at this node. Fails with
+   * {@link IllegalArgumentException} if a value is not allowed.
    *
    * @param fields as {@link CheckpointPolicy#text} writes them
    */
@@ -239,7 +242,7 @@ public final class CheckpointService {
         Field.values().length * CELL_BYTES);
   }
 
-  /** The core's refusals in the words of this layer. */
+  /** Translates the core's refusals into this layer's exceptions. */
   static <T> Operation<T> granted(Function<WriteBatch, T> operation) {
     return batch -> {
       try {

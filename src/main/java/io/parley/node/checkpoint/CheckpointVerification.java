@@ -31,10 +31,10 @@ final class CheckpointVerification {
   }
 
   /**
-   * Compares bytes, chunks' names, roots and the combined root. A damaged chunk is reported, and
-   * asked for from peers, so that the next verification may find it whole.
+   * Checks bytes, chunk names, roots and the combined root. Reports a damaged chunk and requests it
+   * from peers, so the next verification may find it intact.
    *
-   * @param told what was told when it became complete; empty if it is not
+   * @param told the record stored when the checkpoint completed; empty if it is not complete
    */
   CheckpointReport run(Checkpoint checkpoint, Optional<CompletedCheckpoint> told) {
     for (HeaderCell header : checkpoint.headers().values()) {
@@ -49,7 +49,7 @@ final class CheckpointVerification {
       Hash root = checkpoint.combined().root();
       if (told.isEmpty() || !told.get().combinedRoot().equals(root)) {
         mismatch(
-            "combined root: got %s from the headers, told was %s"
+            "combined root: got %s from the headers, want the recorded %s"
                 .formatted(root.hex(), told.map(t -> t.combinedRoot().hex()).orElse("none")));
       }
     }
@@ -76,7 +76,7 @@ final class CheckpointVerification {
     if (size != head.size()) {
       mismatch("%s: got %d whole bytes, want %d".formatted(what, size, head.size()));
     } else if (!store.state(head.root()).equals(Optional.of(head))) {
-      // All is here, but a peer that asks is told another size.
+      // All chunks are here, but a peer that asks would get the wrong size.
       chunks.damagedList(head.root());
       mismatch(
           "%s: its size is stored as %s, want %d"
@@ -87,7 +87,7 @@ final class CheckpointVerification {
     }
   }
 
-  /** The number of its bytes, 0 if they are not here whole. */
+  /** Returns the chunk's size in bytes, or 0 if it is missing or damaged. */
   private int chunk(String what, Hash name, Set<Hash> missing) {
     read++;
     ChunkReader.Reading reading = chunks.read(name);

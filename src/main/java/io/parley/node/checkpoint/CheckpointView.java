@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * A checkpoint as it is here at one moment.
  *
- * @param combinedRoot of a complete one
+ * @param combinedRoot present if the checkpoint is complete
  */
 public record CheckpointView(
     Checkpoint checkpoint, Checkpoint.Status status, Optional<Hash> combinedRoot) {}

@@ -12,11 +12,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads chunks and their lists, and checks them. What is damaged or missing is fetched from a peer.
- * Thread-safe.
+ * Reads and checks chunks and manifests. Fetches damaged or missing ones from a peer. Thread-safe.
  */
 final class ChunkReader {
-  /** Longer than a peer takes that has the chunk; the reader waits meanwhile. */
+  /** How long a reader waits for a fetch. A peer that has the chunk needs less time. */
   private static final Duration FETCH = Duration.ofSeconds(5);
 
   private final ChunkStore store;
@@ -36,13 +35,13 @@ final class ChunkReader {
    * @param hash what they hash to
    */
   record Reading(Hash name, Optional<byte[]> bytes, Optional<Hash> hash) {
-    /** The bytes if they are what the name says. */
+    /** The bytes, if their hash matches the name. */
     Optional<byte[]> whole() {
       return hash.equals(Optional.of(name)) ? bytes : Optional.empty();
     }
   }
 
-  /** Reads a chunk. A damaged one is missing from now on, and asked for. */
+  /** Reads a chunk. If it is damaged, marks it as missing and requests it from peers. */
   Reading read(Hash name) {
     Optional<byte[]> bytes = store.chunk(name);
     Reading reading = new Reading(name, bytes, bytes.map(MerkleTree::leafHash));
@@ -57,8 +56,8 @@ final class ChunkReader {
    * The chunk's bytes; blocks while a peer is asked for it.
    *
    * @param what where it is needed, for the message
-   * @throws CheckpointVerificationFailedException if it is damaged and no peer has it whole
-   * @throws ReplicationException if it has not come yet
+   * @throws CheckpointVerificationFailedException if it is damaged and no peer has an intact copy
+   * @throws ReplicationException if it has not arrived yet
    */
   byte[] require(Hash name, String what) {
     Reading first = read(name);
@@ -83,18 +82,18 @@ final class ChunkReader {
                 .formatted(what, name));
   }
 
-  /** A state's list is damaged: it is missing from now on, and asked for. */
+  /** Marks a damaged manifest as missing and requests it from peers. */
   void damagedList(Hash root) {
     counts.failedVerification();
     transfers.lostList(root);
   }
 
   /**
-   * The list of a state's chunks. A damaged or missing one is asked for.
+   * The list of a state's chunks. A damaged or missing one is requested from peers.
    *
    * @param what whose state it is, for the message
    * @throws CheckpointVerificationFailedException if the list is damaged
-   * @throws ReplicationException if it has not come yet
+   * @throws ReplicationException if it has not arrived yet
    */
   Manifest manifest(StateHead head, String what) {
     List<Hash> names = store.chunks(head.root(), 0, StateHead.MAX_CHUNKS);
@@ -110,7 +109,7 @@ final class ChunkReader {
     }
     damagedList(head.root());
     throw new CheckpointVerificationFailedException(
-        "%s: the list of its chunks is damaged here: got root %s over %d, want %s over %d; it is fetched anew from a peer"
+        "%s: the list of its chunks is damaged here: got root %s over %d, want %s over %d; it is fetched again from a peer"
             .formatted(
                 what,
                 MerkleTree.root(names).hex(),

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
-/** All of a node that has to do with checkpoints, wired together. Thread-safe. */
+/** Wires together a node's checkpoint components. Thread-safe. */
 public final class NodeCheckpoints {
   private final CheckpointService checkpoints;
   private final StateUploads uploads;
@@ -42,7 +42,7 @@ public final class NodeCheckpoints {
 
   /**
    * @param transport carries transfer messages
-   * @param mail what has arrived of them
+   * @param mail supplies the received transfer messages
    */
   public NodeCheckpoints(
       Settings settings,
@@ -98,7 +98,7 @@ public final class NodeCheckpoints {
     return states;
   }
 
-  /** What was done so far. */
+  /** The counts since this node started. */
   public CheckpointCounts counts() {
     return counts;
   }
@@ -108,12 +108,15 @@ public final class NodeCheckpoints {
     return completed.totals();
   }
 
-  /** What nodes sent each other of states. */
+  /** Statistics of state transfers. */
   public TransferStatistics transferred() {
     return transfers.statistics();
   }
 
-  /** One at a time, because each reads as fast as the disk gives; the same id joins the first. */
+  /**
+   * Verifies one checkpoint at a time, because each run saturates the disk. Concurrent calls for
+   * the same id share one run.
+   */
   public CompletionStage<CheckpointReport> verify(String id) {
     Checkpoint checkpoint = checkpoints.find(id).checkpoint();
     synchronized (verifying) {
@@ -154,7 +157,7 @@ public final class NodeCheckpoints {
     transfers.look();
   }
 
-  /** What changed is acted upon at once. */
+  /** Reacts at once to committed checkpoint changes. */
   public void committed(Changes changes) {
     if (!changes.checkpoints().isEmpty()) {
       transfers.look();
@@ -162,7 +165,7 @@ public final class NodeCheckpoints {
     }
   }
 
-  /** Returns when nothing of it runs any more, or after the deadline. */
+  /** Stops the background tasks. Returns when they have ended, or after the deadline. */
   public void stop(Duration deadline) {
     scheduler.stop(deadline);
     transfers.stop(deadline);

@@ -9,12 +9,11 @@ import java.util.function.Predicate;
 /**
  * States that are being written or read, and must not be removed meanwhile. Thread-safe.
  *
- * <p>A removal holds the lock from looking at what is needed to its end, so what is pinned in
- * between waits for it.
+ * <p>A removal holds the lock while it finds and deletes unused states, so a new pin waits for it.
  */
 final class Pins {
 
-  /** Ends the pin; once. */
+  /** A pin on one state. Close it exactly once. */
   interface Pin extends AutoCloseable {
     @Override
     void close();
@@ -32,11 +31,11 @@ final class Pins {
     pinned.computeIfPresent(root, (r, count) -> count == 1 ? null : count - 1);
   }
 
-  /** Runs one step of a removal, which is told what is pinned. */
+  /** Runs one step of a removal and passes it the pinned roots. */
   synchronized boolean removing(Predicate<Set<Hash>> step) {
     return step.test(Set.copyOf(pinned.keySet()));
   }
 
-  /** Waits for the step that runs now: the next one sees all that is committed now. */
+  /** Waits for the running step, so the next step sees everything committed so far. */
   synchronized void awaitStep() {}
 }

@@ -4,13 +4,12 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whose turn it is to do what one node should do, without asking the others: that of the first of
- * the live nodes at once, and that of each next one when it has been due here for a step longer. So
- * one that is live and cannot do it, because its disk is full or it hangs, costs a step. Two may
- * think that it is their turn. For one thread.
+ * Picks the node that does a job, without coordination. The first live node acts at once. Each
+ * later node waits one more step after the job becomes due. So a live node that hangs or has a full
+ * disk delays the job by one step. Two nodes may both think that it is their turn. For one thread.
  */
 final class RankedDelay {
-  /** Longer than what one node does takes to be known to all, and short beside an interval. */
+  /** Long enough for one node's action to reach all nodes, and short compared with an interval. */
   static final Duration STEP = Duration.ofSeconds(5);
 
   private boolean waiting;
@@ -19,8 +18,8 @@ final class RankedDelay {
   /**
    * Whether it is this node's turn now.
    *
-   * @param due whether it is to be done at all
-   * @param before how many live nodes are asked before this one
+   * @param due whether the job is due
+   * @param before how many live nodes rank before this one
    * @param elapsed microseconds that have passed
    */
   boolean mine(boolean due, int before, long elapsed) {

@@ -23,19 +23,22 @@ import java.util.concurrent.TimeoutException;
 final class SnapshotSubmitter {
   private static final System.Logger LOG = System.getLogger(SnapshotSubmitter.class.getName());
 
-  /** Snapshots that are tried beside the writer, before it has to rest for one. */
+  /** How many snapshots to try alongside the writer before pausing the writer for one. */
   private static final int ATTEMPTS = 3;
 
-  /** For no longer than this does the writer rest for a snapshot. */
+  /** The writer is not paused for a snapshot that takes longer than this. */
   private static final long MAX_HOLD_MICROS = 2_000_000;
 
-  /** A snapshot that took longer is followed by a rest, for it may have held up writes. */
+  /** A pause follows any slower snapshot, because it may have delayed writes. */
   private static final long QUICK_MICROS = 1_000_000;
 
-  /** How many times as long as the snapshot a rest is: all that are opened meanwhile share one. */
+  /**
+   * The pause, as a multiple of the snapshot's duration. Checkpoints opened meanwhile share one
+   * snapshot.
+   */
   private static final int REST = 4;
 
-  /** Submissions of one commit; callers' writes come in between. */
+  /** The limit on submissions per commit. Callers' writes run between these commits. */
   private static final int AT_ONCE = 32;
 
   private static final Duration COMMIT = Duration.ofSeconds(30);
@@ -47,7 +50,9 @@ final class SnapshotSubmitter {
   private final Pins pins;
   private final NodeClock clock;
 
-  /** The elapsed time when this node started; what the time was then, it may know only later. */
+  /**
+   * The elapsed time when this node started. The node may learn the correct wall time only later.
+   */
   private final long started;
 
   private long restsUntil = Long.MIN_VALUE;
@@ -75,13 +80,13 @@ final class SnapshotSubmitter {
   private record Taken(StateWriter.Stored stored, long logicalTime) {}
 
   /**
-   * One snapshot for all that wait now, if it is not too soon for another one; blocks until it is
-   * submitted. For one thread at a time.
+   * Takes one snapshot for all waiting checkpoints, unless the last one was too recent. Blocks
+   * until it is submitted. For one thread at a time.
    */
   void run() {
     ReplicaState state = writer.state();
     String self = state.current().node();
-    // Else one that lost its database submits again, and a complete checkpoint contradicts itself.
+    // A node that lost its database must not resubmit: a complete checkpoint would conflict.
     long after = writer.status().lacksOwn(state) ? clock.time() - (clock.elapsed() - started) : 0;
     List<String> waiting =
         Checkpoints.awaiting(state.checkpoints(), self, clock.time()).stream()
@@ -125,7 +130,9 @@ final class SnapshotSubmitter {
     }
   }
 
-  /** Throws a {@link TornSnapshotException} if there will be none before there are fewer writes. */
+  /**
+   * Takes a snapshot. Throws {@link TornSnapshotException} if the write load is too high for one.
+   */
   private Taken take() {
     for (int i = 1; i <= ATTEMPTS; i++) {
       long begin = clock.elapsed();
@@ -153,7 +160,7 @@ final class SnapshotSubmitter {
   }
 
   private void submit(List<String> ids, String self, Taken taken) {
-    // Until all are answered, which may be after nobody waits for it any more.
+    // Keep the pin until all submissions are answered, even after the wait times out.
     Pins.Pin pin = pins.pin(taken.stored().head().root());
     CompletableFuture<Void> answered =
         CompletableFuture.allOf(

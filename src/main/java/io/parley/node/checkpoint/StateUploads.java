@@ -44,7 +44,7 @@ public final class StateUploads {
    *
    * @param user who submits it
    * @param stated the root that the body must have
-   * @param body what it throws comes through, and then nothing stays of it
+   * @param body the state; its exceptions propagate, and the partial upload is discarded
    * @return fails as {@link CheckpointService} says
    * @throws CheckpointVerificationFailedException if the root is not the stated one
    * @throws ReplicationException if too many are being submitted now

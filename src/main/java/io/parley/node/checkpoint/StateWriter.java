@@ -9,17 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Stores one state's bytes as they come, in constant memory. Closed before it is finished, it
- * leaves nothing that stays. For one thread.
+ * Stores one state's bytes as they arrive, in constant memory. Closing it before it is finished
+ * discards them. For one thread.
  */
 final class StateWriter implements AutoCloseable {
-  /** Chunks of one transaction: 1 MiB. */
+  /** Chunks per transaction: 1 MiB. */
   private static final int AT_ONCE = 16;
 
   /**
    * A state that is stored.
    *
-   * @param pin keeps it until a header says that it is needed
+   * @param pin protects the state until a header refers to it
    */
   record Stored(StateHead head, Pins.Pin pin) {}
 
@@ -52,7 +52,8 @@ final class StateWriter implements AutoCloseable {
   }
 
   /**
-   * Size and root of all that was written, which is stored by then, but not known by its root yet.
+   * Stores the remaining bytes and returns the size and root. The state cannot be looked up by its
+   * root yet.
    *
    * @throws SerialisationException if nothing was written
    */
@@ -65,10 +66,10 @@ final class StateWriter implements AutoCloseable {
     return head;
   }
 
-  /** Makes it known. */
+  /** Makes the state available under its root. */
   Stored finish() {
     StateHead head = head();
-    // Pinned before it is known: between the two, nobody needs it.
+    // Pin before publishing. No header refers to the state yet, so a sweep could remove it.
     Pins.Pin pin = pins.pin(head.root());
     try {
       store.finish(begun, head);

@@ -79,7 +79,9 @@ public final class StoredState implements AutoCloseable {
     }
   }
 
-  /** Whole chunks in a wrong order would be wrong bytes: the list is checked as well. */
+  /**
+   * Loads and checks the manifest, because intact chunks in the wrong order would give wrong bytes.
+   */
   private Manifest manifest() {
     if (manifest == null) {
       manifest = chunks.manifest(head, what());

@@ -29,7 +29,7 @@ public final class StoredStates {
    * Opens the state that a node submitted.
    *
    * @throws UnknownNameException if the checkpoint is not known here
-   * @throws NodeNotRegisteredException if the node is not expected, or is not in yet
+   * @throws NodeNotRegisteredException if the node is not expected, or has not submitted yet
    */
   public StoredState open(String id, String node) {
     HeaderCell header = header(checkpoints.find(id).checkpoint(), node);

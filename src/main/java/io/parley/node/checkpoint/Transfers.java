@@ -27,13 +27,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the fetching of states beside the one writer: bulk data never waits in its queue, nor makes
- * writes wait. Thread-safe.
+ * Fetches states outside the writer, so bulk data neither waits in its queue nor delays writes.
+ * Thread-safe.
  */
 final class Transfers {
   private static final System.Logger LOG = System.getLogger(Transfers.class.getName());
 
-  /** Messages of one run: a task that never ends would be taken for a hung one. */
+  /** The limit on messages per run, because a task that never ends would look hung. */
   private static final int RUN_MESSAGES = 64;
 
   private static final long RUN_BYTES = 8L << 20;
@@ -50,7 +50,7 @@ final class Transfers {
   private volatile TransferStatistics statistics;
   private @Nullable CheckpointCells known;
 
-  /** Where what has arrived is taken from: so many, and so many bytes, at the most. */
+  /** Supplies received messages, up to a count and a byte limit. */
   public interface Mail {
     List<ReceivedTransfer> drain(int max, long bytes);
   }
@@ -77,24 +77,21 @@ final class Transfers {
     task.ask();
   }
 
-  /** A chunk was found damaged or gone: it is missing from now on, and asked for. */
+  /** Marks a damaged or lost chunk as missing and requests it from peers. */
   void lostChunk(Hash name) {
     store.forget(name);
     wanted.add(name);
     task.ask();
   }
 
-  /**
-   * The list of a state's chunks was found damaged or gone: it is missing from now on, and asked
-   * for.
-   */
+  /** Marks a damaged or lost manifest as missing and requests it from peers. */
   void lostList(Hash root) {
     store.unlist(root);
     wanted.add(root);
     task.ask();
   }
 
-  /** Asks for a chunk that is missing, and blocks until it is here or the time is over. */
+  /** Requests a missing chunk, and blocks until it arrives or the deadline passes. */
   void fetch(Hash name, Duration deadline) {
     CompletableFuture<Boolean> answer =
         waiting.computeIfAbsent(name, n -> new CompletableFuture<>());
@@ -119,7 +116,7 @@ final class Transfers {
     task.stop(deadline);
   }
 
-  /** What was done so far. */
+  /** The transfer statistics so far. */
   TransferStatistics statistics() {
     return statistics;
   }
@@ -127,7 +124,7 @@ final class Transfers {
   private void run() {
     CheckpointCells present = writer.state().checkpoints();
     if (!present.equals(known)) {
-      // A removal that does not know of them yet would remove what is listed now.
+      // A running sweep does not know the new states, and would remove their manifests.
       pins.awaitStep();
       transfer.want(Checkpoints.states(present));
       known = present;

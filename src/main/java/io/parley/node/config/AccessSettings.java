@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The settings by which callers of the API show who they are. */
+/** The settings for authenticating API callers. */
 public final class AccessSettings {
   private static final Pattern HOST = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?");
   private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
@@ -76,7 +76,7 @@ public final class AccessSettings {
             return hosts;
           });
 
-  /** Who stands before this server. */
+  /** The proxies in front of this server. */
   public static final Setting<Set<InetAddress>> PROXIES =
       new Setting<>(
           "parley.http.proxies",
@@ -87,7 +87,7 @@ public final class AccessSettings {
               + " loopback is served.",
           value -> words(value).stream().map(AccessSettings::address).collect(Collectors.toSet()));
 
-  /** The nodes of a cluster for learning, as browsers name them. */
+  /** The browser addresses of a playground cluster's nodes. */
   public static final Setting<List<String>> PLAYGROUND =
       new Setting<>(
           "parley.http.playground",
@@ -102,7 +102,7 @@ public final class AccessSettings {
             return pages;
           });
 
-  /** Calls of one user at once. */
+  /** The limit on one user's concurrent calls. */
   public static final Setting<Integer> USER_CALLS =
       Setting.number(
           "parley.user.max-calls",
@@ -112,7 +112,7 @@ public final class AccessSettings {
           "calls",
           "Calls that one user may have open at once, without streams of events; beyond it: 429.");
 
-  /** Calls of one user in a second. */
+  /** The limit on one user's calls per second. */
   public static final Setting<Integer> USER_RATE =
       Setting.number(
           "parley.user.rate",
@@ -123,7 +123,7 @@ public final class AccessSettings {
           "Calls that one user may make in a second, on average; beyond it: 429. 0: any number, for"
               + " one call may cost a thousand times as much as another.");
 
-  /** Calls of one user in a moment. */
+  /** The limit on one user's calls in a burst. */
   public static final Setting<Integer> USER_BURST =
       Setting.number(
           "parley.user.burst",
@@ -173,9 +173,9 @@ public final class AccessSettings {
   }
 
   /**
-   * Which tokens are taken; empty: none.
+   * Which tokens are accepted; empty if none are.
    *
-   * @throws IllegalArgumentException if only some of it is set
+   * @throws IllegalArgumentException if only some of the token settings are set
    */
   public static Optional<TokenSettings> tokens(Settings settings) {
     List<String> three = List.of(settings.get(ISSUER), settings.get(AUDIENCE), settings.get(KEYS));

@@ -3,13 +3,12 @@ package io.parley.node.config;
 import io.parley.node.error.LimitReachedException;
 
 /**
- * A bound on something that grows with what callers do. It is held against what is to be written
- * here, before any of it is; what another node has accepted is merged all the same, so that
- * replicas converge.
+ * A limit on something that callers make grow. It is checked before a local write. Writes that
+ * another node accepted are merged regardless, so that replicas converge.
  *
- * @param what is counted
- * @param max so many of them may be here
- * @param setting who says so; empty: nobody can change it
+ * @param what the thing that is counted
+ * @param max the largest allowed amount at this node
+ * @param setting the name of the limit's setting; empty if the limit is fixed
  */
 public record Limit(String what, long max, String setting) {
 
@@ -23,12 +22,14 @@ public record Limit(String what, long max, String setting) {
     return new Limit(what, max, "");
   }
 
-  /** Whether there is room for {@code more} beside what is there. */
+  /** Whether {@code more} fits on top of {@code present}. */
   public boolean admits(long present, long more) {
     return more <= max - present;
   }
 
-  /** Refuses {@code more} beside what is there with a {@link LimitReachedException}. */
+  /**
+   * Throws {@link LimitReachedException} if {@code more} does not fit on top of {@code present}.
+   */
   public void require(long present, long more) {
     if (!admits(present, more)) {
       throw new LimitReachedException(

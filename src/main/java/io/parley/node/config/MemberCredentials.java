@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The settings by which members prove who they are, and what follows from them. */
+/** The settings for authenticating members, and the identity built from them. */
 public final class MemberCredentials {
   private static final Logger LOG = System.getLogger(MemberCredentials.class.getName());
 
@@ -67,7 +67,8 @@ public final class MemberCredentials {
   }
 
   /**
-   * Who this node is to the others; null: nobody has to prove anything, which is for loopback.
+   * This node's identity in the cluster. Null means no authentication, which is allowed only on
+   * loopback.
    *
    * @param time the time that this node goes by
    * @throws IllegalArgumentException naming the setting and what would be right
@@ -111,7 +112,7 @@ public final class MemberCredentials {
 
   private static void requireNotOnCommandLine() {
     String given = "-D" + SECRET.name() + "=";
-    // Behind the main class are arguments of the server's, which sets what they say.
+    // The server also sets properties from the arguments after its main class.
     if (System.getProperty("sun.java.command", "").contains(given)
         || ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .anyMatch(argument -> argument.startsWith(given))) {

@@ -32,13 +32,13 @@ public record Setting<T>(
     T parse(String text);
   }
 
-  /** Refuses a default that is not allowed: a mistake of ours. */
+  /** Rejects an invalid default, which is a programming error. */
   public Setting {
     Objects.requireNonNull(parser, "parser");
     parser.parse(defaultValue);
   }
 
-  /** One that anybody may see. */
+  /** Creates a setting that is not secret. */
   public Setting(
       String name, String defaultValue, String allowed, String purpose, Parser<T> parser) {
     this(name, defaultValue, allowed, purpose, parser, false);
@@ -75,7 +75,7 @@ public record Setting<T>(
         });
   }
 
-  /** As {@link #number}, for what may be more than an int holds. */
+  /** Like {@link #number}, for values that may not fit in an int. */
   static Setting<Long> amount(
       String name, long defaultValue, long least, long max, String unit, String purpose) {
     String allowed = String.format(Locale.ROOT, "%,d to %,d %s", least, max, unit).strip();

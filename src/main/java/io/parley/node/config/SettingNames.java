@@ -16,14 +16,14 @@ final class SettingNames {
 
   private static final Pattern SERVICE_ADDRESS = Pattern.compile("(tcp|udp|sctp)://.*");
 
-  /** Settings of the server's datasource, and of applications beside this one that are clients. */
+  /** Settings of the server's datasource and of client applications on the same server. */
   private static final Pattern OF_OTHERS =
       Pattern.compile("parley[._](db|client)[._].*", Pattern.CASE_INSENSITIVE);
 
   private SettingNames() {}
 
   /**
-   * Refuses names that look like settings and are none: a slip of the pen would have no effect.
+   * Rejects unknown names that look like settings, so that a typo is not silently ignored.
    *
    * @param names what MicroProfile Config lists; some servers list an environment variable under a
    *     name that they guess from it, such as {@code parley.node.id} for {@code PARLEY_NODE_ID}

@@ -108,7 +108,7 @@ public final class Settings {
           "A peer that was silent for so many of this node's rounds is stale. With more peers than"
               + " fanout, use more.");
 
-  /** The greatest message. */
+  /** The maximum message size. */
   public static final Setting<Integer> MAX_MESSAGE =
       Setting.number(
           "parley.gossip.max-message",
@@ -201,7 +201,7 @@ public final class Settings {
           "bytes",
           "What waiting messages may hold, each way.");
 
-  /** The greatest entry or register value. */
+  /** The maximum size of an entry or register value. */
   public static final Setting<Integer> MAX_VALUE =
       Setting.number(
           "parley.max-value",
@@ -211,7 +211,7 @@ public final class Settings {
           "bytes",
           "The greatest payload of an entry and value of a register.");
 
-  /** The greatest batch of lines. */
+  /** The maximum size of a batch of lines. */
   public static final Setting<Integer> MAX_LINES_BYTES =
       Setting.number(
           "parley.max-lines-bytes",
@@ -270,7 +270,7 @@ public final class Settings {
           "Consumers of server-sent events at once, of one user three quarters of it; beyond it:"
               + " 503.");
 
-  /** Clients that take an answer. */
+  /** How long to wait for a client that reads slowly. */
   public static final Setting<Duration> READ_PATIENCE =
       Setting.duration(
           "parley.read-patience",
@@ -280,7 +280,7 @@ public final class Settings {
           "How long a client may keep this node waiting while it takes an answer. After that it is"
               + " cut off if it takes less than 16 KiB a second.");
 
-  /** The greatest state. */
+  /** The maximum state size. */
   public static final Setting<Integer> MAX_STATE =
       Setting.number(
           "parley.checkpoint.max-state",
@@ -359,8 +359,8 @@ public final class Settings {
    *
    * @param source the text of a name, if it is set
    * @param hostName stands in for a node id that is not set
-   * @throws IllegalArgumentException naming every setting that is not allowed, its value and what
-   *     is
+   * @throws IllegalArgumentException naming every setting that is invalid, its value and the
+   *     allowed values
    */
   public static Settings read(Function<String, Optional<String>> source, String hostName) {
     Map<Setting<?>, Object> values = new HashMap<>();
@@ -399,7 +399,7 @@ public final class Settings {
     return read(name -> config.getOptionalValue(name, String.class), hostName());
   }
 
-  /** The host's own name without its domain; what no node id may hold becomes a hyphen. */
+  /** The host name without its domain. Characters that are invalid in a node id become hyphens. */
   private static String hostName() {
     try {
       String name =
@@ -419,7 +419,7 @@ public final class Settings {
     return (T) Objects.requireNonNull(values.get(setting), setting.name());
   }
 
-  /** What gossip starts with, before what an administrator changed. */
+  /** The initial gossip settings, without an administrator's changes. */
   public GossipSettings gossip() {
     return new GossipSettings(get(FANOUT), get(STALE_ROUNDS), false, get(MAX_MESSAGE));
   }

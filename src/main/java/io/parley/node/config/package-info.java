@@ -2,7 +2,7 @@
  * What can be configured: names, defaults and bounds of all settings, and the limits that follow
  * from them.
  *
- * <p>Uses {@code error} alone.
+ * <p>Uses only {@code error}.
  */
 @NullMarked
 package io.parley.node.config;

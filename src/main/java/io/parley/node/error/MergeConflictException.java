@@ -1,6 +1,6 @@
 package io.parley.node.error;
 
-/** The same key with two different immutable values, or a sum that cannot be held. */
+/** The same key with two different immutable values, or a sum that overflows. */
 public final class MergeConflictException extends ParleyException {
   private static final long serialVersionUID = 1;
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * An error that a caller can act on: it names the value and what would have been right. Nothing has
  * changed.
  *
- * <p>It has no stack trace: the message says all, and thousands may wait in one batch for their
+ * <p>It has no stack trace: the message is enough, and thousands may wait in one batch for their
  * answers.
  */
 public abstract sealed class ParleyException extends RuntimeException

@@ -1,6 +1,6 @@
 package io.parley.node.error;
 
-/** The transport or the store cannot do it now, or too much waits already; safe to try again. */
+/** The transport or the store is unavailable, or a queue is full. It is safe to retry. */
 public final class ReplicationException extends ParleyException {
   private static final long serialVersionUID = 1;
 

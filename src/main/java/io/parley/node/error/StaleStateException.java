@@ -1,6 +1,6 @@
 package io.parley.node.error;
 
-/** Late, expired, or behind what is known; both positions are named. */
+/** A request is late, expired or behind the known state. The message names both positions. */
 public final class StaleStateException extends ParleyException {
   private static final long serialVersionUID = 1;
 

@@ -1,8 +1,6 @@
 package io.parley.node.error;
 
-/**
- * Whether it took effect is not known; tried again without an idempotency key it may happen twice.
- */
+/** The outcome of a write is unknown. A retry without an idempotency key may apply it twice. */
 public final class UnconfirmedException extends ParleyException {
   private static final long serialVersionUID = 1;
 

@@ -1,8 +1,8 @@
 /**
- * What can go wrong in a use case. Each kind of error is a type, which {@code api} gives its
+ * What can go wrong in a use case. Each kind of error is a type, which {@code api} maps to a
  * status.
  *
- * <p>Uses nothing of the other packages of a node.
+ * <p>Uses no other package of a node.
  */
 @NullMarked
 package io.parley.node.error;

@@ -15,17 +15,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Notices what has changed between two looks at the cluster: who came and went, whose clock is
- * wrong, which histories forked, and whether this node is ready. For one thread at a time.
+ * Detects changes between two checks of the cluster: nodes that joined or left, wrong clocks, forks
+ * and this node's readiness. For one thread at a time.
  */
 final class ClusterWatch {
-  /** How the problem of a node begins that has not joined yet, as each one for a moment. */
+  /** The prefix of the "not joined yet" problem, which every node has briefly at startup. */
   private static final String JOINING = "node:";
 
-  /** Whoever takes longer to join has a problem. */
+  /** How long joining may take before it is reported as a problem. */
   private static final long JOINING_MICROS = TimeUnit.SECONDS.toMicros(30);
 
-  /** A fork is looked for anew now and then, so that it seems to be gone for a moment. */
+  /** How long a fork is remembered. A fork briefly disappears whenever it is checked again. */
   private static final long FORK_MICROS = TimeUnit.MINUTES.toMicros(10);
 
   private static final int MAX_FORKS = 1024;
@@ -34,7 +34,7 @@ final class ClusterWatch {
   private final Map<String, Presence> peers = new HashMap<>();
   private final Set<String> disagreeing = new HashSet<>();
 
-  /** When each fork that was told was seen last, by the peer and the origin. */
+  /** When each reported fork was last seen, by peer and origin. */
   private final Map<Forked, Long> forks = new HashMap<>();
 
   private Set<Incompatible> incompatible = Set.of();
@@ -43,13 +43,13 @@ final class ClusterWatch {
   private boolean outlier;
   private boolean ready;
 
-  /** What the last problem that was told is about. */
+  /** The subject of the last reported problem. */
   private String told = "";
 
   private long micros;
 
   /**
-   * @param events is given what happened, in its order
+   * @param events receives the events in order
    * @param own the origin under which this node began to write when it was started
    */
   ClusterWatch(Consumer<ClusterEvent> events, Origin own) {
@@ -58,7 +58,7 @@ final class ClusterWatch {
   }
 
   /**
-   * Looks again.
+   * Checks for changes and reports them.
    *
    * @param time microseconds since the epoch
    * @param own the origin under which this node writes
@@ -76,7 +76,7 @@ final class ClusterWatch {
           Kind.INCARNATION,
           own.node(),
           own.node()
-              + " goes on under a new incarnation, for others knew more of it than its database");
+              + " goes on under a new incarnation: peers knew writes that its database lacks");
       current = own;
     }
     others.forEach(this::peer);
@@ -103,7 +103,7 @@ final class ClusterWatch {
           node,
           node + (before == null ? " is there" : " is back"));
     } else if (before != null) {
-      // Of one that was gone before this node started nothing has happened now.
+      // Report nothing for a peer that was gone before this node started.
       switch (peer.presence()) {
         case GONE -> tell(Kind.LEFT, node, node + " is gone");
         case SILENT -> tell(Kind.SILENT, node, node + " is silent");
@@ -150,7 +150,7 @@ final class ClusterWatch {
     }
     for (Peer peer : status.peers()) {
       boolean wrong = !peer.clock().agrees();
-      // Whoever is silent says nothing of its clock; it may still be wrong.
+      // A silent peer does not report its clock, which may still be wrong.
       if (wrong != disagreeing.contains(peer.node()) && peer.clock().offset().isPresent()) {
         clock(
             peer.node(),
@@ -178,7 +178,9 @@ final class ClusterWatch {
         "The clock of " + node + (wrong ? " is " : " agrees again ") + how);
   }
 
-  /** A problem goes on while its text begins with the same word: "clock", "store". */
+  /**
+   * A problem counts as the same one while its text begins with the same word: "clock", "store".
+   */
   private void readiness(String self, List<String> problems, long sinceStart) {
     if (problems.isEmpty()) {
       if (!ready) {

@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What happened in the cluster as this node saw it: in the database and in the log. What the
- * database does not take now is tried again. Thread-safe.
+ * Records the cluster events that this node saw, in the database and in the log. Retries failed
+ * database writes. Thread-safe.
  */
 public final class EventJournal {
   private static final System.Logger LOG = System.getLogger("io.parley.events");
 
-  /** Weeks of a cluster in which something happens all the time. */
+  /** How many events are kept: enough for weeks in a busy cluster. */
   static final int KEPT = 5_000;
 
-  /** While the database is away; beyond it the earliest are in the log alone. */
+  /** How many events are buffered while the database is down. Older ones remain only in the log. */
   static final int WAITING = 256;
 
   private static final Map<ClusterEvent.Severity, Level> LEVELS =
@@ -34,7 +34,7 @@ public final class EventJournal {
     this.stored = stored;
   }
 
-  /** Notes one; {@link #flush} writes it. */
+  /** Logs and buffers an event; {@link #flush} stores it. */
   synchronized void add(ClusterEvent event) {
     LOG.log(LEVELS.get(event.kind().severity()), event.text());
     if (waiting.size() == WAITING) {
@@ -43,7 +43,7 @@ public final class EventJournal {
     waiting.add(event);
   }
 
-  /** Writes what waits, if the database takes it. */
+  /** Stores the buffered events if the database is available. */
   synchronized void flush() {
     if (waiting.isEmpty()) {
       return;
@@ -52,11 +52,11 @@ public final class EventJournal {
       stored.add(waiting, KEPT);
       waiting.clear();
     } catch (StoreException e) {
-      LOG.log(Level.DEBUG, "What happened waits for the database", e);
+      LOG.log(Level.DEBUG, "Cannot store events now; will retry", e);
     }
   }
 
-  /** Those with a number below {@code before}, the newest first. */
+  /** Events with a number below {@code before}, the newest first. */
   public List<ClusterEvent> before(long before, int max) {
     return stored.before(before, max);
   }

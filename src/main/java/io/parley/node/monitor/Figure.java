@@ -2,7 +2,7 @@ package io.parley.node.monitor;
 
 /** What {@link History} keeps; times are in milliseconds. */
 public enum Figure {
-  /** Local writes, each second. Of those of one batch to one name, one counts. */
+  /** Local writes per second. Writes to one name in one batch count once. */
   WRITES("writes"),
   ANSWER_MEDIAN("answerMedian"),
   ANSWER_P99("answerP99"),
@@ -11,12 +11,12 @@ public enum Figure {
   /** From an entry's timestamp at another node to its commit here. */
   CONVERGENCE_MEDIAN("convergenceMedian"),
   CONVERGENCE_P99("convergenceP99"),
-  /** Messages, and their bytes, each second. */
+  /** Messages, and their bytes, per second. */
   SENT("sent"),
   SENT_BYTES("sentBytes"),
   RECEIVED("received"),
   RECEIVED_BYTES("receivedBytes"),
-  /** Messages that were refused or dropped, each second. */
+  /** Messages that were refused or dropped, per second. */
   REFUSED("refused");
 
   private final String label;

@@ -11,11 +11,9 @@ import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
-/**
- * Figures of the last hour, in memory alone and as many after a year as after an hour. Thread-safe.
- */
+/** Figures of the last hour, kept only in memory and in constant space. Thread-safe. */
 public final class History {
-  /** One sample covers as much, or a little more. */
+  /** The time that one sample covers; a sample may run slightly longer. */
   public static final Duration STEP = Duration.ofSeconds(5);
 
   /** Samples of an hour. */
@@ -25,7 +23,7 @@ public final class History {
   private static final double MICROS_PER_SECOND = 1e6;
   private static final double MICROS_PER_MILLI = 1e3;
 
-  /** Longer times count as this one. */
+  /** Longer durations are capped at this value. */
   private static final long MAX_MICROS = TimeUnit.HOURS.toMicros(1);
 
   private static final int DIGITS = 2;
@@ -34,8 +32,8 @@ public final class History {
    * Figures of one step.
    *
    * @param number from 1, without gaps
-   * @param time of its end, microseconds since the epoch
-   * @param figures without those of which there was nothing in this step
+   * @param time when the step ended, in microseconds since the epoch
+   * @param figures omits figures that had no data in this step
    */
   public record Sample(long number, long time, Map<Figure, Double> figures) {}
 
@@ -58,18 +56,18 @@ public final class History {
     since = elapsed;
   }
 
-  /** A local write was answered after so long. */
+  /** Records the latency of a local write. */
   public void answered(long nanos) {
     answered.recordValue(micros(nanos));
   }
 
-  /** A transaction of the writer took so long; it had so many local writes. */
+  /** Records a commit's duration and its number of local writes. */
   public void committed(long localWrites, long nanos) {
     written.add(localWrites);
     committed.recordValue(micros(nanos));
   }
 
-  /** An entry was committed here so long after its timestamp at another node. */
+  /** Records the delay from an entry's timestamp at another node to its commit here. */
   public void converged(long micros) {
     converged.recordValue(Math.min(Math.max(0, micros), MAX_MICROS));
   }
@@ -81,7 +79,7 @@ public final class History {
   /**
    * Ends the step if it is long enough.
    *
-   * @param elapsed of a clock that nobody sets, microseconds
+   * @param elapsed monotonic time in microseconds
    * @param time microseconds since the epoch
    */
   synchronized void look(long elapsed, long time, Traffic traffic) {
@@ -123,14 +121,14 @@ public final class History {
     }
   }
 
-  /** Local writes of the last step, each second; 0 before there is one. */
+  /** Local writes per second in the last step; 0 until the first step ends. */
   synchronized long writes() {
     return writes;
   }
 
   /**
-   * Those with a number above {@code after}, the oldest first; all if there was no such one, for
-   * then whoever asks was told it by this node before it was started again.
+   * Samples with a number above {@code after}, oldest first. Returns all samples if that number has
+   * not been reached, because the caller then got it before this node restarted.
    */
   public synchronized List<Sample> after(long after) {
     return after > number

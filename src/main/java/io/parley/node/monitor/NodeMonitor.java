@@ -20,8 +20,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 
 /**
- * Looks at this node and the others once a second, for people who look later: they are shown what
- * was seen then, however many they are. Thread-safe.
+ * Checks this node and its peers once a second and caches the result for any number of readers.
+ * Thread-safe.
  */
 public final class NodeMonitor {
   private final Writer writer;
@@ -39,9 +39,9 @@ public final class NodeMonitor {
   private volatile boolean ready;
 
   /**
-   * Begins now.
+   * Starts monitoring.
    *
-   * @param executor runs the looks
+   * @param executor runs the checks
    */
   public NodeMonitor(
       Writer writer,
@@ -105,12 +105,12 @@ public final class NodeMonitor {
     return problem.length() <= max ? problem : problem.substring(0, max - 1) + "…";
   }
 
-  /** Looks no more. */
+  /** Stops monitoring. */
   public void stop(Duration deadline) {
     looking.stop(deadline);
   }
 
-  /** This node has stopped; to be told last, for its database may not answer. */
+  /** Records that this node has stopped. Call it last, because the database may not answer. */
   public void stopped() {
     String node = writer.state().current().node();
     journal.add(
@@ -118,7 +118,7 @@ public final class NodeMonitor {
     journal.flush();
   }
 
-  /** Whether it was ready at the last look. */
+  /** Whether this node was ready at the last check. */
   public boolean ready() {
     return ready;
   }
@@ -128,12 +128,12 @@ public final class NodeMonitor {
     return ReadinessProblems.of(writer, transport, database, clock);
   }
 
-  /** What an administrator should know though it is ready. */
+  /** Warnings that do not affect readiness. */
   public List<String> warnings() {
     return ReadinessProblems.warnings(writer.status(), transport);
   }
 
-  /** This node and all that it knows, by node id, as of the last look; empty before the first. */
+  /** This node and all known peers, by node id, as of the last check; empty before the first. */
   public List<NodeView> nodes() {
     return nodes;
   }
@@ -143,7 +143,7 @@ public final class NodeMonitor {
     return history;
   }
 
-  /** What happened. */
+  /** The journal of cluster events. */
   public EventJournal events() {
     return journal;
   }

@@ -11,9 +11,9 @@ import java.util.OptionalLong;
  *
  * @param self whether it is this one
  * @param heard when something was last heard from it, microseconds since the epoch; empty: never
- * @param report what it said of itself last; empty: nothing yet, or it is of an earlier release
- * @param known what it has of each origin, as it said last
- * @param lag what it lacked when it last said what it has; {@link Lag#NONE} if it is not live
+ * @param report its latest report; empty if none has arrived or the node runs an earlier release
+ * @param known its last reported version vector
+ * @param lag what it lacked when it last reported its versions; {@link Lag#NONE} if it is not live
  */
 public record NodeView(
     String node,
@@ -28,10 +28,10 @@ public record NodeView(
    * What a node lacks.
    *
    * @param versions how many writes
-   * @param behind for how long at most it has lacked the first of them
+   * @param behind an upper bound on how long it has lacked the first of them
    */
   public record Lag(long versions, Duration behind) {
-    /** Of a node that has everything. */
+    /** The lag of a node that has everything. */
     public static final Lag NONE = new Lag(0, Duration.ZERO);
   }
 }

@@ -14,20 +14,19 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the other nodes are, from look to look: who is there, and who lacks what. A peer says what it
- * has now and then only; how far it is behind is judged by that moment, not by what was written
- * since. For one thread at a time.
+ * Tracks the presence and lag of peers. A peer reports its versions only now and then. Its lag is
+ * measured at that moment and ignores later writes. For one thread at a time.
  */
 final class PeerWatch {
-  /** In a large group a peer is not heard of for some seconds now and then, by chance. */
+  /** In a large cluster, a healthy peer is sometimes silent for a few seconds by chance. */
   private static final long SILENT_MICROS = TimeUnit.SECONDS.toMicros(10);
 
   /**
-   * One peer at the last look.
+   * One peer at the last check.
    *
-   * @param known the very object, which is a new one whenever the peer has said what it has
+   * @param known compared by identity; each digest from the peer creates a new object
    * @param ahead versions that it has and this node lacks
-   * @param stale since when it is stale; negative: it is not
+   * @param stale when the peer became stale; negative if it is not stale
    */
   private record Seen(VersionVector known, Lag lag, long ahead, long stale, Presence presence) {}
 
@@ -36,9 +35,9 @@ final class PeerWatch {
   private long behindSince = -1;
 
   /**
-   * Looks again.
+   * Checks all peers.
    *
-   * @param elapsed of a clock that nobody sets, microseconds
+   * @param elapsed monotonic time in microseconds
    * @param here what this node has
    */
   List<NodeView> look(long elapsed, VersionVector here, List<Peer> peers) {
@@ -54,7 +53,7 @@ final class PeerWatch {
     return views;
   }
 
-  /** A digest that brings the same is news too. */
+  /** Compares by identity, because an unchanged digest is still a new observation. */
   @SuppressWarnings("ReferenceEquality")
   private Seen look(long elapsed, VersionVector here, Peer peer, @Nullable Seen before) {
     long stale = -1;
@@ -106,7 +105,7 @@ final class PeerWatch {
         seen.lag());
   }
 
-  /** What this node lacks of what any live peer has, as of the last look. */
+  /** How far this node lags behind its live peers, as of the last check. */
   Lag own(long elapsed) {
     long lacks = seen.values().stream().mapToLong(Seen::ahead).max().orElse(0);
     if (lacks == 0) {

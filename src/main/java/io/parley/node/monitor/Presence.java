@@ -1,11 +1,11 @@
 package io.parley.node.monitor;
 
-/** Whether a node is there, for people: it does not change with each beat that is missed. */
+/** A node's presence as shown to people. A single missed beat does not change it. */
 public enum Presence {
   LIVE,
   /** A member of the cluster from which nothing was heard for a while. */
   SILENT,
-  /** No member of the cluster: stopped, killed, or cut off. */
+  /** Not a member of the cluster: stopped, killed, or cut off. */
   GONE,
   /** Removed by an administrator. */
   REMOVED

@@ -8,26 +8,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Since when another node lacks what is here. Remembers what was here at some moments, which lie
- * the further apart the longer ago they were: about seventy of a whole year. Not thread-safe.
+ * Estimates how long another node has lagged behind this one. Keeps samples of this node's version
+ * vector and thins them as they age. About seventy samples cover a year. Not thread-safe.
  */
 final class Progress {
-  /** Two moments are no further apart than this part of their age. */
+  /** Thinning leaves gaps no longer than their age divided by this number. */
   private static final int PART_OF_AGE = 2;
 
   /**
-   * What was here.
+   * A past version vector of this node.
    *
-   * @param until when it was last so
+   * @param until when it was last current
    */
   private record Moment(long until, VersionVector version) {}
 
   private final List<Moment> moments = new ArrayList<>();
 
   /**
-   * This is here now.
+   * Records the current version vector.
    *
-   * @param elapsed of a clock that nobody sets, microseconds
+   * @param elapsed monotonic time in microseconds
    */
   void look(long elapsed, VersionVector version) {
     int last = moments.size() - 1;
@@ -44,9 +44,12 @@ final class Progress {
     }
   }
 
-  /** For how long at most it has lacked something that is here; empty: it lacks nothing. */
+  /**
+   * An upper bound on how long a peer has lacked a write that this node has; empty if it lacks
+   * none.
+   */
   Optional<Duration> behind(VersionVector known, long elapsed) {
-    // Whoever has what was here at one moment has what was here before it.
+    // Binary search: a peer that covers one moment also covers all earlier ones.
     int had = 0;
     int lacks = moments.size();
     while (had < lacks) {

@@ -57,7 +57,7 @@ public final class ReadinessProblems {
     return problems;
   }
 
-  /** What an administrator should know though the node is ready. */
+  /** Warnings that do not affect readiness. */
   static List<String> warnings(GossipStatus status, HazelcastTransport transport) {
     List<String> warnings = new ArrayList<>();
     List<String> missed = transport.missed();
@@ -70,8 +70,8 @@ public final class ReadinessProblems {
               .formatted(new TreeSet<>(transport.splitFrom())));
     }
     status.incompatible().forEach(one -> warnings.add("protocol: " + one));
-    // Where as many say this as say that, or one other node alone has several histories, nobody is
-    // contradicted, and yet it never heals.
+    // No node is contradicted if the vote is tied, or if only one other node has several histories.
+    // Such a fork still never heals.
     status
         .forks()
         .forEach(
@@ -107,7 +107,10 @@ public final class ReadinessProblems {
     return problems;
   }
 
-  /** "PT2H ahead of" or "PT2H behind", to the second: digests need a moment. */
+  /**
+   * Formats an offset as "PT2H ahead of" or "PT2H behind". Uses whole seconds, because digests take
+   * time to arrive.
+   */
   static String apart(long micros) {
     return Duration.of(Math.abs(micros), ChronoUnit.MICROS).truncatedTo(ChronoUnit.SECONDS)
         + (micros < 0 ? " behind" : " ahead of");

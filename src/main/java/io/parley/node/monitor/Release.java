@@ -11,7 +11,7 @@ final class Release {
 
   private Release() {}
 
-  /** As the build names it. */
+  /** The release name from the build. */
   static String name() {
     try (InputStream in = Release.class.getResourceAsStream(FILE)) {
       Properties properties = new Properties();

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * What an append was answered.
+ * The result of an append.
  *
  * @param first the sequence of the first entry
  * @param count the number of entries, from 1
@@ -18,8 +18,8 @@ public record Appended(Origin origin, long first, long count, long timestamp) {
   }
 
   /**
-   * What each would have been answered alone. One commit gives its writes timestamps that follow
-   * one another, as {@link io.parley.crdt.HybridClock#tick} says.
+   * Splits this into one result per entry. One commit gives its writes consecutive timestamps, as
+   * {@link io.parley.crdt.HybridClock#tick} says.
    */
   public List<Appended> each() {
     return LongStream.range(0, count)

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionStage;
 
 /** Writes of any kind that come together and share one commit. Thread-safe. */
 public final class BatchService {
-  /** Then others have their turn: thousands of names take seconds. */
+  /** How long a batch may stage before other writes get a turn. Thousands of names take seconds. */
   private static final long TURN_NANOS = Duration.ofMillis(250).toNanos();
 
   private final Writer writer;
@@ -27,17 +27,17 @@ public final class BatchService {
   }
 
   /**
-   * Writes each part that nothing refuses, in their order. Each part knows afterwards what has
-   * become of it. Those that take long or replace many large values take several commits; what
-   * fails behind the first one is the refusal of its parts.
+   * Writes the parts in order, skipping refused ones. Each part records its own outcome. Parts that
+   * are slow or replace many large values need several commits. If a later commit fails, the
+   * remaining parts record that failure as their refusal.
    *
-   * @return fails if the first could not be committed
+   * @return fails if the first commit fails
    */
   public CompletionStage<Void> write(List<Part<?>> parts) {
     return writer.write(batch -> stage(parts, batch), bytes(parts)).thenCompose(this::writeRest);
   }
 
-  /** Stages as many as one commit may replace; the others. */
+  /** Stages as many parts as fit in one commit, and returns the rest. */
   private static List<Part<?>> stage(List<Part<?>> parts, WriteBatch batch) {
     int staged = 0;
     long end = System.nanoTime() + TURN_NANOS;
@@ -59,7 +59,10 @@ public final class BatchService {
             .thenCompose(this::writeRest);
   }
 
-  /** Those before them are written, so the whole cannot fail. Nothing is left to write then. */
+  /**
+   * Refuses all remaining parts. The batch as a whole cannot fail, because earlier parts are
+   * already written.
+   */
   private static List<Part<?>> refused(List<Part<?>> parts, Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null

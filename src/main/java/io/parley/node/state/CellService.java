@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What stands under names, of any kind: all that a kind needs which has no rules of its own for
- * callers. Thread-safe; a write may hold its thread for one commit.
+ * Reads and writes named cells of any kind. A kind without special rules for callers needs no other
+ * service. Thread-safe; a write may hold its thread for one commit.
  */
 public final class CellService {
-  /** For the writer's queue; what a small cell takes there. */
+  /** The weight of a small cell in the writer's queue. */
   private static final int WEIGHT = 400;
 
   private static final int PAGE = 256;
@@ -38,26 +38,26 @@ public final class CellService {
   }
 
   /**
-   * Some of the cells that an origin wrote behind a version, in their order; none: there are no
-   * more. Those that were replaced since are not among them.
+   * A page of the cells that an origin wrote after a version, in order; empty if there are no more.
+   * Omits cells that have since been replaced.
    */
   public List<NamedCell> writtenBy(Origin origin, long after, long upTo) {
     return store.named(origin, after, upTo, PAGE, PAGE_BYTES);
   }
 
-  /** The cells of a kind under a name as they are here. */
+  /** This node's cells of the given kind and name. */
   public <C extends NamedCell> List<C> read(CellKind<C> kind, String name) {
     return store.named(kind, name);
   }
 
-  /** The cell that stands alone under a name. */
+  /** The single cell of the given kind and name. */
   public <C extends NamedCell> Optional<C> only(CellKind<C> kind, String name) {
     return store.only(kind, name);
   }
 
   /**
-   * Changes what stands under a name. Fails with {@link LimitReachedException} if the name would be
-   * one too many, and with {@link ReplicationException} if a peer does not know the kind.
+   * Changes the cells under a name. Fails with {@link LimitReachedException} if the name would
+   * exceed a limit, and with {@link ReplicationException} if a peer does not know the kind.
    */
   public <T> CompletionStage<T> write(CellKind<?> kind, String name, Operation<T> change) {
     Write<T> write = writing(kind, name, change);

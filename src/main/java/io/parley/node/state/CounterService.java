@@ -26,7 +26,7 @@ public final class CounterService {
   }
 
   /**
-   * The counter as it is here; empty if nobody has written it. The log's own ones are always there.
+   * The counter at this node; empty if nobody has written it. The log's own counters always exist.
    */
   public Optional<PnCounter> read(String name) {
     ReplicaState state = writer.state();
@@ -37,9 +37,9 @@ public final class CounterService {
   }
 
   /**
-   * Adds {@code by} (from 1) and answers the counter after it, here. Fails with {@link
-   * MergeConflictException} on overflow and for a counter that the log keeps itself, with {@link
-   * LimitReachedException} if it would be one too many.
+   * Adds {@code by} (from 1) and returns the updated counter at this node. Fails with {@link
+   * MergeConflictException} on overflow and for a counter that the log keeps itself. Fails with
+   * {@link LimitReachedException} if a new counter would exceed a limit.
    */
   public CompletionStage<PnCounter> increment(String name, long by) {
     return write(incrementing(name, by));

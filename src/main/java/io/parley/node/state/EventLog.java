@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Appending to the log and consuming it. Thread-safe; a write may hold its thread for one commit.
  */
 public final class EventLog {
-  /** How long an answer under an idempotency key is given again, at least. */
+  /** The minimum time for which an idempotency key's answer is kept. */
   public static final Duration REMEMBERED = Duration.ofDays(1);
 
   /** Payload bytes that one page of the feed reads into memory. */
@@ -44,12 +44,11 @@ public final class EventLog {
   }
 
   /**
-   * Appends the payloads as entries that follow one another, all or none, and answers when they are
-   * durable.
+   * Appends the payloads as consecutive entries, all or none, and answers when they are durable.
    *
    * @param key the same key gives the first answer again, for a day; null: none
    * @return fails with {@link MergeConflictException} if the key was used for another request, with
-   *     {@link LimitReachedException} if as much is stored as may be, with {@link
+   *     {@link LimitReachedException} if a storage limit is reached, with {@link
    *     ReplicationException} if it cannot be done now
    */
   public CompletionStage<Appended> append(List<Value> payloads, @Nullable String key) {
@@ -114,7 +113,7 @@ public final class EventLog {
     return appended;
   }
 
-  /** One media type that all share counts once. */
+  /** Hashes a request. A media type that all payloads share is hashed once. */
   private static Hash fingerprint(List<Value> payloads) {
     List<String> types = payloads.stream().map(Value::mediaType).toList();
     boolean alike = types.stream().allMatch(types.get(0)::equals);
@@ -127,15 +126,15 @@ public final class EventLog {
     return Hash.sha256(hashes);
   }
 
-  /** Records one removal and answers the activity counter after it, here. */
+  /** Records one removal and returns the updated activity counter at this node. */
   public CompletionStage<PnCounter> removal() {
     return writer.write(WriteBatch::removal, 100);
   }
 
   /**
-   * The entries behind a cursor; see {@link Feed}.
+   * The entries after a cursor; see {@link Feed}.
    *
-   * @param max at most so many, from 1
+   * @param max the maximum number of entries, from 1
    */
   public Feed feed(VersionVector after, int max) {
     return Feed.read(store, writer.state(), after, max, FEED_PAGE_BYTES);

@@ -7,13 +7,13 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One of several writes that commit together, and what has become of it. Used once. */
+/** One of several writes that commit together, and its outcome. Used once. */
 public final class Part<T> {
   private final Write<T> write;
   private @Nullable T result;
   private @Nullable RuntimeException refusal;
 
-  /** Nothing has become of it yet. */
+  /** Creates a part with no outcome yet. */
   public Part(Write<T> write) {
     this.write = write;
   }
@@ -22,7 +22,7 @@ public final class Part<T> {
     return write.bytes();
   }
 
-  /** Stages it; what refuses it alone is kept. */
+  /** Stages the write. Records a failure that affects only this part as its refusal. */
   void stage(WriteBatch batch) {
     try {
       result = write.operation().stage(batch);
@@ -33,7 +33,7 @@ public final class Part<T> {
     }
   }
 
-  /** It was not written after all, or nobody knows. */
+  /** Records that the write failed, or that its outcome is unknown. */
   void refuse(RuntimeException why) {
     result = null;
     refusal = why;
@@ -44,7 +44,7 @@ public final class Part<T> {
     return Optional.ofNullable(refusal);
   }
 
-  /** What it was answered, if it was written. */
+  /** The result of a successful write. */
   public T result() {
     return Objects.requireNonNull(result, "the result of a write that was refused");
   }

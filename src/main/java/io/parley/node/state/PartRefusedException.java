@@ -1,6 +1,6 @@
 package io.parley.node.state;
 
-/** One of several writes was refused that should have been written all or none; none was. */
+/** One write of an atomic batch was refused, so nothing was written. */
 public final class PartRefusedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
@@ -11,7 +11,7 @@ public final class PartRefusedException extends RuntimeException {
     this.index = index;
   }
 
-  /** Which one, from 0. */
+  /** The index of the refused write, from 0. */
   public int index() {
     return index;
   }

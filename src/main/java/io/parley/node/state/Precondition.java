@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a register must be for a write to happen; checked against this node's replica alone (RFC
+ * What a register must be for a write to happen; checked only against this node's replica (RFC
  * 9110, section 13).
  *
- * @param match the present value must be one of these; empty: not asked
- * @param noneMatch the present value must be none of these; empty: not asked
+ * @param match the present value must be one of these; empty: not checked
+ * @param noneMatch the present value must be none of these; empty: not checked
  */
 public record Precondition(Optional<Stamps> match, Optional<Stamps> noneMatch) {
-  /** Nothing is asked. */
+  /** No precondition. */
   public static final Precondition NONE = new Precondition(Optional.empty(), Optional.empty());
 
   /**

@@ -25,15 +25,18 @@ public final class RegisterService {
     this.limits = limits;
   }
 
-  /** The winning write as it is here, a deletion too; empty if nobody has written it. */
+  /**
+   * The winning write at this node, which may be a deletion; empty if nobody has written the
+   * register.
+   */
   public Optional<RegisterCell> read(String name) {
     return store.only(RegisterCell.KIND, name);
   }
 
   /**
    * Writes a value; fails with {@link PreconditionFailedException} if this node's replica does not
-   * meet it, with {@link MergeConflictException} for the register that Parley keeps itself, and
-   * with {@link LimitReachedException} if it would be one too many.
+   * meet the precondition, with {@link MergeConflictException} for the register that Parley keeps
+   * itself, and with {@link LimitReachedException} if a new register would exceed a limit.
    */
   public CompletionStage<RegisterCell> put(
       String name, String mediaType, byte[] value, Precondition precondition) {
@@ -54,7 +57,7 @@ public final class RegisterService {
         value.length + 400);
   }
 
-  /** Writes "nothing": it wins or loses like any write. */
+  /** Writes a deletion, which wins or loses like any other write. */
   public CompletionStage<RegisterCell> delete(String name, Precondition precondition) {
     return write(deleting(name, precondition));
   }

@@ -10,12 +10,12 @@ import java.util.Optional;
 /**
  * How much callers may store at this node. Replacing and deleting what exists always works.
  *
- * @param names of counters, once for each node that counts, and of registers that hold a value
- * @param bytes of all that is stored
- * @param keys that are remembered
+ * @param names limits counters (once for each node that counts) and registers that hold a value
+ * @param bytes limits the total stored size
+ * @param keys limits the remembered idempotency keys
  */
 public record StorageLimits(Limit names, Limit bytes, Limit keys) {
-  /** A row with its index entries, as cells weigh it. */
+  /** The size of a row and its index entries, as counted in a cell's weight. */
   private static final int ROW_BYTES = 100;
 
   /** The limits of this node's settings. */
@@ -30,7 +30,7 @@ public record StorageLimits(Limit names, Limit bytes, Limit keys) {
     bytes.require(batch.usage().bytes(), payloadBytes);
   }
 
-  /** What exists can be changed, by any node. */
+  /** Checks the limits for a new name. Any node can always change an existing name. */
   void requireForName(WriteBatch batch, CellKind<?> kind, String name) {
     boolean fits =
         names.admits(batch.usage().names(), 1) && bytes.admits(batch.usage().bytes(), ROW_BYTES);
@@ -40,7 +40,7 @@ public record StorageLimits(Limit names, Limit bytes, Limit keys) {
   }
 
   /**
-   * @param present what is there now, a deletion too
+   * @param present the current cell, which may be a deletion
    */
   void requireForRegister(WriteBatch batch, Optional<RegisterCell> present, long valueBytes) {
     if (present.isEmpty() || present.get().deleted()) {
@@ -48,7 +48,7 @@ public record StorageLimits(Limit names, Limit bytes, Limit keys) {
     }
   }
 
-  /** A deletion is remembered for ever, also that of a name that nobody knows here. */
+  /** A deletion is stored forever, even for a name that this node does not know. */
   void requireForDeletion(WriteBatch batch, Optional<RegisterCell> present) {
     if (present.isEmpty()) {
       bytes.require(batch.usage().bytes(), ROW_BYTES);

@@ -1,6 +1,6 @@
 /**
- * Writes and reads of the log, counters, registers and other cells, each held against the limits of
- * this node.
+ * Writes and reads of the log, counters, registers and other cells, each checked against the limits
+ * of this node.
  *
  * <p>Uses {@code writer} and what that uses.
  */

@@ -5,37 +5,37 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A number of places for what is done at once, of which one user has three quarters at most: the
- * rest is for others. Thread-safe.
+ * Limits concurrent operations to a number of places. One user may hold at most three quarters of
+ * them. Thread-safe.
  */
 public final class Bulkhead {
   private final String what;
   private final int max;
   private final Map<String, Integer> taken = new HashMap<>();
 
-  /** One that is taken. */
+  /** A place that a user holds. */
   public interface Place extends AutoCloseable {
-    /** Gives it back; once is enough. */
+    /** Releases the place. Further calls do nothing. */
     @Override
     void close();
   }
 
   /**
-   * @param what what is done, for those who find no place: "states being read"
-   * @param max how many there are
+   * @param what names the operation in error messages, such as "states being read"
+   * @param max the number of places
    */
   public Bulkhead(String what, int max) {
     this.what = what;
     this.max = max;
   }
 
-  /** How many of so many one user may have. */
+  /** How many of {@code max} places one user may hold. */
   public static int share(int max) {
     return Math.max(1, max - max / 4);
   }
 
   /**
-   * Takes one.
+   * Takes a place.
    *
    * @throws ReplicationException if there is none for this user
    */

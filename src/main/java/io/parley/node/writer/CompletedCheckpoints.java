@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds which checkpoints become complete by a transaction, and which no longer are. Immutable.
+ * Finds the checkpoints that a transaction completes, and those that stop being complete.
+ * Immutable.
  *
  * @param cells what is committed
  */
@@ -36,7 +37,7 @@ record CompletedCheckpoints(CheckpointCells cells) {
     changes.removedCheckpoints().forEach(cell -> touched.add(cell.id()));
     List<CompletedCheckpoint> completed = new ArrayList<>();
     List<String> gone = new ArrayList<>();
-    // A removal of all has no id; what it removed has.
+    // A remove-all cell has no id, but the cells that it removed do.
     touched.remove(null);
     for (String id : touched) {
       Optional<CompletedCheckpoint> before = completed(cells, id);
@@ -50,7 +51,7 @@ record CompletedCheckpoints(CheckpointCells cells) {
     return new Step(new CheckpointChanges(completed, gone), new CompletedCheckpoints(next));
   }
 
-  /** What is told of a checkpoint that is complete. */
+  /** The summary of a checkpoint, if it is complete. */
   static Optional<CompletedCheckpoint> completed(CheckpointCells cells, String id) {
     return Checkpoint.of(cells, id).filter(Checkpoint::complete).map(CompletedCheckpoints::of);
   }

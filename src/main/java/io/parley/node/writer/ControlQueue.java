@@ -10,11 +10,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** What is to be asked of or done to the protocol's state between two turns. Thread-safe. */
+/** Queues reads and changes of the protocol's state, which run between two turns. Thread-safe. */
 final class ControlQueue {
   private static final System.Logger LOG = System.getLogger(Writer.class.getName());
 
-  /** Questions that may wait. */
+  /** The limit on waiting requests. */
   private static final int MAX = 1000;
 
   private final Gossip gossip;
@@ -24,7 +24,7 @@ final class ControlQueue {
   private final AtomicInteger asked = new AtomicInteger();
 
   /**
-   * @param served run after each question, before its answer: who asks next must see what it did
+   * @param served runs after each request and before its answer, so the next caller sees its effect
    */
   ControlQueue(Gossip gossip, Executor answers, Runnable served) {
     this.gossip = gossip;
@@ -70,7 +70,7 @@ final class ControlQueue {
     return waiting.isEmpty();
   }
 
-  /** Runs the oldest, so many at the most; on the writer's thread. */
+  /** Runs up to {@code max} of the oldest requests, on the writer's thread. */
   void run(int max) {
     for (int i = 0; i < max; i++) {
       Runnable next = waiting.poll();

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * This node's clocks, and the time that it goes by: its own, or that of most live nodes where they
- * agree on another one. Thread-safe.
+ * This node's clocks and the time that it uses. That is its own time, unless most live nodes agree
+ * on a different one. Thread-safe.
  */
 public final class NodeClock {
   /** The last microsecond that RFC 3339 can write: years have four digits. */
@@ -18,7 +18,7 @@ public final class NodeClock {
   private static final long DAY = TimeUnit.DAYS.toMicros(1);
 
   /**
-   * The least base of a day that is under way, and of the one before it.
+   * The lowest base of the current day and of the previous day.
    *
    * @param since when that day began, elapsed microseconds
    */
@@ -37,7 +37,7 @@ public final class NodeClock {
   private final LongSupplier wall;
   private final LongSupplier elapsed;
 
-  /** The time that this node goes by, less the elapsed one. */
+  /** The time that this node uses, minus the elapsed time. */
   private volatile long base;
 
   private volatile Earliest earliest;
@@ -59,7 +59,7 @@ public final class NodeClock {
         () -> micros(Instant.now()), () -> TimeUnit.NANOSECONDS.toMicros(System.nanoTime()));
   }
 
-  /** No clock of a computer is beyond the range of a long of microseconds. */
+  /** Converts to microseconds. Any real clock's time fits in a long. */
   static long micros(Instant instant) {
     return Math.addExact(
         Math.multiplyExact(instant.getEpochSecond(), 1_000_000L), instant.getNano() / 1_000);
@@ -81,8 +81,8 @@ public final class NodeClock {
   }
 
   /**
-   * The earliest time by any that this node went by in the last day. What is a day old by it is so
-   * though the clock was wrong for a while.
+   * The current time by the earliest clock setting that this node used in the last day. Anything a
+   * day old by this time really is that old, even if the clock was wrong for a while.
    */
   public long surelyPassed() {
     return earliest.base() + elapsed.getAsLong();
@@ -93,13 +93,13 @@ public final class NodeClock {
     return Instant.EPOCH.plus(time(), ChronoUnit.MICROS);
   }
 
-  /** From now on this node goes by another time. */
+  /** Sets the time that this node uses from now on. */
   void goBy(ClockReading reading, long time) {
     base = time - reading.elapsed();
     earliest = earliest.with(reading.elapsed(), base);
   }
 
-  /** What makes a time useless as a timestamp, in a sentence; empty: nothing. */
+  /** Says why a time cannot be used as a timestamp; empty if it can. */
   public static Optional<String> fault(long time) {
     return time >= 0 && time <= micros(LAST)
         ? Optional.empty()

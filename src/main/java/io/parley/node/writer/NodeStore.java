@@ -19,10 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The replica's store, which commits answers to remember in the transaction of the batch that they
- * belong to.
- */
+/** The replica's store. It commits idempotent answers in the same transaction as their batch. */
 public final class NodeStore implements Store {
   private final JpaStore store;
   private final Map<String, IdempotentAnswer> answers = new LinkedHashMap<>();
@@ -33,12 +30,14 @@ public final class NodeStore implements Store {
   private @Nullable WriteBatch batch;
   private CompletedCheckpoints completed = new CompletedCheckpoints(CheckpointCells.EMPTY);
 
-  /** Over the database. */
+  /** Wraps the database store. */
   public NodeStore(JpaStore store) {
     this.store = store;
   }
 
-  /** The answer under this key, of this batch or of an earlier one; on the writer alone. */
+  /**
+   * The answer under this key, from this batch or an earlier one. Only the writer may call this.
+   */
   public Optional<IdempotentAnswer> answer(String key, WriteBatch of) {
     follow(of);
     IdempotentAnswer staged = answers.get(key);
@@ -49,8 +48,8 @@ public final class NodeStore implements Store {
   }
 
   /**
-   * How many answers are remembered, with those of this batch; on the writer alone. They are
-   * counted once after a start or a failure.
+   * The number of remembered answers, including this batch's. They are counted once after a start
+   * or a failure. Only the writer may call this.
    */
   public long answers(WriteBatch of) {
     follow(of);
@@ -67,7 +66,7 @@ public final class NodeStore implements Store {
     return forgotten;
   }
 
-  /** Remembers an answer if the batch commits; on the writer alone. */
+  /** Remembers an answer if the batch commits. Only the writer may call this. */
   public void remember(IdempotentAnswer answer, WriteBatch of) {
     follow(of);
     if (answers.put(answer.key(), answer) == null) {
@@ -75,7 +74,7 @@ public final class NodeStore implements Store {
     }
   }
 
-  /** As {@link WriteBatch#together}, and so are the answers that these operations remember. */
+  /** Like {@link WriteBatch#together}, but a failure also rolls back the remembered answers. */
   public void together(WriteBatch of, Runnable operations) {
     follow(of);
     Map<String, IdempotentAnswer> before = new LinkedHashMap<>(answers);
@@ -90,7 +89,7 @@ public final class NodeStore implements Store {
     }
   }
 
-  /** What an abandoned batch left behind is not of this one. */
+  /** Discards answers left over from an abandoned batch. */
   private void follow(WriteBatch of) {
     if (batch != of) {
       begin(of);
@@ -127,7 +126,7 @@ public final class NodeStore implements Store {
   @Override
   public Contents load() {
     Contents contents = store.load();
-    // Those of a batch that was given up: the next one may never ask for an answer.
+    // Drop an abandoned batch's answers here, because the next batch may never look one up.
     begin(null);
     stored = NOT_COUNTED;
     completed = new CompletedCheckpoints(CheckpointCells.of(contents.checkpoints()));

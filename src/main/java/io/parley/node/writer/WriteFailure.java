@@ -6,20 +6,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the store takes writes. It does not from one that failed on, until as many bytes were
- * written as could not be then: on a full disk less may still fit, in place of what was there.
- * Thread-safe.
+ * Tracks whether the store accepts writes. After a failed write, the store counts as failing until
+ * an equally large write succeeds. A smaller write proves nothing, because it may reuse space on a
+ * full disk. Thread-safe.
  */
 public final class WriteFailure {
   private static final System.Logger LOG = System.getLogger(WriteFailure.class.getName());
 
-  /** More than fits by chance into what is free inside the files of a database on a full disk. */
+  /** Too large to fit by chance into free space inside the database files on a full disk. */
   static final int MIN_BYTES = 256 * 1024;
 
-  /** The greatest usual transaction: of chunks, or of a full batch. */
+  /** The size of the largest usual transaction, which holds chunks or a full batch. */
   static final int MAX_BYTES = 4 * 1024 * 1024;
 
-  /** In beats: H2 closes its database when the disk is full, and reads fail at that moment too. */
+  /**
+   * The longest pause between retries, in beats. H2 closes its database when the disk is full, so
+   * reads fail at that moment too.
+   */
   private static final int LONGEST_PAUSE = 8;
 
   private volatile @Nullable String what;
@@ -28,9 +31,9 @@ public final class WriteFailure {
   private int beats;
 
   /**
-   * A write failed. Logged when it begins, not each time that it is tried again.
+   * Records a failed write. Logs only the first failure, not each retry.
    *
-   * @param size what it would have written
+   * @param size the size of the write in bytes
    */
   synchronized void failed(String reason, long size, Throwable cause) {
     if (what == null) {
@@ -46,12 +49,12 @@ public final class WriteFailure {
     bytes = Math.max(bytes, Math.min(size, MAX_BYTES));
   }
 
-  /** Something beside the writer could not be written; as bad as if it had been the writer. */
+  /** Records a failed write outside the writer. It counts like a failure of the writer. */
   public void failedBeside(RuntimeException e) {
     failed("the store: " + e.getMessage(), MAX_BYTES, e);
   }
 
-  /** This was written. */
+  /** Records that these changes were written. */
   void written(Changes changes) {
     if (what != null) {
       written(
@@ -61,7 +64,7 @@ public final class WriteFailure {
     }
   }
 
-  /** So many bytes were written. */
+  /** Records a successful write of {@code size} bytes. */
   synchronized void written(long size) {
     if (what != null && size >= bytes) {
       what = null;
@@ -69,7 +72,7 @@ public final class WriteFailure {
     }
   }
 
-  /** How many bytes are to be tried at this beat; 0: none. */
+  /** How many bytes to try writing on this beat; 0 if no retry is due. */
   synchronized int due() {
     if (what == null || ++beats < pause) {
       return 0;

@@ -10,27 +10,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * The writes that wait for the writer, bounded in number and bytes. Large ones wait in a line of
- * their own, and have about a quarter of the writer's time while small ones wait too: one of ten
- * thousand entries takes as long as hundreds of others. Thread-safe.
+ * The writes that wait for the writer, bounded in number and bytes. Large writes have their own
+ * queue. They get about a quarter of the writer's time while small writes are waiting. A write of
+ * ten thousand entries takes as long as hundreds of others. Thread-safe.
  */
 final class WriteQueue {
-  /** A write that holds more is a large one. */
+  /** A write above this size counts as large. */
   private static final int LARGE_BYTES = 64 * 1024;
 
-  /** Times as long as a large one has taken the small ones have to themselves. */
+  /** After a large write, small writes get this multiple of its duration. */
   private static final int SHARE = 3;
 
-  /** And never longer than this. */
+  /** The cap on the time that small writes get after a large write. */
   private static final long LONGEST_MICROS = 2_000_000;
 
   /**
    * A write, and where its outcome goes.
    *
-   * @param since when it was put in, {@link System#nanoTime}
+   * @param since when it was queued, {@link System#nanoTime}
    */
   record Waiting<T>(Operation<T> operation, int bytes, long since, CompletableFuture<T> answer) {
-    /** Stages it; what is returned answers the caller, once that has committed. */
+    /** Stages the write. Run the returned task after the commit to answer the caller. */
     Runnable stage(WriteBatch batch) {
       T result = operation.stage(batch);
       return () -> answer.complete(result);
@@ -45,19 +45,19 @@ final class WriteQueue {
   private final LongSupplier elapsed;
   private final BoundedQueue<Waiting<?>> small;
 
-  /** They leave a quarter of the room to the small ones. */
+  /** The large writes. They leave a quarter of the byte limit for small writes. */
   private final BoundedQueue<Waiting<?>> large;
 
   private volatile boolean stopped;
 
-  /** Of the last large one: when it was taken, and when the next one is due. */
+  /** When the last large write was taken and, below, when the next one is due. */
   private long taken;
 
   private long due;
   private boolean inWork;
 
   /**
-   * @param elapsed this node's, microseconds
+   * @param elapsed this node's monotonic clock, in microseconds
    */
   WriteQueue(WriterSettings settings, LongSupplier elapsed) {
     this.settings = settings;
@@ -67,7 +67,7 @@ final class WriteQueue {
     this.large = new BoundedQueue<>(new QueueBounds(settings.queueCount(), largeBytes()));
   }
 
-  /** Puts a write in; without room the future has failed already. */
+  /** Queues a write. Returns a failed future if the queue is full. */
   <T> CompletableFuture<T> add(Operation<T> operation, int bytes) {
     Waiting<T> waiting =
         new Waiting<>(operation, bytes, System.nanoTime(), new CompletableFuture<>());
@@ -87,7 +87,7 @@ final class WriteQueue {
   }
 
   private synchronized boolean offer(Waiting<?> waiting) {
-    // One that is larger than all the room still gets in when nothing else waits.
+    // A write above the byte limit is still accepted when nothing else waits.
     long room = waiting.bytes() > LARGE_BYTES ? largeBytes() : settings.queueBytes();
     long weight = Math.min(waiting.bytes(), room);
     return size() < settings.queueCount()
@@ -99,7 +99,10 @@ final class WriteQueue {
     return settings.queueBytes() / 4 * 3;
   }
 
-  /** Takes out the oldest of one line, as many as one transaction holds. By the writer alone. */
+  /**
+   * Takes the oldest writes of one queue, as many as fit in a transaction. Only the writer may call
+   * this.
+   */
   List<Waiting<?>> take() {
     long now = elapsed.getAsLong();
     if (large.size() > 0 && (small.size() == 0 || now - due >= 0)) {
@@ -110,7 +113,7 @@ final class WriteQueue {
     return small.drain(settings.batchCount(), settings.batchBytes());
   }
 
-  /** What was taken has been committed, or has failed. By the writer alone. */
+  /** Records that the taken writes have committed or failed. Only the writer may call this. */
   void worked() {
     if (inWork) {
       inWork = false;
@@ -127,11 +130,11 @@ final class WriteQueue {
     return small.size() + large.size();
   }
 
-  /** Takes no more, and fails those that wait. */
+  /** Rejects new writes and fails the waiting ones. */
   void stop() {
     stopped = true;
-    // No lambda: Payara loads no class for an application that is ending, and without a write none
-    // was needed yet.
+    // No lambda: Payara loads no classes during undeployment, and without an earlier write the
+    // required ones are not loaded yet.
     for (BoundedQueue<Waiting<?>> line : List.of(small, large)) {
       for (Waiting<?> write : line.close()) {
         write.failing(new ReplicationException("writer: this node is stopping")).run();

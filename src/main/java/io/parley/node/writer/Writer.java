@@ -32,32 +32,32 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one writer of a node: takes what waits, commits it in one transaction, installs it, and
- * answers.
+ * A node's single writer. It commits waiting work in one transaction, installs the new state and
+ * answers the callers.
  *
- * <p>Thread-safe. At most one task runs at a time, so the core needs no lock; it ends when nothing
- * waits, and after {@link #TURNS} turns it makes room for others. Batches form by themselves: what
- * arrives during a commit is the next one. For a caller who is alone there is nothing to gather,
- * and two hand-overs between threads would cost more than the commit: see {@link #write}.
+ * <p>Thread-safe. At most one task runs at a time, so the core needs no lock. The task ends when
+ * nothing waits, and yields its thread after {@link #TURNS} turns. Work that arrives during a
+ * commit forms the next batch. A lone caller gains nothing from batching, and two thread hand-offs
+ * would cost more than the commit: see {@link #write}.
  */
 public final class Writer {
   private static final System.Logger LOG = System.getLogger(Writer.class.getName());
 
-  /** A task then hands its thread back, so that a busy writer is not taken for a hung one. */
+  /** A task yields its thread after this many turns, so that a busy writer does not look hung. */
   private static final int TURNS = 256;
 
   /**
-   * Messages that one turn takes in: a push is one commit at its sender, so this is a batch of its
-   * own.
+   * The limit on messages per turn. Each push is a whole commit of its sender, so they already form
+   * a batch.
    */
   private static final int TURN_MESSAGES = 256;
 
-  /** Questions of administrators that one turn answers: they must not hold up writes. */
+  /** The limit on administrative requests per turn, so that they do not delay writes. */
   private static final int TURN_QUESTIONS = 32;
 
   private static final long TURN_MESSAGE_BYTES = 8L << 20;
 
-  /** After so many turns of one write each, a caller is taken to be alone. */
+  /** After this many turns with one write each, the writer assumes a lone caller. */
   private static final int ALONE = 16;
 
   private static final long SETTLED_NANOS = Duration.ofMillis(50).toNanos();
@@ -79,10 +79,13 @@ public final class Writer {
   private final AtomicBoolean mail = new AtomicBoolean();
   private final AtomicBoolean retryDue = new AtomicBoolean();
 
-  /** Odd while one is under way. */
+  /** Odd while a commit is in progress. */
   private final AtomicLong commits = new AtomicLong();
 
-  /** Taken from the queue, for the next turn: the one before replaced enough. */
+  /**
+   * Dequeued writes deferred to the next turn, because the last turn reached its limit on replaced
+   * bytes.
+   */
   private volatile List<WriteQueue.Waiting<?>> left = List.of();
 
   private volatile ReplicaState state;
@@ -129,8 +132,9 @@ public final class Writer {
   }
 
   /**
-   * The same, once it has all that the store has shown by now: a commit is seen there a moment
-   * before it is here. Waits for a commit that is under way, but not for a store that hangs.
+   * Like {@link #state}, but includes everything that the store has returned so far. A commit is
+   * visible in the store slightly earlier than here. Waits for a commit in progress, but not for a
+   * hung store.
    */
   public ReplicaState settledState() {
     long commit = commits.get();
@@ -146,15 +150,15 @@ public final class Writer {
     return doubtful;
   }
 
-  /** How gossip stood at most a round ago. */
+  /** The gossip status, at most one round old. */
   public GossipStatus status() {
     return status;
   }
 
   /**
-   * Puts a write in the queue. The future ends when it has committed, or with {@link
-   * ReplicationException} when it could not (it is then safe to try again), or with what the
-   * operation threw.
+   * Queues a write. The future completes after the commit. It fails with {@link
+   * ReplicationException} if the write could not commit; a retry is then safe. If the operation
+   * throws, the future fails with that exception.
    *
    * @param bytes what it holds in memory
    */
@@ -165,10 +169,10 @@ public final class Writer {
   }
 
   /**
-   * As {@link #submit}, for a caller whose thread may be held for one commit: while writes come one
-   * by one, each is committed in the thread that brings it, and the future has ended already. As
-   * soon as another waits meanwhile, or the store fails, they go to the writer's task again. Not
-   * for what follows on the answer to another write: it would hold up the other answers.
+   * Like {@link #submit}, but may block the caller for one commit. While writes arrive one at a
+   * time, each commits on its caller's thread and returns a completed future. Once another write
+   * waits or the store fails, writes go to the writer's task again. Do not call this from another
+   * write's callback, because it would delay the other answers.
    */
   public <T> CompletableFuture<T> write(Operation<T> operation, int bytes) {
     boolean alone = single >= ALONE && failure.what() == null && !hasWork();
@@ -179,7 +183,7 @@ public final class Writer {
     return answer;
   }
 
-  /** Runs something on the protocol's state between two turns; also before the node has joined. */
+  /** Runs an action on the protocol's state between two turns, even before the node has joined. */
   public <T> CompletableFuture<T> control(Function<Gossip, T> action) {
     if (stopped) {
       return CompletableFuture.failedFuture(
@@ -190,19 +194,19 @@ public final class Writer {
     return answer;
   }
 
-  /** As {@link #control}, for what needs no answer; a failure is logged. */
+  /** Like {@link #control}, for an action without a result. A failure is logged. */
   public void tell(Consumer<Gossip> change) {
     questions.tell(change);
     task.ask();
   }
 
-  /** The timer's beat. One that comes before the last was served is the same one. */
+  /** Marks a round as due. Beats that arrive before the round runs count as one. */
   public void roundDue() {
     roundDue.set(true);
     task.ask();
   }
 
-  /** A beat of its own for trying a store again that could not write; not that of rounds. */
+  /** Handles the beat for retrying a failed store, which is separate from the beat for rounds. */
   public void retryDue() {
     if (failure.what() != null) {
       retryDue.set(true);
@@ -272,7 +276,7 @@ public final class Writer {
     if (retryDue.getAndSet(false)) {
       recover();
     }
-    // What was left has waited for a turn: no messages before it, which may fill this one, too.
+    // Deferred writes have already waited a turn. Skip messages, which could fill this turn too.
     List<Message> messages = left.isEmpty() ? messages() : List.of();
     List<WriteQueue.Waiting<?>> writes = left.isEmpty() ? queue.take() : left;
     left = List.of();
@@ -324,7 +328,7 @@ public final class Writer {
     return messages;
   }
 
-  /** Without a write to try it by: a node that is not ready may get none. */
+  /** Probes the store, because a node that is not ready may get no write to test it with. */
   private void recover() {
     int bytes = failure.due();
     if (bytes == 0) {
@@ -332,7 +336,7 @@ public final class Writer {
     }
     try {
       committer.probe(clock.read(), bytes);
-      // What a commit in doubt has written is there now.
+      // The state now includes anything that an in-doubt commit wrote.
       state = gossip.state();
       doubtful = false;
       failure.written(bytes);
@@ -341,7 +345,7 @@ public final class Writer {
     }
   }
 
-  /** What was written. */
+  /** Commits the messages and writes, and returns the changes. */
   private Changes commit(
       List<Message> messages, List<WriteQueue.Waiting<?>> writes, List<Runnable> outcomes) {
     WriteBatch batch;
@@ -365,7 +369,7 @@ public final class Writer {
     commits.incrementAndGet();
     try {
       committer.commit(batch);
-      // Also of an empty batch: what a commit in doubt has written was read when it began.
+      // Even for an empty batch: beginning it reloaded anything that an in-doubt commit wrote.
       state = gossip.state();
     } finally {
       commits.incrementAndGet();
@@ -381,7 +385,7 @@ public final class Writer {
     return changes;
   }
 
-  /** The outcome for one write; its own failure is no one else's. */
+  /** Stages one write and returns its outcome. A refusal does not affect the other writes. */
   private Runnable stage(WriteQueue.Waiting<?> write, WriteBatch batch) {
     Optional<String> unable =
         gossip.writable()
@@ -415,7 +419,7 @@ public final class Writer {
     writes.forEach(w -> outcomes.add(w.failing(e)));
   }
 
-  /** Writes that wait. */
+  /** The number of waiting writes. */
   public int queued() {
     return queue.size();
   }
