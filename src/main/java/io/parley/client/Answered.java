@@ -4,15 +4,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node says of one line of a batch.
+ * A node's answer to one line of a batch.
  *
- * @param body what the same write alone would be answered
- * @param refusal why it was not done; null: it was
+ * @param body the answer that the write would get outside a batch
+ * @param refusal why the write was refused; null if it succeeded
  */
 record Answered(String body, @Nullable RefusedException refusal) {
   private static final int FIRST_REFUSAL = 300;
 
-  /** All of an answer; throws anything unchecked if it is not one to so many lines. */
+  /** Parses a batch's answer. Throws an unchecked exception unless it has one item per line. */
   static List<Answered> all(String answer, int lines) {
     List<Answered> all =
         Json.items(Json.members(answer).json("items")).stream().map(Answered::of).toList();

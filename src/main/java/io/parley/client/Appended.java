@@ -3,9 +3,9 @@ package io.parley.client;
 import java.time.Instant;
 
 /**
- * What an entry is called.
+ * Identifies an entry.
  *
- * @param origin the node, and which of its databases
+ * @param origin the node and its incarnation
  * @param sequence its number there, from 0
  * @param timestamp when it was written, in the order of the log
  */

@@ -8,25 +8,24 @@ import java.util.Optional;
 /**
  * Writes that go to a node in one request.
  *
- * @param key under which the node takes all of them once, however often it gets them; none: each
- *     line says itself what may be repeated
+ * @param key the idempotency key of the whole batch; if empty, each line decides whether it may be retried
  */
 record Batch(List<Line> lines, Optional<String> key) {
   boolean isEmpty() {
     return lines.isEmpty();
   }
 
-  /** Whether the node may have taken all of it, so that it can only be sent as it is. */
+  /** Whether the node may have taken the batch. If so, a retry must send it unchanged. */
   boolean isDoubtful() {
     return key.isPresent() && !lines.isEmpty() && lines.get(0).isDoubtful();
   }
 
-  /** Nobody waits for it any more. */
+  /** Whether all its writes have ended. */
   boolean isDone() {
     return lines.stream().allMatch(Line::isDone);
   }
 
-  /** What of it goes to this node now. */
+  /** The part of the batch to send to this node now. */
   Batch sentTo(URI node) {
     return isDoubtful()
         ? this

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLHandshakeException;
 
-/** Calls of single nodes, and what their answers mean. Thread-safe. */
+/** Sends requests to single nodes and interprets their answers. Thread-safe. */
 final class Calls {
   static final String UNCONFIRMED = "urn:parley:problem:unconfirmed";
   static final String BEHIND = "urn:parley:problem:behind";
@@ -42,7 +42,7 @@ final class Calls {
     this.authorization = authorization;
   }
 
-  /** Nothing was sent, because who calls is not known. */
+  /** Nothing was sent, because the application gave no usable token. */
   private static final class NobodyException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -68,12 +68,12 @@ final class Calls {
         patience, send(seen.isEmpty() ? request : request.header(SessionCursor.HEADER, seen)));
   }
 
-  /** Java's own time-out is over once the headers are there. */
+  /** Applies a timeout to the whole response. Java's own timeout ends with the headers. */
   private static <T> CompletableFuture<T> within(Duration patience, CompletableFuture<T> request) {
     return request
         .copy()
         .orTimeout(patience.toNanos(), TimeUnit.NANOSECONDS)
-        // Not in the one thread that keeps all time-outs.
+        // Async, to keep the single timeout thread free.
         .exceptionallyComposeAsync(
             failure -> {
               request.cancel(true);
@@ -81,12 +81,12 @@ final class Calls {
             });
   }
 
-  /** Asks a node how it is, whatever it lacks of what this application has seen. */
+  /** Asks a node for its status, even if the node is behind this session. */
   CompletableFuture<HttpResponse<byte[]>> status(URI node, Duration patience) {
     return within(patience, send(request(node, "status", patience)));
   }
 
-  /** An answer has come; to be said before the application has it. */
+  /** Records an answer's cursor. Call this before the application gets the answer. */
   void shown(HttpResponse<byte[]> answer) {
     session.shown(answer.headers());
   }
@@ -103,7 +103,7 @@ final class Calls {
                 : BodySubscribers.ofByteArray());
   }
 
-  /** No node that answers has what this application has seen. */
+  /** Resets the session cursor, because no reachable node has caught up with it. */
   void forget() {
     session.forget();
   }
@@ -147,7 +147,7 @@ final class Calls {
         : failure;
   }
 
-  /** What Parley says of a call that it has not done; empty if it has, or somebody else answers. */
+  /** Parley's refusal of a call; empty if the call succeeded or the answer is not from Parley. */
   static Optional<RefusedException> refusal(HttpResponse<byte[]> answer) {
     boolean said =
         answer.headers().firstValue("Content-Type").filter(t -> t.startsWith(PROBLEM)).isPresent();
@@ -173,17 +173,17 @@ final class Calls {
             && answer.headers().firstValue("Server").filter(s -> s.contains("envoy")).isEmpty());
   }
 
-  /** Whether the node may have done it all the same. */
+  /** Whether the write may have taken effect despite the refusal. */
   static boolean isDoubtful(RefusedException refusal) {
     return refusal.type().equals(UNCONFIRMED) || refusal.status() == INTERNAL;
   }
 
-  /** Whether one line of many can be the reason for all. */
+  /** Whether a single line may have caused the refusal of the whole batch. */
   static boolean isOfOneLine(RefusedException refusal) {
     return List.of(400, 413, 415).contains(refusal.status());
   }
 
-  /** Whether the same call may do well a little later, or at another node. */
+  /** Whether a retry may succeed, later or at another node. */
   static boolean isPassing(RefusedException refusal) {
     return refusal.status() == OVERLOADED
         || refusal.status() == TOO_MANY

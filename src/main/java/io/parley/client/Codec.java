@@ -4,18 +4,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
 /**
- * How values of an application become bytes and back. Thread-safe.
+ * Converts an application's values to bytes and back. Thread-safe.
  *
  * @param <T> the values
  */
 public interface Codec<T> {
-  /** What the bytes are, such as {@code application/json}. */
+  /** The media type, such as {@code application/json}. */
   String mediaType();
 
   /** The bytes of a value. */
   byte[] encode(T value);
 
-  /** The value of these bytes; may throw what it likes for others than its own. */
+  /** Decodes a value. May throw any exception for bytes that this codec did not write. */
   T decode(byte[] bytes);
 
   /** Text, in UTF-8. */
@@ -26,12 +26,12 @@ public interface Codec<T> {
         bytes -> new String(bytes, StandardCharsets.UTF_8));
   }
 
-  /** JSON that is written already, as text. */
+  /** JSON that is already serialized, as text. */
   static Codec<String> json() {
     return of("application/json", text()::encode, text()::decode);
   }
 
-  /** Objects as JSON, by the JSON-B that the application has. */
+  /** Objects as JSON, using the application's JSON-B provider. */
   static <T> Codec<T> json(Class<T> type) {
     return new JsonbCodec<>(type);
   }
@@ -41,7 +41,7 @@ public interface Codec<T> {
     return of("application/octet-stream", byte[]::clone, byte[]::clone);
   }
 
-  /** One that is made of two functions. */
+  /** A codec made of two functions. */
   static <T> Codec<T> of(String mediaType, Function<T, byte[]> encode, Function<byte[], T> decode) {
     return new Codec<>() {
       @Override

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** How a {@link Parley} is reached, before it is. Not thread-safe. */
+/** Builds a {@link Parley} client. Not thread-safe. */
 public final class Connection {
   private static final Duration CONNECT = Duration.ofSeconds(2);
   private static final int CAPACITY = 64 << 20;
@@ -32,7 +32,7 @@ public final class Connection {
     }
   }
 
-  /** Who calls: a user whom all these nodes know. */
+  /** Logs in as a user that all these nodes know. */
   public Connection login(String user, String password) {
     byte[] both = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
     String basic = "Basic " + Base64.getEncoder().encodeToString(both);
@@ -40,19 +40,19 @@ public final class Connection {
     return this;
   }
 
-  /** Who calls: whoever a token is for. It is asked for at each call, so it may be renewed. */
+  /** Logs in with a token. Each request calls the supplier, so it can renew the token. */
   public Connection token(Supplier<String> token) {
     authorization = () -> "Bearer " + token.get();
     return this;
   }
 
-  /** Whom to trust, if not those whom this JVM trusts. */
+  /** Sets the TLS context to use instead of the JVM's default. */
   public Connection tls(SSLContext context) {
     tls = context;
     return this;
   }
 
-  /** After which each call has ended, 1 ms to 1 h; 30 s if left out. */
+  /** Sets the timeout of each call, 1 ms to 1 h. The default is 30 s. */
   public Connection timeout(Duration max) {
     if (max.toMillis() < 1 || max.toHours() > 1) {
       throw new IllegalArgumentException("timeout: got " + max + ", want PT0.001S to PT1H");
@@ -62,9 +62,9 @@ public final class Connection {
   }
 
   /**
-   * Ready to call; no node is asked before the first call.
+   * Creates the client. It contacts no node before the first call.
    *
-   * @throws IllegalStateException if nobody was named who calls
+   * @throws IllegalStateException if neither a login nor a token was set
    */
   public Parley connect() {
     if (authorization == null) {

@@ -4,7 +4,7 @@ import java.math.BigInteger;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** A number that all nodes change at the same time, and that is the sum of all changes. */
+/** A number that all nodes can change concurrently. Its value is the sum of all changes. */
 public final class Counter {
   private final Nodes nodes;
   private final String name;
@@ -19,7 +19,7 @@ public final class Counter {
     return name;
   }
 
-  /** Adds a number, or takes one away; the value after it at the node that has answered. */
+  /** Adds a number, which may be negative. Returns the new value at the node that answered. */
   public BigInteger add(long change) {
     return Outcome.of(addAsync(change));
   }
@@ -51,9 +51,7 @@ public final class Counter {
   }
 
   /**
-   * Tells the value now, if anybody has counted yet, and then after changes: not each, but always
-   * the last. Callbacks of one {@link Parley} come one after the other, so they must not wait for
-   * anything. After a node has failed, the value may be an older one for a moment.
+   * Reports the current value, if the counter exists, and then its changes. It may skip changes, but never the latest. Callbacks of one {@link Parley} run one at a time, so they must not block. After a node fails, the value may briefly be an older one.
    */
   public Watch watch(Consumer<BigInteger> listener) {
     return nodes

@@ -3,27 +3,25 @@ package io.parley.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a consumer keeps how far it is. With the application's own work in one transaction, each
- * entry has its effect once, whatever ends when. {@link DatabaseCursors} is one for applications on
- * a server.
+ * Stores a consumer's position. If the store shares a transaction with the application's work, each entry takes effect exactly once, even after a crash. {@link DatabaseCursors} does this for applications on a server.
  */
 public interface CursorStore {
-  /** The cursor that was kept last; empty at first. */
+  /** The cursor that was stored last; empty at first. */
   String load();
 
   /**
-   * Does the work and keeps the cursor: both, or neither. What the work throws is thrown on.
+   * Does the work and stores the cursor atomically. Exceptions from the work propagate.
    *
-   * @param cursor up to some thousand characters where very many nodes have written
-   * @throws OvertakenException if another consumer has gone on: this one loads the cursor again
+   * @param cursor up to a few thousand characters if very many nodes have written
+   * @throws OvertakenException if another consumer has advanced the cursor; the caller then loads the cursor again
    */
   void advance(String cursor, Runnable work);
 
-  /** Another consumer has gone on from the same place; nothing was done here. */
+  /** Another consumer advanced the cursor first. This consumer did nothing. */
   final class OvertakenException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /** Who was overtaken, and the reason if there is one. */
+    /** Takes a message that names the overtaken consumer, and an optional cause. */
     public OvertakenException(String message, @Nullable Throwable cause) {
       super(message, cause);
     }

@@ -16,21 +16,19 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps how far a consumer is in a table of the application's database, in one transaction (JTA)
- * with the consumer's work. The application makes the table:
+ * Stores a consumer's position in a table of the application's database, in one transaction (JTA)
+ * with the consumer's work. The application creates the table:
  *
  * <pre>{@code
  * CREATE TABLE parley_cursor (
  *   consumer VARCHAR(200) PRIMARY KEY, changes BIGINT NOT NULL, reached TEXT NOT NULL)
  * }</pre>
  *
- * <p>Where an application runs on several servers, each may have a consumer of the same name: of
- * those that are as far, one works and the others go on behind it. For one consumer at a time.
+ * <p>If an application runs on several servers, each may have a consumer of the same name. When several are at the same position, one does the work and the others continue after it. Each instance serves one consumer at a time.
  */
 public final class DatabaseCursors implements CursorStore {
   /**
-   * How the SQL states begin that say that another transaction was first: it has made the same row,
-   * it has changed it, or it has had it locked for too long.
+   * Prefixes of the SQL states that mean another transaction came first: it inserted the same row, changed it, or locked it for too long.
    */
   private static final List<String> OTHER_FIRST = List.of("23505", "23000", "40", "55P03", "HYT00");
 
@@ -41,12 +39,12 @@ public final class DatabaseCursors implements CursorStore {
   private final DataSource database;
   private final UserTransaction transaction;
 
-  /** How often the cursor had changed when it was loaded, and since by this one. */
+  /** The row's change count when it was loaded, plus this instance's changes since. */
   private long changes = NONE;
 
   /**
-   * @param consumer the name of what is done with the entries, up to 200 characters
-   * @param database takes part in the server's transactions, as those of a server's do
+   * @param consumer the consumer's name, up to 200 characters
+   * @param database must take part in the server's transactions, as a server's data sources do
    */
   public DatabaseCursors(String consumer, DataSource database, UserTransaction transaction) {
     this.consumer = consumer;
@@ -76,7 +74,7 @@ public final class DatabaseCursors implements CursorStore {
     try {
       transaction.begin();
       try {
-        // First, so that another consumer of this name waits here and not behind its work.
+        // Store first, so that another consumer of this name blocks before it does its work.
         keep(cursor);
         work.run();
         transaction.commit();

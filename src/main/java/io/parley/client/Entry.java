@@ -3,10 +3,9 @@ package io.parley.client;
 /**
  * An entry of the log.
  *
- * @param id what it is called
- * @param mediaType what its bytes are
- * @param bytes as they were written, but that between the values of JSON a space stands for the end
- *     of a line; not copied
+ * @param id identifies the entry
+ * @param mediaType the media type of the bytes
+ * @param bytes as written, except that line breaks between JSON values become spaces; not copied
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record Entry(Appended id, String mediaType, byte[] bytes) {

@@ -6,8 +6,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads server-sent events: their data alone, one after the other. The next line is asked for when
- * the last event was dealt with.
+ * Reads the data of server-sent events, one event at a time. It requests the next line only after the last event was handled.
  *
  * @see <a href="https://html.spec.whatwg.org/multipage/server-sent-events.html">the format</a>
  */
@@ -32,7 +31,7 @@ final class EventLines implements Flow.Subscriber<String> {
     this.onEvent = onEvent;
   }
 
-  /** Ends the request, too, when it is told to. */
+  /** Sets the request to cancel when this reader ends. */
   void of(CompletableFuture<?> answer) {
     request = answer;
     if (ended) {
@@ -40,17 +39,17 @@ final class EventLines implements Flow.Subscriber<String> {
     }
   }
 
-  /** Whether it has begun to be answered. */
+  /** Whether the response has begun. */
   boolean hasBegun() {
     return subscription != null;
   }
 
-  /** Since when it waits for a line, ns; 0 while the application works. */
+  /** How long it has waited for a line, in ns; 0 while the application handles an event. */
   long silence() {
     return working ? 0 : System.nanoTime() - heard;
   }
 
-  /** Takes no more. */
+  /** Stops reading and cancels the request. */
   void end() {
     ended = true;
     Flow.Subscription lines = subscription;
@@ -93,7 +92,7 @@ final class EventLines implements Flow.Subscriber<String> {
 
   @Override
   public void onError(Throwable failure) {
-    // The request ends with it.
+    // The request fails with the same error.
   }
 
   @Override

@@ -17,7 +17,7 @@ public final class EventLog {
     this.nodes = nodes;
   }
 
-  /** Appends a value, once, however often it has to be sent. */
+  /** Appends a value exactly once, even if it takes retries. */
   public <T> Appended append(T value, Codec<? super T> codec) {
     return Outcome.of(appendAsync(value, codec));
   }
@@ -28,9 +28,7 @@ public final class EventLog {
   }
 
   /**
-   * The same with a key of the application's own, 1 to 200 printable ASCII characters: an append
-   * with the same key at the same node is answered as the first one, for a day, also after this
-   * process has ended. Another node does not know the key.
+   * Appends with the application's own idempotency key, 1 to 200 printable ASCII characters. For a day, the same node gives the first answer to any append with this key, even after this process has ended. Other nodes do not know the key.
    */
   public <T> CompletableFuture<Appended> appendAsync(T value, Codec<? super T> codec, String key) {
     return append(value, codec, ",\"key\":" + Json.quoted(key), Line.Repetition.OWN_KEY);
@@ -48,7 +46,7 @@ public final class EventLog {
     return nodes.write(line, repetition).thenApply(answer -> Appended.of(Json.members(answer)));
   }
 
-  /** Text where it is some, for it is shorter. */
+  /** Encodes the payload as text if possible, because text is shorter than Base64. */
   private static String payload(byte[] bytes, String mediaType) {
     String text = new String(bytes, StandardCharsets.UTF_8);
     // The node writes text in the charset that the media type names.
@@ -59,8 +57,7 @@ public final class EventLog {
   }
 
   /**
-   * A page of the log as one node gives it to consumers: each entry once, and none before those
-   * that its writer had seen.
+   * Reads a page of one node's feed. Each entry comes once, after all entries that its writer had seen.
    *
    * @param cursor {@link Page#next} of the page before, from any node; empty: the beginning
    * @param max entries, 1 to 1,000
@@ -77,9 +74,9 @@ public final class EventLog {
   }
 
   /**
-   * Entries, and where to go on.
+   * A page of entries and the cursor to continue from.
    *
-   * @param next the cursor behind them
+   * @param next the cursor after them
    * @param more whether the node has more already
    */
   public record Page(List<Entry> entries, String next, boolean more) {}
@@ -89,12 +86,12 @@ public final class EventLog {
     return nodes.isClosed();
   }
 
-  /** For appends within transactions of the application's, to be run by a thread of its own. */
+  /** An outbox for appends within the application's transactions. Run it in its own thread. */
   public Outbox outbox(DataSource database) {
     return new Outbox(database, nodes);
   }
 
-  /** A consumer of all entries, to be run by a thread of the application's. */
+  /** A consumer of all entries. Run it in an application thread. */
   public LogConsumer consumer(CursorStore cursors, LogConsumer.Handler handler) {
     return new LogConsumer(this, cursors, handler);
   }

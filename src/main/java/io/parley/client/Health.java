@@ -8,17 +8,16 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether a node takes new calls. One that fails, or is silent while calls are under way, does not
- * until it has answered a question; that is put to it after a pause, again and again. Thread-safe.
+ * Tracks whether a node takes new calls. A node is down once it fails or stays silent during a call. It is then probed, with pauses, until it reports that it is ready. Thread-safe.
  */
 final class Health {
-  /** No life. */
+  /** Returned instead of a generation when no request may start. */
   static final int NOT_NOW = 0;
 
   /** The node commits one batch while it reads the next. */
   private static final int AT_ONCE = 2;
 
-  /** Longer without any answer is silence. */
+  /** A node counts as silent after this long without an answer. */
   private static final Duration SILENT = Duration.ofSeconds(2);
 
   private static final long SHORTEST_PAUSE = 50;
@@ -29,10 +28,10 @@ final class Health {
   private final Runnable onFailure;
   private final Runnable onRecovery;
 
-  /** Since the last recovery: those from before may never end. */
+  /** Open requests since the last recovery. Older requests may never end. */
   private int underWay;
 
-  /** It begins another life with each recovery. */
+  /** The generation, which goes up with each recovery. */
   private int life = NOT_NOW + 1;
 
   private long heard;
@@ -42,8 +41,8 @@ final class Health {
   private boolean closed;
 
   /**
-   * @param onFailure called when it takes no new calls any more
-   * @param onRecovery called when it does again
+   * @param onFailure called when the node goes down
+   * @param onRecovery called when the node is up again
    */
   Health(URI node, Calls calls, Runnable onFailure, Runnable onRecovery) {
     this.node = node;
@@ -68,9 +67,9 @@ final class Health {
   }
 
   /**
-   * One more request is to go there.
+   * Reserves a slot for a request.
    *
-   * @return what {@link #end} is given when it has ended, or {@link #NOT_NOW}
+   * @return the generation to pass to {@link #end}, or {@link #NOT_NOW}
    */
   synchronized int begin() {
     if (!watched && !down) {
@@ -93,7 +92,7 @@ final class Health {
     }
   }
 
-  /** Callers that all wait for a silent node would not ask whether it is up. */
+  /** Schedules a check, because all callers may be blocked on a silent node. */
   private void watchLater() {
     CompletableFuture.delayedExecutor(SILENT.toMillis(), TimeUnit.MILLISECONDS)
         .execute(this::watch);
@@ -109,12 +108,12 @@ final class Health {
     }
   }
 
-  /** It has done what it was asked to. */
+  /** Records a success, which resets the backoff. */
   synchronized void well() {
     failures = 0;
   }
 
-  /** It has not. */
+  /** Marks the node as down. */
   void fail() {
     synchronized (this) {
       if (down) {
@@ -147,7 +146,7 @@ final class Health {
                 });
   }
 
-  /** Whether a node takes writes, by its status, for which it looks at its database. */
+  /** Whether a node's status says that it takes writes. The node checks its database to answer. */
   static CompletableFuture<Boolean> ready(Calls calls, URI node) {
     return calls.status(node, SILENT).thenApply(Health::isReady);
   }
@@ -166,7 +165,7 @@ final class Health {
     onRecovery.run();
   }
 
-  /** Asks no more. */
+  /** Stops probing. */
   synchronized void close() {
     closed = true;
   }

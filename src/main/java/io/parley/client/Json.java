@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the answers of nodes, one level at a time: what is within a value stays as it was written
- * (RFC 8259). A node's answers are well-formed; of others it may throw anything unchecked.
+ * Parses the answers of nodes one level at a time (RFC 8259). Nested values stay as raw text. Nodes send well-formed JSON; other input may cause any unchecked exception.
  */
 final class Json {
   private static final String ESCAPED = "\"\\/bfnrt";
@@ -42,7 +41,7 @@ final class Json {
     return items;
   }
 
-  /** The characters of a string. */
+  /** Unquotes a JSON string. */
   static String text(String string) {
     if (string.indexOf('\\') < 0) {
       return string.substring(1, string.length() - 1);
@@ -64,7 +63,7 @@ final class Json {
     return text.toString();
   }
 
-  /** A string with these characters. */
+  /** Quotes text as a JSON string. */
   static String quoted(String text) {
     StringBuilder string = new StringBuilder(text.length() + 2).append('"');
     for (int i = 0; i < text.length(); i++) {
@@ -80,7 +79,7 @@ final class Json {
     return string.append('"').toString();
   }
 
-  /** Behind the value that begins here; however deep it is. */
+  /** The index after the value that starts at {@code begin}, however deeply it nests. */
   private static int end(String json, int begin) {
     int depth = 0;
     int at = begin;

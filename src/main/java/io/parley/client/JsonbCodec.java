@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 
 /** Objects as JSON, by JSON-B (Jakarta JSON Binding 3.0); the one class that needs it. */
 final class JsonbCodec<T> implements Codec<T> {
-  /** To make one takes longer than to write a value. */
+  /** Shared, because creating an instance takes longer than writing a value. */
   private static final Jsonb SHARED = JsonbBuilder.create();
 
   private final Class<T> type;
@@ -14,7 +14,7 @@ final class JsonbCodec<T> implements Codec<T> {
 
   JsonbCodec(Class<T> type) {
     this.type = type;
-    // It remembers the classes that it has seen: no longer than these live, it must live itself.
+    // A Jsonb caches the classes it has seen, so it must not outlive them.
     ClassLoader loader = type.getClassLoader();
     this.jsonb =
         loader == null || loader == JsonbCodec.class.getClassLoader()

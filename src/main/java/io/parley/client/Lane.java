@@ -16,9 +16,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of writes to one node. What comes while requests are under way waits, and goes with the
- * next one. When the node fails, others get what it cannot have taken; what it may have taken waits
- * here, for it alone knows. Thread-safe.
+ * Sends writes to one node. Writes that arrive during open requests wait for the next request. If the node fails, writes that it cannot have taken go to other nodes. Writes that it may have taken wait here, because only this node knows their outcome. Thread-safe.
  */
 final class Lane {
   /** The node itself gives up on its database after 30 s, and says so. */
@@ -27,7 +25,7 @@ final class Lane {
   /** A node that only paused answers within this. */
   private static final Duration GRACE = Duration.ofSeconds(5);
 
-  /** Longer than an answer takes to be told to hundreds of callers, who write again. */
+  /** Long enough for hundreds of callers to get their answers and write again. */
   private static final Duration LINGER = Duration.ofMillis(1);
 
   private final URI node;
@@ -42,12 +40,12 @@ final class Lane {
 
   private int lastLines;
 
-  /** How many requests were begun, and how many when the lingering began that is to end; or -1. */
+  /** The number of requests begun. The next field is its value when lingering began, or -1. */
   private int begun;
 
   private int lingersSince = -1;
 
-  /** By number. */
+  /** Open requests by number. */
   private final Map<Long, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
 
   /**
@@ -70,7 +68,7 @@ final class Lane {
             });
   }
 
-  /** Requests from before a failure: nobody may be left who would answer them. */
+  /** Cancels requests from before a failure after a grace period. They may never be answered. */
   private static void giveUpLater(List<CompletableFuture<?>> requests) {
     CompletableFuture.delayedExecutor(GRACE.toMillis(), TimeUnit.MILLISECONDS)
         .execute(() -> requests.forEach(request -> request.cancel(true)));
@@ -80,12 +78,12 @@ final class Lane {
     return node;
   }
 
-  /** Whether new calls may go there. */
+  /** Whether new calls may go to the node. */
   boolean isUp() {
     return health.isUp();
   }
 
-  /** A read got no answer; writes may know nothing of that. */
+  /** Marks the node as down after an unanswered read. Writes may not have noticed the failure. */
   void hasNotRead() {
     health.fail();
   }
@@ -104,7 +102,7 @@ final class Lane {
     }
     sendNext();
     if (!health.isUp()) {
-      // It went down between the two, and may have handed over before there was anything.
+      // The node went down between the checks, and the handover may have missed this write.
       handOver();
     }
     return true;
@@ -124,10 +122,10 @@ final class Lane {
     }
   }
 
-  /** What goes now, and in which life of the node. */
+  /** A batch to send, with the node's current generation. */
   private record Sending(Batch batch, int life) {}
 
-  /** What goes next; null if nothing may. */
+  /** The next batch; null if none may be sent now. */
   private synchronized @Nullable Sending next() {
     while (!queue.isEmpty() && !lingers()) {
       int life = health.begin();
@@ -145,8 +143,7 @@ final class Lane {
   }
 
   /**
-   * Whether more writes are about to come, as those who have made the last ones hear of them: to
-   * the node a request costs as much as many of its writes.
+   * Whether to wait for more writes from callers that just got their answers. One request costs the node as much as many writes within it.
    */
   private boolean lingers() {
     if (queue.repeats()
@@ -168,7 +165,7 @@ final class Lane {
       if (since != begun) {
         return;
       }
-      // Another answer may have come meanwhile. Whoever lingers again has a time of his own.
+      // Another answer may have arrived meanwhile. The next wait gets its own timer.
       answered -= LINGER.toNanos();
       lingersSince = -1;
     }
@@ -242,10 +239,10 @@ final class Lane {
       health.fail();
       passing(batch, refusal);
     } else if (lines.size() == 1 || !Calls.isOfOneLine(refusal) || batch.isDoubtful()) {
-      // To each caller one of its own: it gets the caller's trace.
+      // Each caller gets its own exception, because the caller's stack trace is added to it.
       lines.forEach(line -> line.refused(Calls.refusal(answer).orElseThrow()));
     } else {
-      // One of them is no write that the node knows, so none was done: the others go without it.
+      // One line is invalid, so the node applied none. Retry in halves to isolate it.
       lines.forEach(line -> line.part(lines.size(), refusal));
       keep(lines);
       if (!health.isUp()) {
@@ -257,7 +254,7 @@ final class Lane {
   private void answered(Batch batch, List<Answered> answers) {
     for (int i = 0; i < answers.size(); i++) {
       if (answers.get(i).refusal() == null) {
-        // An application may do long work when it hears of the first: the others are in time.
+        // Record all results first, so that a slow callback cannot time out the others.
         batch.lines().get(i).said(answers.get(i).body());
       }
     }
@@ -289,7 +286,7 @@ final class Lane {
     }
   }
 
-  /** The node may have taken it. */
+  /** Handles a batch that the node may have taken. */
   private void doubtful(Batch batch, Throwable why) {
     List<Line> again = batch.lines().stream().filter(line -> line.doubt(why)).toList();
     if (batch.key().isPresent()) {
@@ -299,7 +296,9 @@ final class Lane {
     }
   }
 
-  /** The node has not taken it this time; it may have before. */
+  /**
+   * Handles a batch that the node did not take this time. An earlier attempt may have succeeded.
+   */
   private void notTaken(Batch batch, Throwable why) {
     batch.lines().forEach(line -> line.notTaken(why));
     if (batch.isDoubtful()) {
@@ -323,7 +322,7 @@ final class Lane {
     queue.addFirst(lines);
   }
 
-  /** Asks no more whether the node is back. */
+  /** Stops probing the node. */
   void close() {
     health.close();
   }

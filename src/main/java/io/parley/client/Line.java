@@ -8,13 +8,12 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One write on its way: a line of a batch. It ends once, with what the node answered or with the
- * reason why it did not. Thread-safe.
+ * A pending write: one line of a batch. It completes once, with the node's answer or a failure. Thread-safe.
  */
 final class Line {
-  /** Whether a node takes a write once, however often it gets it. */
+  /** How a node recognizes a retried write. */
   enum Repetition {
-    /** No: it may count twice. */
+    /** No key: a retry may count twice. */
     NONE,
     /** By a key of its own. */
     OWN_KEY,
@@ -26,21 +25,21 @@ final class Line {
   private final Repetition repetition;
   private final CompletableFuture<String> answer = new CompletableFuture<>();
 
-  /** The node that has it, or may have. */
+  /** The node that has or may have the write. */
   private volatile @Nullable URI node;
 
   private volatile boolean doubtful;
 
-  /** How many may go in one request with it, itself included. */
+  /** The most lines that a request with this line may have. */
   private volatile int company = Integer.MAX_VALUE;
 
   private volatile @Nullable Throwable trouble;
 
-  /** What the node has answered, before the application hears it. */
+  /** The node's answer, recorded before the application gets it. */
   private volatile @Nullable String said;
 
   /**
-   * @param json the write, with the line's end
+   * @param json the write, including the line break
    */
   Line(byte[] json, Repetition repetition) {
     this.json = json;
@@ -66,8 +65,7 @@ final class Line {
                   if (failure == null) {
                     ended.complete(body);
                   } else if (failure instanceof TimeoutException) {
-                    // One thread keeps all time-outs: what an application does then must not hold
-                    // it up.
+                    // Application callbacks must not block the single timeout thread.
                     var unusedLater = CompletableFuture.runAsync(() -> endLate(ended));
                   } else {
                     ended.completeExceptionally(failure);
@@ -100,27 +98,26 @@ final class Line {
     return company;
   }
 
-  /** So many went together, and one of them spoilt it: it goes with half as many. */
+  /** Halves this line's batch size after one line made the whole batch fail. */
   void part(int together, Throwable why) {
     company = (together + 1) / 2;
     notTaken(why);
   }
 
   /**
-   * It goes to this node now, unless it has ended: whoever is told that nobody has taken it must be
-   * right for ever.
+   * Assigns the write to a node. Returns false if it has ended: a write reported as not taken must never be sent.
    */
   boolean sentTo(URI address) {
     node = address;
     return !answer.isDone();
   }
 
-  /** The node has done it, and {@link #done} follows, perhaps after other work. */
+  /** Records the node's answer. {@link #done} follows, perhaps after other work. */
   void said(String body) {
     said = body;
   }
 
-  /** It was done; this is the body of the answer. */
+  /** Completes the write with the body of the answer. */
   void done(String body) {
     answer.complete(body);
   }
@@ -130,12 +127,12 @@ final class Line {
     answer.completeExceptionally(doubtful ? late() : why);
   }
 
-  /** Whether a node may have taken it, and no other one is to get it. */
+  /** Whether a node may have taken the write. If so, no other node may get it. */
   boolean isDoubtful() {
     return doubtful;
   }
 
-  /** The node did not take it this time. */
+  /** Records that the node did not take the write this time. */
   void notTaken(Throwable why) {
     trouble = why;
     if (!doubtful) {
@@ -144,7 +141,7 @@ final class Line {
   }
 
   /**
-   * The node may have taken it.
+   * Records that the node may have taken the write.
    *
    * @return whether it can be sent to that node again; if not, it has ended
    */

@@ -5,9 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Gives an application all entries of the log, in an order in which none comes before those that
- * its writer had seen. While a node is away it goes on at another one. {@link #run} is for one
- * thread.
+ * Gives an application all entries of the log. Each entry comes after all entries that its writer had seen. If a node is down, the consumer continues at another. Only one thread may call {@link #run}.
  */
 public final class LogConsumer implements Runnable, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(LogConsumer.class.getName());
@@ -34,17 +32,14 @@ public final class LogConsumer implements Runnable, AutoCloseable {
   }
 
   /**
-   * Consumes until it or its {@link Parley} is closed, or its thread is interrupted. What the
-   * handler or the store throws ends it, and so does a node that refuses it, such as for a password
-   * that is not right any more. The cursor is then before the entries that were not handled, and it
-   * can be run again.
+   * Consumes until it or its {@link Parley} is closed, or its thread is interrupted. It also ends if the handler or the store throws, or if a node refuses it, for example for an outdated password. The cursor is then before the entries that were not handled, and the consumer can run again.
    */
   @Override
   public void run() {
     try {
       consume();
     } catch (RuntimeException e) {
-      // An executor may keep it where nobody looks.
+      // Log it here, because an executor may swallow the exception.
       LOG.log(System.Logger.Level.ERROR, "A consumer of the log has ended", e);
       throw e;
     }
@@ -57,7 +52,7 @@ public final class LogConsumer implements Runnable, AutoCloseable {
       try {
         page = log.read(cursor, PAGE);
       } catch (UnavailableException e) {
-        // No node at all, for as long as a call may take: it is asked again, for ever.
+        // No node answered within the timeout. Retry without limit.
         continue;
       }
       if (!goesOn()) {
@@ -82,7 +77,7 @@ public final class LogConsumer implements Runnable, AutoCloseable {
     return closed.getCount() > 0 && !log.isClosed() && !Thread.currentThread().isInterrupted();
   }
 
-  /** Whether it was closed before the next look is due. */
+  /** Waits for the next poll. Returns whether the consumer was closed meanwhile. */
   private boolean isClosedSoon() {
     try {
       return closed.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
@@ -92,7 +87,7 @@ public final class LogConsumer implements Runnable, AutoCloseable {
     }
   }
 
-  /** Ends it once the entries that are being handled are; returns at once. */
+  /** Stops the consumer after the entries it is handling. Returns at once. */
   @Override
   public void close() {
     closed.countDown();

@@ -25,7 +25,7 @@ final class Members {
   /**
    * A value as it is written.
    *
-   * @throws IllegalStateException if there is none: whoever has sent it is no Parley
+   * @throws IllegalStateException if it is missing, which means that the sender is not Parley
    */
   String json(String name) {
     String value = values.get(name);
@@ -41,8 +41,7 @@ final class Members {
   }
 
   /**
-   * The bytes that a node shows as {@code json}, {@code text} or {@code base64}: as they were
-   * written, but that between the values of JSON a space stands for the end of a line.
+   * The bytes that a node shows as {@code json}, {@code text} or {@code base64}. They are as written, except that line breaks between JSON values become spaces.
    */
   byte[] payload() {
     if (has("base64")) {

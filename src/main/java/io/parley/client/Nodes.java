@@ -19,13 +19,13 @@ import java.util.concurrent.TimeUnit;
  * Thread-safe.
  */
 final class Nodes {
-  /** What one write costs beside its bytes. */
+  /** The memory that a write takes in addition to its bytes. */
   private static final int OVERHEAD = 512;
 
   /** How long one node may take for a read, before the next one is asked. */
   private static final Duration READ = Duration.ofSeconds(5);
 
-  /** The same later, as a power of two. */
+  /** How often the read timeout may double in later rounds. */
   private static final int MAX_DOUBLINGS = 10;
 
   private static final Duration PAUSE = Duration.ofMillis(100);
@@ -39,11 +39,11 @@ final class Nodes {
   private final Watches watches;
   private volatile boolean closed;
 
-  /** For whichever node is up first. */
+  /** Writes that wait for any node to come up. */
   private final Queue<Line> parked = new ConcurrentLinkedQueue<>();
 
   /**
-   * @param timeout after which a call has ended, whatever has happened
+   * @param timeout the longest that a call may take
    * @param capacity bytes that may wait
    */
   Nodes(List<URI> nodes, Calls calls, Duration timeout, int capacity) {
@@ -61,13 +61,13 @@ final class Nodes {
     return watches;
   }
 
-  /** The first that is up, or after so many failures a later one. */
+  /** The first node that is up, moving on by one node per failure. */
   private URI choose(int failures) {
     List<Lane> choice = choice();
     return choice.get(failures % choice.size()).node();
   }
 
-  /** All of them, the nearest first. */
+  /** All nodes, the nearest first. */
   List<URI> addresses() {
     return lanes.stream().map(Lane::node).toList();
   }
@@ -77,7 +77,7 @@ final class Nodes {
     return Health.ready(calls, node).exceptionally(failure -> false).join();
   }
 
-  /** The same with one of them alone, for writes that no other one may get. */
+  /** A client for only one node, for writes that no other node may get. */
   Nodes only(URI node) {
     return new Nodes(List.of(node), calls, timeout, capacity);
   }
@@ -87,7 +87,7 @@ final class Nodes {
     return up.isEmpty() ? lanes : up;
   }
 
-  /** Writes a line; fails at once if too much waits. */
+  /** Writes a line; fails at once if the queue is full. */
   CompletableFuture<String> write(String json, Line.Repetition repetition) {
     byte[] bytes = (json + "\n").getBytes(StandardCharsets.UTF_8);
     int size = Math.min(bytes.length + OVERHEAD, capacity);
@@ -110,7 +110,7 @@ final class Nodes {
     if (line.isDone() || lanes.stream().anyMatch(lane -> lane.offer(line))) {
       return;
     }
-    // Those that have waited for too long are at the head, and still hold their bytes.
+    // Drop timed-out writes from the head, because they still hold their bytes.
     for (Line head = parked.peek(); head != null && head.isDone(); head = parked.peek()) {
       parked.remove(head);
     }
@@ -127,7 +127,7 @@ final class Nodes {
     }
   }
 
-  /** A name as a part of a path, or as the value of a parameter. */
+  /** Encodes a name as a path segment or a parameter value. */
   static String segment(String name) {
     return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
   }
@@ -154,14 +154,14 @@ final class Nodes {
   }
 
   /**
-   * @param choice those that are asked one after the other, before it begins anew
-   * @param attempt how many were asked before
+   * @param choice the nodes to ask in turn
+   * @param attempt how many attempts came before
    */
   private CompletableFuture<HttpResponse<byte[]>> read(
       String path, List<Lane> choice, int attempt, long end) {
     Lane lane = choice.get(attempt % choice.size());
     int round = Math.min(attempt / choice.size(), MAX_DOUBLINGS);
-    // Where there is little time, a silent node leaves some for the others; a slow line needs more.
+    // A silent node must leave time for the others. Later rounds allow more, for slow links.
     long turn = Math.min(READ.toNanos() << round, timeout.toNanos() / lanes.size());
     long left = end - System.nanoTime();
     return calls
@@ -201,7 +201,7 @@ final class Nodes {
     return closed;
   }
 
-  /** Takes no writes any more. */
+  /** Stops accepting writes. */
   void close() {
     closed = true;
     lanes.forEach(Lane::close);

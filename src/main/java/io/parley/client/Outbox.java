@@ -8,9 +8,7 @@ import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 
 /**
- * Appends that belong to a transaction of the application's. They are rows of a table in its
- * database until a node has taken them, each once, also when processes are killed. The application
- * makes the table, with the type for long bytes that its database has:
+ * Makes appends part of an application's transaction. Each append stays in a table of the application's database until a node has taken it. It reaches the log once, even if processes are killed. The application creates the table, using its database's type for large binary values:
  *
  * <pre>{@code
  * CREATE TABLE parley_outbox (
@@ -19,15 +17,15 @@ import javax.sql.DataSource;
  * CREATE INDEX parley_outbox_node ON parley_outbox (node, written);
  * }</pre>
  *
- * <p>{@link #append} is for any thread, {@link #run} for one, which {@link #close} ends. Each
- * server of the application may run one of its own over the same table.
+ * <p>Any thread may call {@link #append}. One thread calls {@link #run}, and {@link #close} stops it. Each
+ * server of the application may run its own outbox on the same table.
  */
 public final class Outbox implements Runnable, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(Outbox.class.getName());
 
   private static final long PAUSE_MILLIS = 100;
 
-  /** For no longer does it wait for answers when it is closed. */
+  /** How long to wait for outstanding answers after closing. */
   private static final Duration LAST_ANSWERS = Duration.ofSeconds(5);
 
   private final OutboxTable table;
@@ -40,8 +38,7 @@ public final class Outbox implements Runnable, AutoCloseable {
   }
 
   /**
-   * Appends a value when the transaction of the caller's thread is committed, and not at all if it
-   * is not. Without a transaction, at once.
+   * Appends a value only if the calling thread's transaction commits. Without a transaction, appends at once.
    *
    * @throws IllegalStateException if the database does not take it
    */
@@ -54,10 +51,7 @@ public final class Outbox implements Runnable, AutoCloseable {
   }
 
   /**
-   * Sends what was committed, about in the order in which it was written, until it or its {@link
-   * Parley} is closed, or its thread is interrupted. Not within a transaction. While a node is
-   * away, what it may have taken already waits for it, and the rest goes to the next one. What no
-   * node takes, as it is too large, stays with the reason in {@code refused}.
+   * Sends committed rows, roughly in write order. Runs until the outbox or its {@link Parley} is closed, or the thread is interrupted. Do not call it within a transaction. While a node is down, rows that it may have taken wait for it, and the rest go to the next node. A row that is too large for the nodes stays, with the reason in {@code refused}.
    */
   @Override
   public void run() {
@@ -81,7 +75,7 @@ public final class Outbox implements Runnable, AutoCloseable {
     }
   }
 
-  /** A database that is away for a while is no reason to end. */
+  /** Runs one step. A database outage does not stop the outbox. */
   private static boolean step(OutboxSender sender) {
     try {
       return sender.step();
@@ -104,7 +98,7 @@ public final class Outbox implements Runnable, AutoCloseable {
     return closed.await(millis, TimeUnit.MILLISECONDS);
   }
 
-  /** Begins nothing more; returns at once. {@link #run} ends when all is answered, or after 5 s. */
+  /** Stops sending and returns at once. {@link #run} ends when all answers are in, or after 5 s. */
   @Override
   public void close() {
     closed.countDown();

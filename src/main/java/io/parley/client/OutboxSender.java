@@ -12,40 +12,40 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Brings the rows of an outbox to nodes, in one run of it. For one thread. */
+/** Sends an outbox's rows to nodes during one run. Not thread-safe. */
 final class OutboxSender {
   private static final System.Logger LOG = System.getLogger(Outbox.class.getName());
 
-  /** Rows of one look at the table. */
+  /** Rows per query. */
   private static final int PAGE = 200;
 
-  /** Rows that wait for one node; beyond it, no more are claimed for it. */
+  /** No more rows are claimed for a node once this many wait for it. */
   private static final int MAX_OF_NODE = 5 * PAGE;
 
-  /** For so long a node gets nothing that has not taken something. */
+  /** How long to skip a node after it failed to take a row. */
   private static final Duration REST = Duration.ofSeconds(1);
 
-  /** The same for one that does not say that it takes writes: to ask a dead one takes seconds. */
+  /** How long to skip a node that is not ready. Asking a dead node takes seconds. */
   private static final Duration ABSENCE = Duration.ofSeconds(10);
 
   private final OutboxTable table;
   private final Nodes nodes;
 
-  /** A client of each node alone. */
+  /** A separate client for each node. */
   private final Map<String, Nodes> single = new HashMap<>();
 
-  /** The rows that a node has, by their ids, until the table knows how that ended. */
+  /** The node of each sent row, by row id, until the table records the outcome. */
   private final Map<String, String> underWay = new HashMap<>();
 
   private final Map<String, Long> resting = new HashMap<>();
   private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
 
-  /** What was answered, and is still in the table. */
+  /** Ids of rows that a node took and that are still in the table. */
   private final List<String> taken = new ArrayList<>();
 
   private final Map<String, String> refused = new HashMap<>();
 
-  /** Whether there was no node for what waits. */
+  /** Whether no node was available for the waiting rows. */
   private boolean stuck;
 
   OutboxSender(OutboxTable table, Nodes nodes) {
@@ -59,7 +59,7 @@ final class OutboxSender {
   /**
    * Does what can be done now without waiting for an answer.
    *
-   * @return whether that was anything
+   * @return whether there was any work
    */
   boolean step() throws SQLException {
     boolean some = settle();
@@ -75,7 +75,7 @@ final class OutboxSender {
     return underWay.isEmpty();
   }
 
-  /** Tells the table what was answered. */
+  /** Records the answers in the table. */
   boolean settle() throws SQLException {
     for (Answer answer = answers.poll(); answer != null; answer = answers.poll()) {
       String id = answer.id();
@@ -122,8 +122,7 @@ final class OutboxSender {
   }
 
   /**
-   * Writes down who gets a row before it is sent: only this node knows then whether it has it, and
-   * after a crash nobody else does.
+   * Records each row's node before sending. After a crash, only that node knows whether it took the row.
    */
   private boolean claim() throws SQLException {
     List<String> free = table.free(PAGE);
@@ -169,7 +168,7 @@ final class OutboxSender {
     return !rows.isEmpty();
   }
 
-  /** What is still under way ends by itself; its rows are sent again by the next run. */
+  /** Closes the clients. Open requests end by themselves, and the next run resends their rows. */
   void close() {
     single.values().forEach(Nodes::close);
   }

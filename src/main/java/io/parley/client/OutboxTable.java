@@ -13,12 +13,12 @@ import javax.sql.DataSource;
 
 /** The rows of {@link Outbox}, in the application's database. Thread-safe. */
 record OutboxTable(DataSource database) {
-  /** One look reads no more payloads than this, and one. */
+  /** One read loads at most this many payload bytes, plus one more payload. */
   private static final int MAX_BYTES = 4 << 20;
 
   private static final int MAX_REASON = 1000;
 
-  /** An append that one node alone may get. */
+  /** An append that only one node may get. */
   record Row(String id, String mediaType, byte[] payload) {}
 
   void add(String id, String mediaType, byte[] payload) throws SQLException {
@@ -34,12 +34,12 @@ record OutboxTable(DataSource database) {
     }
   }
 
-  /** The oldest ids that no node may have yet. */
+  /** The ids of the oldest unclaimed rows. */
   List<String> free(int max) throws SQLException {
     return texts("SELECT id FROM parley_outbox WHERE node IS NULL ORDER BY node, written", max);
   }
 
-  /** The nodes that may have some, as they were claimed for. */
+  /** The nodes that rows are claimed for. */
   List<String> nodes() throws SQLException {
     return texts(
         "SELECT DISTINCT node FROM parley_outbox WHERE node IS NOT NULL AND refused IS NULL", 0);
@@ -56,7 +56,7 @@ record OutboxTable(DataSource database) {
     }
   }
 
-  /** The oldest rows of a node but for these. */
+  /** A node's oldest rows, except those in {@code without}. */
   List<Row> of(String node, Set<String> without, int max) throws SQLException {
     try (Connection connection = database.getConnection();
         PreparedStatement select =
@@ -90,14 +90,14 @@ record OutboxTable(DataSource database) {
     }
   }
 
-  /** Keeps those for a node that nobody has claimed meanwhile. */
+  /** Claims rows for a node, unless another sender has claimed them meanwhile. */
   void claim(Collection<String> ids, String node) throws SQLException {
     change("UPDATE parley_outbox SET node = ? WHERE id = ? AND node IS NULL", node, ids);
   }
 
-  /** Sets one aside that no node takes. */
+  /** Marks a row as refused. */
   void refuse(String id, String reason) throws SQLException {
-    // Not each database takes each character, and the reason may quote the payload.
+    // Some databases reject some characters, and the reason may quote the payload.
     String plain = reason.replaceAll("[^ -~]", "?");
     String kept = plain.substring(0, Math.min(plain.length(), MAX_REASON));
     change("UPDATE parley_outbox SET refused = ? WHERE id = ?", kept, List.of(id));
@@ -110,7 +110,7 @@ record OutboxTable(DataSource database) {
   private void change(String statement, String value, Collection<String> ids) throws SQLException {
     try (Connection connection = database.getConnection();
         PreparedStatement change = connection.prepareStatement(statement)) {
-      // In one order: another sender may lock the same rows.
+      // Use a fixed order, because another sender may lock the same rows.
       for (String id : new TreeSet<>(ids)) {
         int index = 1;
         if (!value.isEmpty()) {

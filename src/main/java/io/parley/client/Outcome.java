@@ -3,7 +3,7 @@ package io.parley.client;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Waiting for what has a deadline of its own. */
+/** Waits for futures that have their own deadline. */
 final class Outcome {
   private Outcome() {}
 
@@ -13,7 +13,7 @@ final class Outcome {
       return future.join();
     } catch (CompletionException e) {
       if (e.getCause() instanceof RuntimeException cause) {
-        // So that the trace shows who has waited, too.
+        // Add the waiting caller's stack trace.
         cause.addSuppressed(new IllegalStateException("waited for here"));
         throw cause;
       }

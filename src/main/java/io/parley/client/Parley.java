@@ -4,8 +4,7 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * A group of Parley nodes, as an application uses it: the first node that was named, and the next
- * one while that is away. Thread-safe; an application needs one.
+ * A client for a group of Parley nodes. It uses the first node listed, and the next while that one is down. Thread-safe; an application needs only one.
  *
  * <pre>{@code
  * Parley parley = Parley.at(URI.create("https://n1:8443"), URI.create("https://n2:8443"))
@@ -15,18 +14,15 @@ import java.util.List;
  * parley.counter("visits").add(1);
  * }</pre>
  *
- * <p>Each method that waits has a form that does not, with {@code Async} at its end. Both end with
- * a {@link ParleyException} at the latest when the time of {@link Connection#timeout} is over:
+ * <p>Blocking methods have non-blocking forms whose names end in {@code Async}. Both fail with a {@link ParleyException} no later than {@link Connection#timeout}:
  *
  * <ul>
- *   <li>{@link RefusedException}: the node does not want it; nothing has changed.
- *   <li>{@link UnavailableException}: nobody has taken it; nothing has changed.
- *   <li>{@link UnconfirmedException}: a node has got it, and did not say what became of it.
+ *   <li>{@link RefusedException}: the node refused the call; nothing has changed.
+ *   <li>{@link UnavailableException}: no node took the call; nothing has changed.
+ *   <li>{@link UnconfirmedException}: a node got the write but did not confirm it.
  * </ul>
  *
- * <p>An append is sent again by itself until its node answers, and is there once all the same: it
- * carries a key that this node knows for a day. Anything else is sent again only where a node has
- * surely not taken it.
+ * <p>The client retries an append until its node answers. The entry is still stored only once, because it carries a key that the node remembers for a day. Other writes are retried only if the node certainly did not take them.
  */
 public final class Parley implements AutoCloseable {
   private final Nodes nodes;
@@ -36,8 +32,7 @@ public final class Parley implements AutoCloseable {
   }
 
   /**
-   * Begins with the addresses of nodes, such as {@code https://n1:8443}: the nearest first, the
-   * others for when it is away.
+   * Starts building a client from node addresses such as {@code https://n1:8443}. List the nearest node first. The others are for failover.
    */
   public static Connection at(URI nearest, URI... others) {
     return new Connection(nearest, List.of(others));
@@ -48,7 +43,7 @@ public final class Parley implements AutoCloseable {
     return new EventLog(nodes);
   }
 
-  /** A counter, which is made by the first change. */
+  /** A counter. Its first change creates it. */
   public Counter counter(String name) {
     return new Counter(nodes, name);
   }
@@ -58,7 +53,7 @@ public final class Parley implements AutoCloseable {
     return new Register<>(nodes, name, codec);
   }
 
-  /** Writes no more. What is under way ends by itself, at the latest when its time is over. */
+  /** Stops accepting writes. Open calls finish or time out. */
   @Override
   public void close() {
     nodes.close();

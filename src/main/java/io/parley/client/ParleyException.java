@@ -2,7 +2,7 @@ package io.parley.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** A call did not end well; what that means for a write, its subclasses say. */
+/** A call failed. The subclass says what that means for a write. */
 public abstract class ParleyException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of asking one node.
+ * The result of asking one node.
  *
  * @param answer null: there was none
  * @param failure null: there was an answer
@@ -21,14 +21,14 @@ record Read(@Nullable HttpResponse<byte[]> answer, @Nullable Throwable failure) 
     return refusal != null && refusal.type().equals(Calls.BEHIND);
   }
 
-  /** Whether no other node would answer it better. */
+  /** Whether the result is final, so that asking another node would not help. */
   boolean isOver() {
     RefusedException refusal = refusal();
     return (answer != null && answer.statusCode() == 200)
         || (refusal != null && !Calls.isPassing(refusal));
   }
 
-  /** The answer, or why it is refused, once it is over. */
+  /** The answer or the refusal of a final result. */
   CompletableFuture<HttpResponse<byte[]>> outcome() {
     RefusedException refusal = refusal();
     return refusal == null

@@ -18,7 +18,7 @@ public final class RefusedException extends ParleyException {
     return status;
   }
 
-  /** What never changes of it, such as {@code urn:parley:problem:precondition-failed}. */
+  /** The stable problem type, such as {@code urn:parley:problem:precondition-failed}. */
   public String type() {
     return type;
   }

@@ -30,7 +30,7 @@ public final class Register<T> {
     return name;
   }
 
-  /** What it has at the node that answers; empty: nobody has written it, or it was deleted. */
+  /** The value at the node that answers; empty if it was never written or was deleted. */
   public Optional<Stored<T>> get() {
     return Outcome.of(getAsync());
   }
@@ -50,7 +50,7 @@ public final class Register<T> {
         Instant.parse(answer.headers().firstValue("Parley-Timestamp").orElseThrow()));
   }
 
-  /** Writes a value over whatever there is; the stamp of the write. */
+  /** Writes a value unconditionally. Returns the stamp of the write. */
   public String put(T value) {
     return Outcome.of(putAsync(value));
   }
@@ -61,7 +61,7 @@ public final class Register<T> {
   }
 
   /**
-   * Writes a value if the node that answers still has the write of this stamp; else it throws a
+   * Writes a value if the node that answers still has the write with this stamp. Otherwise throws a
    * {@link RefusedException} of status 412. Another node may have taken another write meanwhile:
    * then the later one wins.
    */
@@ -69,7 +69,7 @@ public final class Register<T> {
     return Outcome.of(write(value, ",\"ifMatch\":" + Json.quoted(stamp)));
   }
 
-  /** As {@link #replace}, if it has none yet. */
+  /** As {@link #replace}, but only if the register has no value yet. */
   public String create(T value) {
     return Outcome.of(write(value, ",\"ifNoneMatch\":" + Json.quoted(ANY)));
   }
@@ -85,7 +85,7 @@ public final class Register<T> {
     return nodes.write(line, Line.Repetition.NONE).thenApply(Register::stamp);
   }
 
-  /** Deletes it; one that is not there is deleted too. */
+  /** Deletes the register. Succeeds even if it does not exist. */
   public void delete() {
     Outcome.of(
         nodes.write(

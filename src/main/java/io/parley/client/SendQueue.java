@@ -8,11 +8,10 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What waits to be sent to one node. Appends go by themselves, for one key then stands for all of a
- * request: the node looks up and remembers one, not hundreds. For one thread at a time.
+ * The writes that wait for one node. Appends go in separate requests, so that one key covers a whole request. The node then looks up and stores one key instead of hundreds. Not thread-safe.
  */
 final class SendQueue {
-  /** Beyond either, writes wait for the next request. */
+  /** Beyond either limit, writes wait for the next request. */
   private static final int MAX_LINES = 512;
 
   private static final int MAX_BYTES = 1 << 20;
@@ -20,7 +19,7 @@ final class SendQueue {
   private final Deque<Line> appends = new ArrayDeque<>();
   private final Deque<Line> others = new ArrayDeque<>();
 
-  /** What the node may have taken, to be sent as it was. */
+  /** Batches that the node may have taken. They are retried unchanged. */
   private final Deque<Batch> again = new ArrayDeque<>();
 
   private boolean othersFirst;
@@ -29,14 +28,14 @@ final class SendQueue {
     of(line).addLast(line);
   }
 
-  /** They go before those that wait, in this order. */
+  /** Puts the lines at the front of the queue, in this order. */
   void addFirst(List<Line> lines) {
     for (int i = lines.size() - 1; i >= 0; i--) {
       of(lines.get(i)).addFirst(lines.get(i));
     }
   }
 
-  /** It goes next, as it is. */
+  /** Queues a batch for an unchanged retry, ahead of other writes. */
   void repeat(Batch batch) {
     again.addLast(batch);
   }
@@ -52,12 +51,12 @@ final class SendQueue {
     return again.isEmpty() && appends.isEmpty() && others.isEmpty();
   }
 
-  /** How many writes wait that are not to be sent as they were. */
+  /** How many writes wait, not counting batches to retry. */
   int size() {
     return appends.size() + others.size();
   }
 
-  /** Whether something is to be sent as it was. */
+  /** Whether a batch waits for a retry. */
   boolean repeats() {
     return !again.isEmpty();
   }
@@ -68,7 +67,7 @@ final class SendQueue {
     }
   }
 
-  /** Takes out what goes in the next request; there is something. */
+  /** Removes the next batch. The queue must not be empty. */
   Batch next() {
     if (!again.isEmpty()) {
       return again.remove();
@@ -95,7 +94,7 @@ final class SendQueue {
     return lines;
   }
 
-  /** Takes out what the node cannot have. */
+  /** Removes the writes that the node cannot have taken. */
   List<Line> takeFree() {
     List<Line> free = new ArrayList<>(appends);
     appends.clear();

@@ -6,16 +6,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What the answers so far have shown, so that a later one from another node shows no less.
- * Thread-safe.
+ * Tracks the versions that answers have shown, so that later reads at other nodes show nothing older. Thread-safe.
  */
 final class SessionCursor {
   static final String HEADER = "Parley-Cursor";
 
-  /** A node names no more in its 2,000 characters. */
+  /** A node lists at most this many origins in a cursor's 2,000 characters. */
   private static final int MAX_ORIGINS = 50;
 
-  /** The greatest version that was shown of each origin; of too many, those that changed last. */
+  /** The highest version seen of each origin. Keeps the most recent origins when full. */
   private final Map<String, Long> versions =
       new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1;
@@ -26,7 +25,7 @@ final class SessionCursor {
         }
       };
 
-  /** An answer has come; to be said before the application has it. */
+  /** Records an answer's cursor. Call this before the application gets the answer. */
   synchronized void shown(HttpHeaders answer) {
     for (String cursor : answer.allValues(HEADER)) {
       for (String item : cursor.split(" ", -1)) {
@@ -42,12 +41,12 @@ final class SessionCursor {
     }
   }
 
-  /** No node that answers has it, so somebody took it with him: later reads begin anew. */
+  /** Resets the cursor, because only unreachable nodes have these versions. */
   synchronized void forget() {
     versions.clear();
   }
 
-  /** For the next request; empty: nothing was shown yet. */
+  /** The header value for the next request; empty if nothing was seen yet. */
   synchronized String text() {
     return versions.entrySet().stream()
         .map(one -> one.getKey() + "=" + one.getValue())

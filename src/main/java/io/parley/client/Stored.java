@@ -3,10 +3,10 @@ package io.parley.client;
 import java.time.Instant;
 
 /**
- * What a register has.
+ * A register's content.
  *
  * @param value what was written last
- * @param stamp which write it was; nothing else has the same one
+ * @param stamp uniquely identifies the write
  * @param timestamp when it was written
  */
 public record Stored<T>(T value, String stamp, Instant timestamp) {}

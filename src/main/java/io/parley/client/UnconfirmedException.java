@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A write has gone to a node that did not answer in time: it may have taken effect, or may yet.
- * Look before you write again.
+ * Check before you write again.
  */
 public final class UnconfirmedException extends ParleyException {
   private static final long serialVersionUID = 1;
@@ -17,7 +17,7 @@ public final class UnconfirmedException extends ParleyException {
     this.node = node;
   }
 
-  /** The node that knows. */
+  /** The node that knows the outcome. */
   public URI node() {
     return node;
   }

@@ -3,8 +3,7 @@ package io.parley.client;
 import java.util.function.Consumer;
 
 /**
- * A look at one value that goes on until it is closed. Closing returns at once: a callback that has
- * begun goes on, and no other begins.
+ * Watches one value until closed. Closing returns at once. A running callback finishes, and no new one starts.
  */
 public final class Watch implements AutoCloseable {
   private final Watches all;
@@ -17,8 +16,8 @@ public final class Watch implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * @param kind the parameter that names it, and the member that its events have
-   * @param identity the member that is another one after each change
+   * @param kind the parameter that names the value, and the member that its events have
+   * @param identity the member that differs after each change
    */
   Watch(Watches all, String kind, String name, String identity, Consumer<Members> listener) {
     this.all = all;
@@ -33,10 +32,9 @@ public final class Watch implements AutoCloseable {
   }
 
   /**
-   * Tells the application, unless this is of something else, or it knows already. For one thread at
-   * a time.
+   * Calls the listener, unless the event is a duplicate or is for another value. Not thread-safe.
    *
-   * @param number of the stream: one that was left may have been late
+   * @param number the stream's number; an abandoned stream may deliver late
    */
   void accept(long number, Members event) {
     if (closed || !event.has(kind) || !event.text(kind).equals(name) || number < stream) {

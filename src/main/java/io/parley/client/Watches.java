@@ -16,21 +16,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that an application watches, by one stream of one node. When that ends, or is silent, another
- * node is asked, from the beginning: what has not changed meanwhile is told to nobody. Thread-safe.
+ * Serves all of an application's watches from one stream of one node. If the stream ends or goes silent, it starts over at another node. Unchanged values are not reported again. Thread-safe.
  */
 final class Watches {
   private static final System.Logger LOG = System.getLogger(Watches.class.getName());
 
-  /** A node takes no more in one stream. */
+  /** The most watches that a node allows in one stream. */
   private static final int MAX = 64;
 
   private static final int MAX_NAME = 200;
 
-  /** Servers refuse longer addresses, each from a length of its own. */
+  /** Servers refuse long URLs, and their limits differ. */
   private static final int MAX_CHARS = 4000;
 
-  /** So that those who begin together share one request. */
+  /** A delay that lets watches started together share one request. */
   private static final Duration GATHER = Duration.ofMillis(5);
 
   /** A node answers at once, and then says something every 15 s. */
@@ -45,12 +44,12 @@ final class Watches {
   private final IntFunction<URI> node;
   private final List<Watch> watches = new ArrayList<>();
 
-  /** Held while the application is told: two streams may end and begin at the same time. */
+  /** Held while listeners run, because an old and a new stream may overlap. */
   private final Object telling = new Object();
 
   private @Nullable EventLines stream;
 
-  /** It goes on until {@link #stream} has begun. */
+  /** The previous stream, which stays open until {@link #stream} has begun. */
   private @Nullable EventLines before;
 
   private boolean due;
@@ -59,14 +58,14 @@ final class Watches {
   private long streams;
 
   /**
-   * @param node chooses one after so many failures
+   * @param node chooses a node, given the number of failures
    */
   Watches(Calls calls, IntFunction<URI> node) {
     this.calls = calls;
     this.node = node;
   }
 
-  /** Tells {@code listener} of one thing, as {@link Watch} says. */
+  /** Adds a {@link Watch} that reports one value to {@code listener}. */
   synchronized Watch add(String kind, String name, String identity, Consumer<Members> listener) {
     requireName(name);
     Watch watch = new Watch(this, kind, name, identity, listener);
@@ -84,7 +83,7 @@ final class Watches {
     return watch;
   }
 
-  /** One that nodes refuse would end all other watches, too. */
+  /** Checks the name here, because a node's refusal would end all other watches too. */
   private static void requireName(String name) {
     if (name.isEmpty()
         || name.codePointCount(0, name.length()) > MAX_NAME
@@ -120,7 +119,7 @@ final class Watches {
     last.forEach(EventLines::end);
   }
 
-  /** The streams, which are not ours any more. */
+  /** Detaches and returns the open streams. */
   private synchronized List<EventLines> leave() {
     List<EventLines> last = Stream.of(stream, before).filter(Objects::nonNull).toList();
     stream = null;
@@ -140,7 +139,7 @@ final class Watches {
     synchronized (this) {
       failed = failures;
     }
-    // Not within the lock: it may call the application.
+    // Outside the lock, because this may call the application.
     URI asked = node.apply(failed);
     String query;
     EventLines silent = null;
@@ -169,7 +168,7 @@ final class Watches {
     lookLater(lines);
   }
 
-  /** The one before it is not needed any more. */
+  /** Ends the previous stream once the new one has begun. */
   private void begun(long number) {
     EventLines last;
     synchronized (this) {
@@ -184,7 +183,7 @@ final class Watches {
     }
   }
 
-  /** What an application does wrong must not end the stream of all others. */
+  /** Delivers an event. One failing listener must not end the stream for the others. */
   private void tell(long number, String event) {
     List<Watch> told;
     synchronized (this) {

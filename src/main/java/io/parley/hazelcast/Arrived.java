@@ -6,11 +6,11 @@ import io.parley.gossip.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What arrived, decoded: a message of gossip or one of a transfer, never both.
+ * A decoded message: either gossip or a transfer message.
  *
- * @param sender who sent it, by its own account
- * @param gossip null: it is of a transfer
- * @param transfer null: it is of gossip
+ * @param sender the claimed sender
+ * @param gossip null for a transfer message
+ * @param transfer null for gossip
  */
 public record Arrived(Origin sender, @Nullable Message gossip, @Nullable TransferMessage transfer) {
 

@@ -38,11 +38,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The messages of {@code parley.proto} as the core's. A value that is missing or out of bounds is
- * an {@link IllegalArgumentException}, one out of a long's range an {@link ArithmeticException}.
+ * Converts {@code parley.proto} messages to core messages. A missing or out-of-bounds value throws {@link IllegalArgumentException}. A value that overflows a long throws {@link ArithmeticException}.
  */
 final class Decoding {
-  /** More than an honest sender's cells weigh, whose settings may differ from this node's. */
+  /** Leaves room for the cells of any honest sender, even one with different settings. */
   private static final int WEIGHT_TO_BYTES = 4;
 
   private final Origin sender;
@@ -58,8 +57,8 @@ final class Decoding {
   }
 
   /**
-   * @param maxBytes the greatest message: bounds what its cells take in memory
-   * @param highest version of the protocol that this node speaks: it knows no later kind of cell
+   * @param maxBytes the message size limit, which also bounds the cells' memory
+   * @param highest this node's highest protocol version; later kinds of cell are unknown
    */
   static Arrived arrived(Envelope envelope, int maxBytes, int highest) {
     require("sender", envelope.hasSender());

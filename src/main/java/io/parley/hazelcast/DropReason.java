@@ -1,25 +1,23 @@
 package io.parley.hazelcast;
 
-/** Why a message was neither sent nor handed on. Later rounds make up for every one of them. */
+/** Why a message was dropped. Later rounds make up for every drop. */
 public enum DropReason {
   /** Sent before the member had joined, or after it was closed. */
   NOT_RUNNING,
-  /** Too much waits to be sent. */
+  /** The outbox is full. */
   OUTBOX_FULL,
   /** For a node that is not a member now. */
   NO_MEMBER,
-  /** For a member that speaks no version of the protocol which this node speaks. */
+  /** For a member that shares no protocol version with this node. */
   NO_COMMON_VERSION,
-  /** Encoded, it is longer than the greatest message. */
+  /** The encoded message exceeds the size limit. */
   TOO_LONG,
-  /**
-   * A push, or bytes of a transfer, for a member that has said nothing while much was sent to it.
-   */
+  /** A push or transfer data for a silent member whose send window is full. */
   SILENT_MEMBER,
   /** Hazelcast, or the executor, refused it. */
   SEND_FAILED,
 
-  /** Arrived longer, or of more parts, than a message may be. */
+  /** The received message is too long or has too many fields. */
   OVERSIZED,
   /** What arrived is not a message. */
   MALFORMED,
@@ -27,20 +25,20 @@ public enum DropReason {
   WRONG_VERSION,
   /** Arrived with a value that is out of bounds or missing. */
   INVALID,
-  /** Published by a member that does not state a node id, or is no member any more. */
+  /** Published by a member that does not state a node id, or has left. */
   UNKNOWN_SENDER,
   /** Its sender is not the node that the publishing member says it is. */
   SENDER_MISMATCH,
-  /** Something of Hazelcast's that is neither for membership nor of a topic. */
+  /** A Hazelcast packet that neither membership nor topics need. */
   FORBIDDEN,
-  /** It does not prove which node has sent it to this one. */
+  /** The message does not prove which node sent it to this node. */
   UNPROVED,
-  /** Its sender sends more than nodes do, and is not heard for a moment. */
+  /** The sender sends too much and is ignored for a moment. */
   IGNORED,
   /** An administrator has split this node from its sender. */
   SPLIT,
   /** This node's own classes could not be loaded to read it. */
   UNREADABLE,
-  /** Too much waits for this node. */
+  /** The inbox is full. */
   INBOX_FULL
 }

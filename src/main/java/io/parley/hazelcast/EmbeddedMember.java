@@ -27,13 +27,13 @@ import org.jspecify.annotations.Nullable;
 final class EmbeddedMember implements AutoCloseable {
   private static final Logger LOG = System.getLogger(EmbeddedMember.class.getName());
 
-  /** Seals, and what Hazelcast puts around a message; more than its own packets have. */
+  /** Room for seals and Hazelcast's framing. Also larger than Hazelcast's own packets. */
   private static final int AROUND_A_MESSAGE = 1 << 20;
 
-  /** How soon a member is looked at again that is there and not connected yet. */
+  /** How soon to check again on a member that has joined but is not connected yet. */
   private static final Duration PROOF = Duration.ofMillis(100);
 
-  /** So long a port is waited for that another one holds. */
+  /** How long to wait for a port that is in use. */
   private static final Duration PORT_FREE = Duration.ofSeconds(5);
 
   private static final Duration PORT_AGAIN = Duration.ofMillis(100);
@@ -49,9 +49,9 @@ final class EmbeddedMember implements AutoCloseable {
   private boolean looking;
 
   /**
-   * @param identity null: nobody proves anything
+   * @param identity null turns authentication off
    * @param join how long to wait for members that do not answer
-   * @param forbidden told of each packet of what members do not need; must not block
+   * @param forbidden called for each packet that members do not need; must not block
    * @param full the same for each one that is dropped because too much waits to be read
    */
   EmbeddedMember(
@@ -68,7 +68,7 @@ final class EmbeddedMember implements AutoCloseable {
     this.addresses = new MemberAddresses(settings);
   }
 
-  /** By which it proves its messages; null: it does not. */
+  /** The authenticator for messages; null if authentication is off. */
   @Nullable MessageAuthenticator seals() {
     return connections == null
         ? null
@@ -76,8 +76,7 @@ final class EmbeddedMember implements AutoCloseable {
   }
 
   /**
-   * Starts it, or another one in the place of one that has ended; returns when it has joined the
-   * others, or is alone.
+   * Starts a member, or replaces one that has ended. Returns once it has joined the others or runs alone.
    *
    * @throws IllegalStateException if the port is taken, or the address is not this machine's
    */
@@ -107,7 +106,7 @@ final class EmbeddedMember implements AutoCloseable {
     }
   }
 
-  /** What was undeployed a moment ago may still be about to give it up. */
+  /** Waits for the port, which a just undeployed application may still hold. */
   private void awaitPort() {
     long end = System.nanoTime() + PORT_FREE.toNanos();
     while (!isPortFree() && System.nanoTime() - end < 0) {
@@ -125,7 +124,7 @@ final class EmbeddedMember implements AutoCloseable {
     }
   }
 
-  /** Who is there but frozen must not keep this node from working; clusters that meet merge. */
+  /** Starts alone, so that a frozen member cannot block this node. The clusters merge later. */
   private HazelcastInstance alone() {
     addresses.hide(true);
     try {
@@ -162,9 +161,9 @@ final class EmbeddedMember implements AutoCloseable {
   }
 
   /**
-   * Those that are who they say they are.
+   * The members that have proved their stated node id.
    *
-   * @param again called a moment later if one has not said it yet
+   * @param again called a moment later if a member has no proof yet
    */
   synchronized Set<Member> proved(Set<Member> stated, Runnable again) {
     if (connections == null) {
@@ -205,17 +204,17 @@ final class EmbeddedMember implements AutoCloseable {
     looking = false;
   }
 
-  /** How often what it shows to the others was changed while it ran. */
+  /** How often this node's credentials changed while it ran. */
   long credentialChanges() {
     return connections == null ? 0 : connections.changes();
   }
 
-  /** How many connections of others have ended without a proof. */
+  /** How many incoming connections ended without authenticating. */
   long refusedConnections() {
     return connections == null ? 0 : connections.refused();
   }
 
-  /** Ends what watches the connections; the member is ended by itself. */
+  /** Stops watching the connections. The member is shut down separately. */
   @Override
   public void close() {
     if (connections != null) {

@@ -30,7 +30,7 @@ import io.parley.replica.NamedCell;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The core's messages as those of {@code parley.proto}. Payloads are shared, not copied. */
+/** Converts core messages to those of {@code parley.proto}. Payloads are shared, not copied. */
 final class Encoding {
   private Encoding() {}
 

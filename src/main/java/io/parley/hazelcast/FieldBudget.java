@@ -11,11 +11,10 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts a message's fields without keeping any of them: two bytes can stand for an object of
- * fifty, so the length alone does not bound what parsing takes.
+ * Counts a message's fields without keeping them. Two bytes can become a fifty-byte object, so a length limit does not bound the memory for parsing.
  */
 final class FieldBudget {
-  /** A cell, a summary or a delta without its cells, each with all that is in it, at most. */
+  /** The most fields, including nested ones, in a cell, a summary or a delta without its cells. */
   private static final int FIELDS = 12;
 
   private final CodedInputStream input;
@@ -25,7 +24,7 @@ final class FieldBudget {
     this.input = input;
   }
 
-  /** The fields of a page of the most cells, with the most origins, and the envelope's. */
+  /** The fields of the largest page, with the most cells and origins, plus its envelope. */
   static final int MAX = FIELDS * (Limits.MAX_PAGE_CELLS + Limits.MAX_ORIGINS + 1);
 
   /** Refuses an envelope of more fields than {@link #MAX}. */

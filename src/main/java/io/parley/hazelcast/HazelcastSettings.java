@@ -7,21 +7,19 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a node's Hazelcast member needs to know. What must be the same on all nodes: cluster name
- * and greatest message.
+ * The settings of a node's Hazelcast member. The cluster name and the message size limit must be the same on all nodes.
  *
  * @param nodeId this node's id; members tell it to one another
  * @param clusterName only members of one name find each other
- * @param bindAddress an IP address (or a host's name) of this machine; the member listens there
- *     alone
+ * @param bindAddress an IP address (or a host's name) of this machine; the member listens only there
  * @param port 1 to 65535
  * @param advertised host:port at which others reach this member, where that differs from the bind
  *     address (address translation, containers); empty: the same
  * @param members host:port of the others; this one's own may be among them
- * @param maxMessageBytes the greatest message that is sent or taken
+ * @param maxMessageBytes the largest message to send or accept
  * @param versions the versions of the protocol that this node speaks
- * @param outbox bounds of what waits to be sent
- * @param inbox bounds of what has arrived and waits for the node
+ * @param outbox bounds of the send queue
+ * @param inbox bounds of the receive queue
  */
 public record HazelcastSettings(
     String nodeId,

@@ -25,13 +25,11 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries messages over topics of an embedded Hazelcast member: pushes over one for all, the rest
- * over one for each node.
+ * Carries messages over topics of an embedded Hazelcast member. Pushes use a shared topic. Other messages use one topic per node.
  *
  * <p>Sending never blocks and never throws; one task at a time encodes and publishes what gossip
- * sends, and another what transfers send. What arrives is decoded, checked and put in the inbox of
- * its kind, for {@link #drain} and {@link #drainTransfers}. All queues are bounded; what is dropped
- * is counted by {@link DropReason}. Thread-safe.
+ * sends, and another what transfers send. Each received message is decoded, checked and put in the inbox of
+ * its kind, for {@link #drain} and {@link #drainTransfers}. All queues are bounded; drops are counted by {@link DropReason}. Thread-safe.
  */
 public final class HazelcastTransport implements Transport, TransferTransport, AutoCloseable {
   private static final Logger LOG = System.getLogger(HazelcastTransport.class.getName());
@@ -55,9 +53,9 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   private final MemberKeeper keeper;
 
   /**
-   * Does nothing yet.
+   * Creates the transport without starting it.
    *
-   * @param identity who this node is, and whom it lets in; null: whoever connects is let in, and
+   * @param identity this node's credentials and trust; if null, anyone may connect and
    *     nothing is encrypted
    * @param executor runs the sending, two tasks at a time; not in the caller's thread
    * @param observer told of other nodes
@@ -105,8 +103,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   }
 
   /**
-   * Starts the member and joins the others; returns when it has, or is alone. Blocks for seconds;
-   * for a minute where others are there and do not answer. Nothing is heard before {@link #listen}.
+   * Starts the member. Returns once it has joined the others or runs alone. This takes seconds, or a minute if others accept connections but do not answer. Nothing is received before {@link #listen}.
    *
    * @throws IllegalStateException if the port is taken, the address is not this machine's, or the
    *     transport was started before; then nothing runs
@@ -116,7 +113,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   }
 
   /**
-   * Hears messages and changes of the membership from now on, in threads of Hazelcast.
+   * Starts receiving messages and membership changes, in Hazelcast's threads.
    *
    * @throws IllegalStateException if it was not started, or is closed
    */
@@ -208,7 +205,9 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     return versions().common(versions(node));
   }
 
-  /** The highest version that all other members speak, but for those that share none with this. */
+  /**
+   * The highest version that all other members speak, ignoring members that share none with this node.
+   */
   public int versionForAll() {
     return members.others().stream()
         .flatMapToInt(node -> common(node).stream())
@@ -289,7 +288,9 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     }
   }
 
-  /** Over the topic for all; while a member is silent, to each of the others. */
+  /**
+   * Publishes on the shared topic. While a member is silent, sends to each other member instead.
+   */
   private void publishToAll(HazelcastInstance running, byte[] bytes) {
     List<String> reached = new ArrayList<>();
     boolean all = true;
@@ -320,8 +321,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   }
 
   /**
-   * Takes the oldest messages that have arrived: at most so many, and none that would bring their
-   * weights over {@code bytes}, but always the first.
+   * Takes the oldest received messages, up to {@code max} and a total weight of {@code bytes}. Always takes the first, whatever its weight.
    */
   public List<Message> drain(int max, long bytes) {
     return inbox.drain(max, bytes);
@@ -333,30 +333,29 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   }
 
   /**
-   * Starts the member again if it has ended without {@link #close}: Hazelcast ends one that ran out
-   * of memory, or that another one has told to. Returns at once; to be called now and then.
+   * Starts the member again if it has ended without {@link #close}. Hazelcast ends a member that runs out of memory, or on another member's request. Returns at once. Call it periodically.
    */
   public void revive() {
     keeper.revive();
   }
 
-  /** Whether the member runs and belongs to a cluster, be it alone. */
+  /** Whether the member runs and belongs to a cluster, even a cluster of one. */
   public boolean joined() {
     HazelcastInstance running = keeper.instance();
     return running != null && running.getLifecycleService().isRunning();
   }
 
-  /** The members that are configured, while none of them is there; else empty. */
+  /** The configured members if no other member is present; otherwise empty. */
   public List<String> missed() {
     return members.others().isEmpty() ? member.configuredOthers() : List.of();
   }
 
-  /** Whether another member bears this node's id, and was there before. */
+  /** Whether an older member has this node's id. */
   public boolean secondOfItsId() {
     return members.second();
   }
 
-  /** The nodes from which this one takes nothing, as if the network were split between them. */
+  /** The nodes whose messages are dropped to simulate a network split. */
   public Set<String> splitFrom() {
     return receiver.splitFrom();
   }
@@ -366,7 +365,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     receiver.ignore(node);
   }
 
-  /** Takes nothing from these nodes for ten minutes, and again from all others. */
+  /** Drops messages from these nodes for ten minutes. Replaces any earlier split. */
   public void splitFrom(Set<String> nodes) {
     receiver.splitFrom(Set.copyOf(nodes));
   }
@@ -376,25 +375,22 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     return receiver.deafness();
   }
 
-  /**
-   * What was done so far for gossip; messages of whatever kind that were dropped before they were
-   * decoded are here.
-   */
+  /** Gossip statistics. They also count messages of any kind that were dropped before decoding. */
   public TransportStatistics statistics() {
     return counters.statistics(outbox.size(), inbox.size(), members.duplicates());
   }
 
-  /** How often what this node shows to the others was changed while it ran. */
+  /** How often this node's credentials changed while it ran. */
   public long credentialChanges() {
     return member.credentialChanges();
   }
 
-  /** How many connections of others have ended without a proof of who they are. */
+  /** How many incoming connections ended without authenticating. */
   public long refusedConnections() {
     return member.refusedConnections();
   }
 
-  /** What was done so far for transfers. */
+  /** Transfer statistics. */
   public TransportStatistics transferStatistics() {
     return transfers.statistics(members.duplicates());
   }

@@ -4,7 +4,7 @@ import io.parley.concurrent.BoundedQueue;
 import io.parley.concurrent.QueueBounds;
 import java.util.List;
 
-/** What has arrived of one kind and waits for the node; bounded. Thread-safe. */
+/** A bounded queue of received messages of one kind. Thread-safe. */
 final class Inbox<T> {
   private final BoundedQueue<T> queue;
   private final TransportCounters counters;

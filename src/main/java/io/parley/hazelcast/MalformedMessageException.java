@@ -6,7 +6,7 @@ public final class MalformedMessageException extends Exception {
 
   /** What is wrong with the bytes. */
   public enum Reason {
-    /** Longer, or of more parts, than a message may be. */
+    /** Too long, or with too many fields. */
     OVERSIZED,
     /** Not Protocol Buffers: cut off, or no message at all. */
     MALFORMED,

@@ -14,14 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where the other members are, as Hazelcast is told. A name stands for all its addresses, and is
- * looked up anew each time that Hazelcast looks for members: at the start, and then every few
- * seconds. Hazelcast itself would take one address of a name alone. Thread-safe.
+ * Gives Hazelcast the addresses of the other members. A name stands for all its addresses; Hazelcast itself would use only one. Names are resolved whenever Hazelcast looks for members: at the start, then every few seconds. Thread-safe.
  */
 final class MemberAddresses extends TcpIpConfig {
   private static final Logger LOG = System.getLogger(MemberAddresses.class.getName());
 
-  /** Before a name behind which nobody may be yet. */
+  /** The prefix for a name that may not resolve yet. */
   private static final String LATE = "dns:";
 
   private static final Pattern HOST_PORT = Pattern.compile("\\[?([^\\[\\]]+?)]?(?::(\\d+))?");
@@ -47,7 +45,7 @@ final class MemberAddresses extends TcpIpConfig {
     setEnabled(true);
   }
 
-  /** Whether there are to be none for now. */
+  /** Sets whether to hide all addresses from Hazelcast. */
   synchronized void hide(boolean hide) {
     hidden = hide;
   }
@@ -61,7 +59,7 @@ final class MemberAddresses extends TcpIpConfig {
     }
   }
 
-  /** Not under the lock: an answer may take seconds. */
+  /** Resolves a name outside the lock, because a lookup may take seconds. */
   private List<String> lookUp(String member) {
     boolean late = member.startsWith(LATE);
     Matcher parts = HOST_PORT.matcher(late ? member.substring(LATE.length()) : member);
@@ -92,7 +90,7 @@ final class MemberAddresses extends TcpIpConfig {
     return (address instanceof Inet6Address ? "[" + host + "]" : host) + ":" + port;
   }
 
-  /** The members that are configured, without those that are just this one. */
+  /** The configured members, except entries that refer only to this member. */
   synchronized List<String> others() {
     String own = MemberConfig.number(settings.bindAddress()) + ":" + settings.port();
     return settings.members().stream()

@@ -13,30 +13,29 @@ import java.time.Duration;
  * Hazelcast can do.
  */
 final class MemberConfig {
-  /** All topics' names begin so. */
+  /** The prefix of all topic names. */
   static final String TOPICS = "parley.";
 
-  /** All listen to it. */
+  /** The topic that all nodes listen to. */
   static final String LIVE_TOPIC = TOPICS + "live";
 
-  /** With a node's id behind it: that node listens to it. */
+  /** The prefix of a node's own topic. The node id follows it. */
   static final String NODE_TOPIC = TOPICS + "node.";
 
   /**
-   * After so long without a heartbeat a member is gone: longer than a starting server starves its
-   * threads, and short enough that what is queued for a frozen member stays small.
+   * The heartbeat timeout. It outlasts the thread starvation of a starting server, yet keeps the queue for a frozen member small.
    */
   static final Duration MAX_NO_HEARTBEAT = Duration.ofSeconds(20);
 
-  /** Several are lost before a member is. */
+  /** A member must miss several heartbeats before it is dropped. */
   private static final Duration HEARTBEAT = Duration.ofSeconds(2);
 
   /** How often the master of a cluster looks for other clusters of its name, to merge with them. */
   private static final Duration MERGE = Duration.ofSeconds(5);
 
   /**
-   * So long a starting node waits for members that accept connections and do not answer, as frozen
-   * ones do: longer than servers that start at once keep one another waiting.
+   * How long a starting node waits for members that accept connections and do not answer, as frozen
+   * ones do. Servers that start together delay each other for less.
    */
   static final Duration JOIN = Duration.ofSeconds(60);
 
@@ -50,8 +49,7 @@ final class MemberConfig {
   private static final int EVENTS = 8192;
 
   /**
-   * Of every 100,000th message Hazelcast waits for the answer, and for no longer than this: a
-   * frozen member must not hold up what goes to the others.
+   * Hazelcast waits up to this long for an answer to every 100,000th message. A frozen member must not delay messages to the others.
    */
   private static final Duration SYNC = Duration.ofMillis(250);
 
@@ -68,7 +66,7 @@ final class MemberConfig {
       HazelcastSettings settings, String instanceName, MemberAddresses members, Duration join) {
     Config config = new Config(instanceName);
     config.setClusterName(settings.clusterName());
-    // So that nothing of another application's class loader is held, nor this one's by another.
+    // Avoids class loader leaks between this application and others.
     config.setClassLoader(MemberConfig.class.getClassLoader());
     config
         .getMemberAttributeConfig()
@@ -89,7 +87,7 @@ final class MemberConfig {
     return config;
   }
 
-  /** Members know one another by numbers; by a name a member would not find itself. */
+  /** Resolves the bind address. Members use IP addresses, and would not find themselves by name. */
   static String number(String bind) {
     try {
       return InetAddress.getByName(bind).getHostAddress();
@@ -98,7 +96,7 @@ final class MemberConfig {
     }
   }
 
-  /** Members alone: no clients, REST or memcache. */
+  /** Allows only members: no clients, REST or memcache. */
   private static void network(
       AdvancedNetworkConfig network, HazelcastSettings settings, MemberAddresses members) {
     ServerSocketEndpointConfig endpoint = new ServerSocketEndpointConfig();

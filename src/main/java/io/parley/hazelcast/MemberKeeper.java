@@ -15,16 +15,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Keeps one Hazelcast member running from its start to its end, whatever ends it meanwhile.
- * Thread-safe.
- */
+/** Keeps a Hazelcast member running until closed, and restarts it if it ends. Thread-safe. */
 final class MemberKeeper implements AutoCloseable {
   private static final Logger LOG = System.getLogger(MemberKeeper.class.getName());
 
   /**
-   * So long whoever closes this waits for a member that is just being started again: longer than a
-   * start takes among members that answer. Another application may want its port.
+   * How long closing waits for a restarting member, whose port another application may need. A start takes less if the other members answer.
    */
   private static final Duration LATE_START = Duration.ofSeconds(10);
 
@@ -34,15 +30,15 @@ final class MemberKeeper implements AutoCloseable {
   private volatile @Nullable HazelcastInstance instance;
   private volatile boolean listening;
 
-  /** Set before the member is ended, so that one which has ended without it ended by itself. */
+  /** Set before shutdown, to tell it apart from a member that ended by itself. */
   private volatile boolean closed;
 
-  /** Of the last member that was started in the place of one that had ended; done: none is now. */
+  /** The latest restart. It is done when no restart is running. */
   private final AtomicReference<CompletableFuture<Void>> revival =
       new AtomicReference<>(CompletableFuture.completedFuture(null));
 
   /**
-   * @param listener is given each member that runs, for it to be listened to
+   * @param listener registers listeners on each started member
    */
   MemberKeeper(EmbeddedMember member, Executor executor, Consumer<HazelcastInstance> listener) {
     this.member = member;
@@ -63,7 +59,7 @@ final class MemberKeeper implements AutoCloseable {
     MemberThread.run(() -> instance = member.start());
   }
 
-  /** Has it listened to, and each that takes its place. */
+  /** Registers listeners on the member and on each replacement. */
   synchronized void listen() {
     HazelcastInstance started = instance;
     if (started == null) {
@@ -73,7 +69,7 @@ final class MemberKeeper implements AutoCloseable {
     listening = true;
   }
 
-  /** Starts another one if this one has ended by itself. Returns at once. */
+  /** Restarts the member if it has ended by itself. Returns at once. */
   void revive() {
     HazelcastInstance ended = instance;
     if (ended == null || !listening || ended.getLifecycleService().isRunning() || closed) {
@@ -124,7 +120,7 @@ final class MemberKeeper implements AutoCloseable {
     return true;
   }
 
-  /** Ends it; returns when its threads have ended and its port is free. */
+  /** Stops the member; returns when its threads have ended and its port is free. */
   @Override
   public void close() {
     end();

@@ -4,9 +4,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * Runs what starts or ends a member in a thread that ends with it. Hazelcast leaves a reference to
- * the member in threads that call it; one of the server's would keep it after the application is
- * gone.
+ * Starts or stops a member in a short-lived thread. Hazelcast leaves a reference to the member in calling threads. A server thread would keep that reference after undeployment.
  */
 final class MemberThread {
   private MemberThread() {}

@@ -14,15 +14,13 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Which nodes are members, and tells an observer what changes. It is given the whole membership
- * each time and finds the changes itself, so that no order of events, and no event that never comes
- * (as when clusters merge), leaves it wrong. Thread-safe.
+ * Tracks which nodes are members and reports changes to an observer. It compares the whole membership each time. So it stays correct if events are reordered or missing, as when clusters merge. Thread-safe.
  */
 final class Members {
   /** The member's attribute that holds its node id. */
   static final String NODE_ATTRIBUTE = "parley.node";
 
-  /** The one that holds the versions of the protocol which it speaks. */
+  /** The member's attribute that holds its protocol versions. */
   static final String VERSIONS_ATTRIBUTE = "parley.protocol";
 
   private static final Logger LOG = System.getLogger(Members.class.getName());
@@ -44,7 +42,7 @@ final class Members {
     return others.keySet();
   }
 
-  /** What another member speaks. */
+  /** The protocol versions of another member. */
   ProtocolVersions versions(String node) {
     return others.getOrDefault(node, ProtocolVersions.UNSTATED);
   }
@@ -54,7 +52,7 @@ final class Members {
     return duplicates;
   }
 
-  /** Whether another member bears this node's id, and was there before. */
+  /** Whether an older member has this node's id. */
   synchronized boolean second() {
     return second;
   }
@@ -62,7 +60,7 @@ final class Members {
   /**
    * Takes the membership as it is now.
    *
-   * @param members the one that joined first comes first
+   * @param members in join order
    */
   synchronized void update(Set<Member> members) {
     Map<String, Map<UUID, String>> now = new TreeMap<>();

@@ -1,14 +1,13 @@
 package io.parley.hazelcast;
 
 /**
- * Told which nodes are there: those that are when the transport starts, and every change after it.
+ * Learns which nodes are members when the transport starts, and of every later change.
  *
- * <p>Called by one thread at a time, of Hazelcast or the one that starts the transport, in the
- * order of the changes. Must not block; what it throws is logged and goes no further.
+ * <p>Called by one thread at a time, in the order of the changes. The thread is Hazelcast's or the one that starts the transport. Must not block. Exceptions are only logged.
  */
 public interface MembershipObserver {
   /**
-   * Another node is there; also when it is there anew, or at another address.
+   * Another node joined, rejoined or changed its address.
    *
    * @param address host:port of its member
    */

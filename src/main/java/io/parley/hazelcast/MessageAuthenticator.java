@@ -22,9 +22,7 @@ import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proofs of who has sent a message, and to whom. Hazelcast delivers what any member publishes under
- * any name, and may publish it again; the key of a connection is known to its two ends alone.
- * Thread-safe.
+ * Authenticates the sender and the receiver of a message. Hazelcast lets any member publish under any name and replay messages. Only the two ends of a connection know its key. Thread-safe.
  */
 final class MessageAuthenticator {
   private static final int TAG_BYTES = 16;
@@ -37,7 +35,7 @@ final class MessageAuthenticator {
 
   private static final Parser<Sealed> PARSER = DiscardUnknownFieldsParser.wrap(Sealed.parser());
 
-  /** The keys of a few of the connections with a node now. */
+  /** The keys of a few current connections to a node. */
   @FunctionalInterface
   interface Keys<K> {
     List<K> with(String node);
@@ -49,8 +47,8 @@ final class MessageAuthenticator {
   private final AtomicLong numbers = new AtomicLong();
 
   /**
-   * @param sent those that this node sent first
-   * @param received those that the other one sent first
+   * @param sent the keys that this node sent on connecting
+   * @param received the keys that the other node sent
    */
   MessageAuthenticator(String self, Keys<Mac> sent, Keys<ReceivedKey> received) {
     this.self = self;
@@ -66,9 +64,7 @@ final class MessageAuthenticator {
   record Opened(String sender, byte[] envelope) {}
 
   /**
-   * Seals an envelope for these nodes; who is not connected now gets no proof, and drops it. There
-   * is one for each of a few connections with a node: two members may bear one id by mistake, and
-   * the one that was there first must go on.
+   * Seals an envelope for these nodes. A node that is not connected gets no seal and drops the message. Each of a few connections to a node gets a seal, because two members may share an id by mistake and the older one must keep working.
    */
   byte[] seal(Collection<String> receivers, byte[] envelope) {
     long number = numbers.incrementAndGet();
@@ -91,8 +87,7 @@ final class MessageAuthenticator {
   }
 
   /**
-   * Opens what has arrived; null if it does not prove who has sent it to this node, or has come
-   * before.
+   * Opens a received message. Returns null for a replay, or if it does not prove who sent it to this node.
    *
    * @throws InvalidProtocolBufferException if it is not sealed at all
    */
@@ -113,12 +108,12 @@ final class MessageAuthenticator {
     boolean proved = false;
     boolean taken = true;
     for (ReceivedKey key : keys) {
-      // Once for each key, not for each seal: whoever sends thousands pays for them alone.
+      // Compute once per key, not per seal, so that thousands of seals cost only the sender.
       byte[] proof = proof(key.mac(), sender, self, envelope);
       if (number == 0) {
         proved |= has(seals, Seal::getTag, proof);
       } else if (has(seals, Seal::getNumbered, numbered(key.mac(), proof, number))) {
-        // By each connection: the one that is left when another ends has to know it, too.
+        // Record the number on each connection, because any of them may outlive the others.
         proved = true;
         taken &= key.take(number);
       }
@@ -126,7 +121,7 @@ final class MessageAuthenticator {
     return proved && taken ? new Opened(sender, envelope) : null;
   }
 
-  /** Two bytes can stand for an object of fifty. */
+  /** Checks the field count, because two bytes can become a fifty-byte object. */
   private static boolean isShort(byte[] bytes) throws InvalidProtocolBufferException {
     CodedInputStream input = CodedInputStream.newInstance(bytes);
     int fields = 0;
@@ -164,7 +159,7 @@ final class MessageAuthenticator {
     return mac.doFinal(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
   }
 
-  /** That of the connection is never used itself, so that threads may share it. */
+  /** Copies a connection's MAC. The original is never used, so threads can share it. */
   private static Mac copy(Mac key) {
     try {
       return (Mac) key.clone();

@@ -8,9 +8,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Sends what was put in, in order, by one task at a time on an executor. Thread-safe. */
+/** Sends queued messages in order, by one task at a time on an executor. Thread-safe. */
 final class Outbox<T> {
-  /** So few that a closed outbox is soon at rest. */
+  /** Small, so that a closed outbox stops soon. */
   private static final int AT_ONCE = 64;
 
   private final BoundedQueue<T> queue;
@@ -27,7 +27,7 @@ final class Outbox<T> {
   }
 
   /**
-   * Puts one in.
+   * Queues a message.
    *
    * @return null, or why it was dropped
    */
@@ -53,7 +53,7 @@ final class Outbox<T> {
     return queue.size();
   }
 
-  /** Drops what waits, and all that comes. */
+  /** Drops all queued and future messages. */
   void close() {
     queue.close();
   }

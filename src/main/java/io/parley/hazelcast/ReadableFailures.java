@@ -4,9 +4,7 @@ import com.hazelcast.config.ClassFilter;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 
 /**
- * What a member reads by Java's serialization: failures that members answer with, and nothing else.
- * An answer that cannot be read is waited for in vain, so all that membership and topics can fail
- * with is here.
+ * The allowlist for Java deserialization: only the exceptions that members answer with. A caller waits in vain for an unreadable answer, so the list covers every failure of membership and topics.
  */
 final class ReadableFailures {
   private ReadableFailures() {}
@@ -15,7 +13,7 @@ final class ReadableFailures {
     JavaSerializationFilterConfig filter = new JavaSerializationFilterConfig();
     filter.setDefaultsDisabled(true);
     ClassFilter allowed = filter.getWhitelist();
-    // What of these packages can be serialized at all is failures, and values without a life.
+    // The serializable classes of these packages are exceptions and plain values.
     allowed.addPackages(
         "com.hazelcast.core", "com.hazelcast.spi.exception", "java.io", "java.lang");
     allowed.addClasses(

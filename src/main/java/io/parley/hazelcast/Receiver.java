@@ -16,16 +16,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes what arrives on a topic: decodes it, holds the sender against the publishing member, and
+ * Receives a message from a topic: decodes it, checks the sender against the publishing member, and
  * puts it in the inbox of its kind. Never blocks Hazelcast's thread and never throws into it.
  */
 final class Receiver implements MessageListener<Object> {
   private static final Logger LOG = System.getLogger(Receiver.class.getName());
 
-  /** Nobody may be left who would end it. */
+  /** A split expires, because nobody may be left to end it. */
   private static final Duration LONGEST_SPLIT = Duration.ofMinutes(10);
 
-  /** So long a node that sends too much is not heard: to read it costs as much as to answer it. */
+  /** How long to ignore a node that sends too much. Reading costs as much as answering. */
   private static final Duration IGNORED = Duration.ofMillis(250);
 
   /** {@link WireCodec#decode}. */
@@ -45,7 +45,7 @@ final class Receiver implements MessageListener<Object> {
   private volatile long splitSince;
 
   /**
-   * @param seals null: what arrives is not sealed
+   * @param seals null if messages are not sealed
    */
   Receiver(
       Decoder decoder,
@@ -78,7 +78,7 @@ final class Receiver implements MessageListener<Object> {
     }
   }
 
-  /** A class that could not be initialised once never is again: the application must be. */
+  /** Records a class that failed to initialise. Only a redeployment fixes that. */
   private void deaf(LinkageError e) {
     counters.dropped(DropReason.UNREADABLE);
     if (deafness == null) {
@@ -87,7 +87,7 @@ final class Receiver implements MessageListener<Object> {
     deafness = e.toString();
   }
 
-  /** Nodes from which nothing is taken. */
+  /** Nodes whose messages are dropped. */
   Set<String> splitFrom() {
     return System.nanoTime() - splitSince < LONGEST_SPLIT.toNanos() ? splitFrom : Set.of();
   }
@@ -97,7 +97,7 @@ final class Receiver implements MessageListener<Object> {
     splitFrom = nodes;
   }
 
-  /** For a moment, nothing that this node sends is read. */
+  /** Drops the node's messages unread for a moment. */
   void ignore(String node) {
     long now = System.nanoTime();
     ignoredUntil.values().removeIf(until -> now - until >= 0);
@@ -120,7 +120,7 @@ final class Receiver implements MessageListener<Object> {
       counters.dropped(DropReason.UNKNOWN_SENDER);
       return;
     }
-    // Anything but bytes would be an object to build: it is not even read.
+    // Accept only byte arrays, so that no object is deserialized.
     if (!(published instanceof DataAwareMessage data)
         || data.getMessageData().getType() != SerializationConstants.CONSTANT_TYPE_BYTE_ARRAY) {
       counters.dropped(DropReason.MALFORMED);

@@ -5,7 +5,7 @@ import java.util.Map;
 
 /**
  * How much was pushed to each member, or sent to it for a transfer, since it was last heard from.
- * Hazelcast queues without bound what a member does not read, and a frozen one is found out only
+ * Hazelcast's queue for a member is unbounded, and it detects a frozen member only
  * after {@link MemberConfig#MAX_NO_HEARTBEAT}. Thread-safe.
  */
 final class SendWindow {
@@ -17,7 +17,7 @@ final class SendWindow {
 
   private final Map<String, Long> bytes = new HashMap<>();
 
-  /** Whether so much may go to this member; if so, it counts. */
+  /** Whether these bytes may be sent to the member. If so, counts them. */
   synchronized boolean mayPush(String node, int length) {
     long before = bytes.getOrDefault(node, 0L);
     if (before > MAX_BYTES) {
@@ -27,7 +27,7 @@ final class SendWindow {
     return true;
   }
 
-  /** It said something, or is a new member, or is none any more. */
+  /** Resets a member's window when it sends something, joins or leaves. */
   synchronized void forget(String node) {
     bytes.remove(node);
   }

@@ -10,13 +10,13 @@ import java.util.function.Consumer;
 /** The queues of transfers, apart from those of gossip, so that neither waits for the other. */
 final class TransferLane {
 
-  /** To one node. */
+  /** A message for one node. */
   record QueuedTransfer(String node, TransferMessage message) {}
 
-  /** Responses for the requests of a few dozen nodes; what is too much is asked for again. */
+  /** Responses for the requests of a few dozen nodes. Dropped responses are requested again. */
   private static final QueueBounds OUTBOX = new QueueBounds(4096, 32L << 20);
 
-  /** Few answers are under way, since few are asked for; and many small requests. */
+  /** Room for many small requests and the few answers that this node asks for. */
   private static final QueueBounds INBOX = new QueueBounds(4096, 16L << 20);
 
   private final TransportCounters counters = new TransportCounters();

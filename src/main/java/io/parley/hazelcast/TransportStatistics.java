@@ -10,7 +10,7 @@ import java.util.Set;
  * @param bytesSent their encoded bytes
  * @param messagesReceived messages that were put in the inbox
  * @param bytesReceived their encoded bytes
- * @param dropped messages that were not, by reason; reasons that never occurred are left out
+ * @param dropped messages that were dropped, by reason; reasons that never occurred are left out
  * @param outbox messages that wait to be sent, now
  * @param inbox messages that wait for the node, now
  * @param duplicateNodeIds node ids that several members state, now

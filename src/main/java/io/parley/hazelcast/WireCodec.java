@@ -17,11 +17,11 @@ import java.io.IOException;
  * several threads.
  *
  * <p>Decoding trusts nothing: the length is checked first, then the version, then the number of
- * parts, and only then is memory spent on the message. What it takes is bounded by a small multiple
- * of the greatest length.
+ * parts, and only then is memory spent on the message. Memory use is bounded by a small multiple
+ * of the size limit.
  */
 public final class WireCodec {
-  /** More than {@code parley.proto} nests; protects the stack. */
+  /** Deeper than {@code parley.proto} nests; protects the stack. */
   static final int MAX_DEPTH = 16;
 
   private static final Parser<Envelope> PARSER = DiscardUnknownFieldsParser.wrap(Envelope.parser());
@@ -37,7 +37,7 @@ public final class WireCodec {
   }
 
   /**
-   * @param versions those that are decoded
+   * @param versions the protocol versions to accept
    */
   WireCodec(int maxBytes, ProtocolVersions versions) {
     if (maxBytes < 1) {
@@ -53,10 +53,9 @@ public final class WireCodec {
   }
 
   /**
-   * The bytes of a message; at most {@link Message#weight} and {@link Message#ENVELOPE_BYTES} of
-   * them. They are not held against the greatest length.
+   * Encodes a message in at most {@link Message#weight} plus {@link Message#ENVELOPE_BYTES} bytes. Does not check the size limit.
    *
-   * @param version which the receivers speak
+   * @param version a version that the receivers speak
    */
   byte[] encode(Message message, int version) {
     return Encoding.envelope(message, version).toByteArray();
@@ -90,7 +89,7 @@ public final class WireCodec {
     } catch (IOException e) {
       throw new MalformedMessageException(Reason.MALFORMED, "message: " + e.getMessage(), e);
     } catch (RuntimeException e) {
-      // The records refuse values with several kinds of it.
+      // The records throw several kinds of exception for invalid values.
       throw new MalformedMessageException(Reason.INVALID, e.getMessage(), e);
     }
   }

@@ -8,14 +8,13 @@ import org.bouncycastle.crypto.params.HKDFParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the nodes of a cluster know and nobody else does. Whoever connects can try guesses at it
- * offline, so it has to be long and random. Immutable; shows itself to nobody.
+ * The secret that a cluster's nodes share. Anyone who connects can test guesses offline, so it must be long and random. Immutable, and never reveals its value.
  */
 public final class ClusterSecret {
   /** Fewer characters than this can be guessed. */
   public static final int MIN = 32;
 
-  /** More than this is another file. */
+  /** A longer text means the wrong file. */
   public static final int MAX = 1024;
 
   private final byte[] bytes;
@@ -49,7 +48,7 @@ public final class ClusterSecret {
     return new ClusterSecret(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** So many bytes that follow from the secret for one purpose: HKDF-SHA256 (RFC 5869). */
+  /** Derives bytes from the secret for one purpose with HKDF-SHA256 (RFC 5869). */
   byte[] derive(String purpose, int length) {
     HKDFBytesGenerator hkdf = new HKDFBytesGenerator(new SHA256Digest());
     hkdf.init(new HKDFParameters(bytes, null, purpose.getBytes(StandardCharsets.US_ASCII)));

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a node shows, and what it holds others against.
+ * A node's own certificate and the authorities that it trusts.
  *
  * @param key of the first certificate
  * @param chain the node's certificate, and those between it and an authority
- * @param authorities whose certificates are let in
+ * @param authorities whose certificates are accepted
  * @param time when certificates have to be valid; empty: whenever they are shown, by the wall clock
  */
 record Credentials(
@@ -26,10 +26,10 @@ record Credentials(
     authorities = Set.copyOf(authorities);
   }
 
-  /** Whence they come. For one thread at a time. */
+  /** A source of credentials. For one thread at a time. */
   interface Source {
     /**
-     * The credentials of now; the same object for as long as nothing has changed.
+     * The current credentials; the same object for as long as nothing has changed.
      *
      * @throws IllegalArgumentException naming the file and what is wrong with it
      */

@@ -27,7 +27,7 @@ import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x500.style.IETFUtils;
 
 /**
- * Who this node is on the member port, and whom it lets in: TLS 1.3 (RFC 8446) with a certificate
+ * This node's identity and trust on the member port. Uses TLS 1.3 (RFC 8446) with a certificate
  * on both sides, whose common name is the node's id. Thread-safe.
  */
 public final class MemberIdentity {
@@ -47,9 +47,9 @@ public final class MemberIdentity {
   }
 
   /**
-   * By the cluster's secret.
+   * An identity derived from the cluster's secret.
    *
-   * @param secrets one at least: the first one is shown, each is let in
+   * @param secrets at least one; the first signs this node's certificate, and all are trusted
    * @throws IllegalArgumentException if there is none, or one that is not allowed
    */
   public static MemberIdentity ofSecrets(
@@ -58,11 +58,11 @@ public final class MemberIdentity {
   }
 
   /**
-   * By PEM files of one's own (RFC 7468).
+   * An identity from the operator's PEM files (RFC 7468).
    *
    * @param chain the node's certificate, and those between it and an authority
-   * @param key the private key of the first one, not encrypted
-   * @param authorities certificates of those whose nodes are let in
+   * @param key the private key of the node's certificate, not encrypted
+   * @param authorities certificates of the trusted authorities
    * @throws IllegalArgumentException naming the file, and what is wrong with it
    */
   public static MemberIdentity ofFiles(String node, Path chain, Path key, Path authorities) {
@@ -74,12 +74,12 @@ public final class MemberIdentity {
     return node;
   }
 
-  /** For connections that begin now. */
+  /** The TLS context for new connections. */
   public SSLContext context() {
     return loaded.context();
   }
 
-  /** Whether who has shown this certificate, and those behind it, would be let in now. */
+  /** Whether this certificate chain is trusted now. */
   public boolean trusts(List<X509Certificate> chain) {
     try {
       loaded.trust().checkServerTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
@@ -108,10 +108,9 @@ public final class MemberIdentity {
   }
 
   /**
-   * Takes what has changed since: another secret, other files, a certificate that is new again.
-   * What cannot be read is logged, and leaves everything as it is.
+   * Loads a changed secret, changed files or a renewed certificate. If that fails, logs the error and keeps the old credentials.
    *
-   * @return whether something has
+   * @return whether the credentials changed
    */
   public synchronized boolean refresh() {
     try {

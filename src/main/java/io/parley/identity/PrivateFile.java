@@ -13,8 +13,8 @@ import java.util.Set;
 /**
  * A small file that others may not read or change, for secrets.
  *
- * @param what it is, for messages
- * @param maxBytes that it may have
+ * @param what describes the file in messages
+ * @param maxBytes the size limit
  */
 public record PrivateFile(String what, Path path, long maxBytes) {
   private static final Set<PosixFilePermission> OTHERS =
@@ -24,9 +24,9 @@ public record PrivateFile(String what, Path path, long maxBytes) {
           PosixFilePermission.OTHERS_WRITE);
 
   /**
-   * Its lines now, without spaces around them, and without empty ones.
+   * Reads the non-empty lines, stripped of surrounding spaces.
    *
-   * @throws IllegalArgumentException naming the file and what is wrong; nothing of it is shown
+   * @throws IllegalArgumentException naming the file and what is wrong; its content is not shown
    */
   public List<String> lines() {
     return allLines().stream().filter(line -> !line.isEmpty()).toList();
@@ -47,7 +47,7 @@ public record PrivateFile(String what, Path path, long maxBytes) {
   }
 
   /**
-   * Makes it, with this line; only the user of this process may read it.
+   * Creates the file with this line; only the user of this process may read it.
    *
    * @throws IllegalArgumentException naming the file, if it cannot be made or is there already
    */
@@ -66,7 +66,7 @@ public record PrivateFile(String what, Path path, long maxBytes) {
     }
   }
 
-  /** An error of this file's content. */
+  /** An exception for invalid content in this file. */
   public IllegalArgumentException refused(String why) {
     return new IllegalArgumentException(what + ": " + path + " " + why);
   }

@@ -34,13 +34,11 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * The certificate authority that every node of a cluster makes for itself from the secret: the same
- * key on P-256 on each, so that who can sign a certificate has the secret.
+ * The certificate authority that each node derives from the cluster's secret. All nodes get the same P-256 key, so signing a certificate proves knowledge of the secret.
  */
 final class SecretAuthority {
   /**
-   * A certificate is good for so long before and after it was made: longer than clocks of nodes
-   * differ by mistake, and not for ever.
+   * How long a certificate is valid before and after its creation. Finite, but longer than accidental clock skew between nodes.
    */
   static final Duration VALID = Duration.ofDays(7);
 
@@ -88,12 +86,12 @@ final class SecretAuthority {
     }
   }
 
-  /** What a node's certificate is held against. */
+  /** The trust anchor for node certificates. */
   TrustAnchor anchor() {
     return new TrustAnchor(certificate, null);
   }
 
-  /** A certificate for a node's key, which may be shown by either side of a connection. */
+  /** A certificate for a node's key, valid for either side of a connection. */
   X509Certificate certify(String node, KeyPair keys, BigInteger serial, Instant now) {
     try {
       JcaX509v3CertificateBuilder builder =

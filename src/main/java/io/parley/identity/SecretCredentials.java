@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A certificate that the node makes for itself from the cluster's secret, for a key that never
- * leaves this process. Of several secrets the first one is shown and each is let in.
+ * leaves this process. The first secret signs the certificate, and all secrets are trusted.
  */
 final class SecretCredentials implements Credentials.Source {
-  /** Long before a certificate has expired there is another. */
+  /** The age at which a certificate is renewed, long before it expires. */
   private static final Duration RENEWED = SecretAuthority.VALID.dividedBy(7);
 
   private final String node;
@@ -33,7 +33,7 @@ final class SecretCredentials implements Credentials.Source {
   private @Nullable Credentials credentials;
 
   /**
-   * @param secrets one at least
+   * @param secrets at least one
    */
   SecretCredentials(String node, Supplier<List<ClusterSecret>> secrets, InstantSource clock) {
     this.node = node;

@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A file with the cluster's secret, one line; while it is being changed, two: the first one is
- * shown, both are let in.
+ * A file with the cluster's secret on one line. During rotation it has two lines. The first secret signs this node's certificate, and both are trusted.
  */
 public final class SecretFile implements Supplier<List<ClusterSecret>> {
   /** While a secret is changed: the new one and the old one. */
@@ -14,13 +13,13 @@ public final class SecretFile implements Supplier<List<ClusterSecret>> {
 
   private final PrivateFile file;
 
-  /** The file is read when it is asked for. */
+  /** Does not read the file yet. */
   public SecretFile(Path path) {
     this.file = new PrivateFile("cluster secret", path, 2L * MAX * ClusterSecret.MAX);
   }
 
   /**
-   * Its secrets now.
+   * Reads the current secrets.
    *
    * @throws IllegalArgumentException naming the file and what is wrong; no secret is shown
    */

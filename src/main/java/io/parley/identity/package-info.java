@@ -1,6 +1,5 @@
 /**
- * Who a node is on the member port, and whom it lets in: certificates from the cluster's secret, or
- * from files.
+ * A node's identity and trust on the member port. Certificates come from the cluster's secret or from files.
  */
 @NullMarked
 package io.parley.identity;

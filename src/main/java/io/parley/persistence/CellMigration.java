@@ -33,11 +33,10 @@ import org.flywaydb.core.api.migration.JavaMigration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves entries and other cells into tables with one key, and computes the hashes of all anew: what
- * is hashed of a cell changed with it. Every node comes to the same hashes by itself.
+ * Moves entries and other cells into tables with one key, and recomputes all hashes, because the hashed form of a cell changed too. Every node computes the same hashes independently.
  *
  * <p>It can run again after any failure. It commits by itself, because on a database whose DDL has
- * no transactions Flyway writes down its success before it commits.
+ * no transactions Flyway records success before it commits.
  */
 final class CellMigration implements JavaMigration {
   /** Rows that are in memory at once, if they are small. */
@@ -94,7 +93,7 @@ final class CellMigration implements JavaMigration {
     connection.commit();
   }
 
-  /** What is there of one origin. */
+  /** Migrates one origin. */
   private static final class OfOrigin {
     private final Connection connection;
     private final int number;
@@ -102,7 +101,7 @@ final class CellMigration implements JavaMigration {
     private final SetHash.Accumulator hash = SetHash.empty().accumulate();
     private Frontier log = Frontier.empty();
 
-    /** Of each level of its tiles, the hashes of the one that is not full. */
+    /** The hashes of the unfinished tile at each level. */
     private final List<List<Hash>> open = new ArrayList<>();
 
     private long names;

@@ -15,7 +15,7 @@ import java.util.List;
  */
 final class CellReader {
 
-  /** A cell that is there, and the bytes of its value. */
+  /** A stored cell and the size of its value. */
   private record Sized(long version, long bytes) {
     static Sized of(long version, Object bytes) {
       return new Sized(version, bytes == null ? 0 : (Integer) bytes);
@@ -57,7 +57,9 @@ final class CellReader {
     return cells.isEmpty() ? behind(last).named(upTo, max, bytes) : cells;
   }
 
-  /** All that was there may have been replaced since its sizes were read. */
+  /**
+   * A reader for later versions. All cells found may have been replaced since their sizes were read.
+   */
   private CellReader behind(long version) {
     return new CellReader(em, origins, origin, number, version);
   }
@@ -89,7 +91,9 @@ final class CellReader {
     return !sizes.isEmpty() && sizes.get(0).version() <= last;
   }
 
-  /** The version of the cell with which the values alone reach {@code bytes}, at the latest. */
+  /**
+   * The last version to load, within {@code max} cells and until the values reach {@code bytes}.
+   */
   private static long last(List<Sized> sizes, int max, long bytes) {
     List<Sized> sorted = sizes.stream().sorted(Comparator.comparingLong(Sized::version)).toList();
     long sum = 0;
@@ -115,7 +119,7 @@ final class CellReader {
     if (first < 0) {
       first = origins.sequenceAfter(em, number, after);
     }
-    // Sequences have no gaps, so no more rows are looked at than are wanted.
+    // Sequences have no gaps, so the query scans only the wanted rows.
     return em.createQuery(
             "select "
                 + what
@@ -151,7 +155,7 @@ final class CellReader {
         .getResultList();
   }
 
-  /** Cells up to the first with which their weights reach {@code bytes}. */
+  /** Takes cells until their total weight reaches {@code bytes}. */
   private static <C extends Cell> List<C> within(List<C> cells, long bytes) {
     long weight = 0;
     int count = 0;

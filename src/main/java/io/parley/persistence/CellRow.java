@@ -26,7 +26,7 @@ class CellRow {
   @Column(nullable = false)
   long stamp;
 
-  /** Of the content; null if the cell is only there to win against what was before it. */
+  /** The size of the content; null for a tombstone. */
   @Column(name = "size_bytes")
   Integer sizeBytes;
 
@@ -47,7 +47,7 @@ class CellRow {
   /**
    * The cell. A damaged row is refused with an {@link IllegalArgumentException}.
    *
-   * @param origin that of the key's number
+   * @param origin the origin that the key refers to
    */
   NamedCell cell(Origin origin) {
     NamedCell cell = CellKinds.read(new Stamp(origin, OriginKey.number(id), stamp), content);

@@ -15,15 +15,15 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The statements of one transaction, and what is known once it is committed. Reads nothing to write
+ * The statements of one transaction, and the state after its commit. Reads nothing to write
  * a row: all cells are new, and what they replace is removed.
  */
 final class ChangeWriter {
   /** Keys in one statement: a list that databases and providers take without complaint. */
   private static final int MAX_KEYS = 256;
 
-  // Native, as the insert of entries, because every commit has one: providers translate a JPQL
-  // update anew each time, which costs as much as the rest of a small transaction.
+  // Native SQL, like the insert of entries, because every commit runs it. Providers translate a
+  // JPQL update each time, which costs as much as the rest of a small transaction.
   private static final String UPDATE_LOG =
       "update parley_origin set version = ?1, stamp = ?2, frontier = ?3, names = ?5,"
           + " used_bytes = ?6 where origin_no = ?4";
@@ -53,8 +53,7 @@ final class ChangeWriter {
     writeOrigins(changes.origins());
     new EntryInsert(em).insert(changes.entries(), this::number);
     writeTiles(changes.entries());
-    // All removals come before the first insert: each may make the provider look through whatever
-    // it was given to insert.
+    // Remove before inserting, because each removal may make the provider scan pending inserts.
     remove(
         "CellRow r where r.id",
         changes.removed(),
@@ -106,12 +105,12 @@ final class ChangeWriter {
       em.persist(new OriginRow(number, state));
       numbers.put(state.origin(), number);
     }
-    // Before the native insert of what refers to them.
+    // Flush before the native insert of rows that refer to these origins.
     em.flush();
     em.clear();
   }
 
-  /** Appends leave the hash over the other cells as it is: 2 KiB that need not be written again. */
+  /** Updates an origin. Skips the 2 KiB hash of its other cells if unchanged, as after appends. */
   private void update(int number, OriginState state) {
     boolean sameHash = before.has(state.origin(), state.cells());
     Query update =

@@ -3,10 +3,10 @@ package io.parley.persistence;
 import java.util.List;
 
 /**
- * What becomes of the completed checkpoints in one transaction of {@link JpaStore#write}.
+ * The changes to the completed checkpoints in one transaction of {@link JpaStore#write}.
  *
- * @param completed each takes the place of what was known of its id; no id twice
- * @param removedIds removed after {@code completed} was written; one that is not there is no matter
+ * @param completed each replaces the checkpoint with its id; no id twice
+ * @param removedIds removed after {@code completed} was written; unknown ids are ignored
  */
 public record CheckpointChanges(List<CompletedCheckpoint> completed, List<String> removedIds) {
   /** Nothing changes. */

@@ -4,7 +4,7 @@ package io.parley.persistence;
  * Sums over all checkpoints that were ever complete here, removed ones included.
  *
  * @param completed how many
- * @param nodes of all of them; of each node there is one state in each
+ * @param nodes summed over the checkpoints; each node has one state in a checkpoint
  * @param stateBytes of all those states
  */
 public record CheckpointTotals(long completed, long nodes, long stateBytes) {
@@ -18,7 +18,7 @@ public record CheckpointTotals(long completed, long nodes, long stateBytes) {
     return new CheckpointTotals(completed - 1, nodes - one.nodes(), stateBytes - one.stateBytes());
   }
 
-  /** As it stands in a {@code SettingRow}. */
+  /** The form stored in a {@code SettingRow}. */
   String content() {
     return completed + " " + nodes + " " + stateBytes;
   }

@@ -4,7 +4,7 @@ import io.parley.replica.Changes;
 import java.util.List;
 
 /**
- * What one transaction of the one writer writes.
+ * What one transaction of the single writer writes.
  *
  * @param answers to remember; no key twice
  */

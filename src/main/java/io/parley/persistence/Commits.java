@@ -13,10 +13,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one writer's transactions: no crash undoes one that has returned.
+ * Runs the single writer's transactions. A transaction is durable once it returns.
  *
  * <p>Remembers the origins' numbers and what was written last. After a failure all of that is
- * forgotten and read again. For the writer alone, except {@link #relieve}.
+ * forgotten and read again. Only the writer may call it, except {@link #relieve}.
  */
 final class Commits {
   private final Transactions transactions;
@@ -25,7 +25,7 @@ final class Commits {
   private final @Nullable RedoLog redo;
   private CommittedState written = CommittedState.UNKNOWN;
 
-  /** Over transactions which no crash undoes once they have returned. */
+  /** Uses transactions that are durable once they return. */
   Commits(Transactions transactions, Origins origins) {
     this.transactions = transactions;
     this.settled = transactions;
@@ -33,7 +33,7 @@ final class Commits {
     this.redo = null;
   }
 
-  /** Over an H2 database of this process. */
+  /** Uses an embedded H2 database. */
   Commits(H2Transactions transactions, Origins origins) {
     this.transactions = transactions;
     this.settled = transactions::runInMemory;
@@ -41,12 +41,12 @@ final class Commits {
     this.redo = transactions.isLogged() ? new RedoLog(transactions, this::redo) : null;
   }
 
-  /** What the database lacks for a while; null: nothing. */
+  /** The log of commits that the database's file may still lack; null if none is needed. */
   @Nullable RedoLog redoLog() {
     return redo;
   }
 
-  /** Does again what a crash, or H2 by closing itself, has taken from the database. */
+  /** Replays commits that were lost in a crash or when H2 closed itself. */
   void recover() {
     forget();
     if (redo != null) {
@@ -54,7 +54,7 @@ final class Commits {
     }
   }
 
-  /** Reads in one transaction, behind all that is being written. */
+  /** Reads in one transaction, after all writes in progress. */
   void read(Consumer<EntityManager> work) {
     settled.run(work);
   }
@@ -75,7 +75,7 @@ final class Commits {
     written = writer[0].committed(commit.changes());
   }
 
-  /** Does something else in a transaction; what was written last may not hold after it. */
+  /** Runs other work in a transaction and drops the cached committed state. */
   void run(Consumer<EntityManager> work) {
     Consumer<EntityManager> checked =
         redo == null
@@ -103,8 +103,7 @@ final class Commits {
   }
 
   /**
-   * Keeps short what is to be done again after a crash, and fails if the database lacks a commit;
-   * to be called each second, by any thread.
+   * Keeps the redo log short, and fails if the database lacks a commit. Call it every second, from any thread.
    */
   void relieve() {
     if (redo != null) {
@@ -116,7 +115,7 @@ final class Commits {
     }
   }
 
-  /** Leaves nothing to be done again; after the last write. */
+  /** Empties the redo log. Call it after the last write. */
   void end() {
     if (redo != null) {
       redo.end();
@@ -139,7 +138,7 @@ final class Commits {
                 return row(em, CellRow.class, id).cell(stamp.origin());
               }
             });
-    // What was found is changed by statements that the provider does not see.
+    // Statements that the provider does not see will change the loaded rows.
     em.clear();
     new ChangeWriter(em, origins, CommittedState.UNKNOWN).write(commit);
   }

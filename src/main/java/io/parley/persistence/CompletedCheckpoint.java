@@ -5,7 +5,7 @@ import io.parley.replica.BarrierCell;
 import java.util.Objects;
 
 /**
- * A global checkpoint that is complete here, as it was told.
+ * A global checkpoint that is complete here, as it was reported.
  *
  * @param combinedRoot over the headers of all its nodes
  * @param opened the timestamp of its opening

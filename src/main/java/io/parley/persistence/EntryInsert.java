@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * for each costs a third of the rows per second; the statement is standard SQL.
  */
 final class EntryInsert {
-  /** Rows in one statement, greatest first: few statements to prepare, whatever the batch. */
+  /** Rows in one statement, largest first. Any batch needs only these few prepared statements. */
   private static final int[] ROWS = {64, 32, 16, 8, 4, 2, 1};
 
   private static final int COLUMNS = 8;

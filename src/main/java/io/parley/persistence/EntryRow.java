@@ -30,7 +30,7 @@ class EntryRow {
   @Column(nullable = false)
   byte[] salt;
 
-  /** {@link Entry#digest}: a payload could be erased, and its entry still be proved. */
+  /** The {@link Entry#digest}, which would keep the entry provable if its payload were erased. */
   @Column(nullable = false)
   byte[] digest;
 

@@ -14,17 +14,17 @@ import java.util.Optional;
  * cells that they follow from. Failed verifications are not kept.
  *
  * <p>Safe for any thread; every method throws {@link io.parley.replica.StoreException} when the
- * database cannot do it now.
+ * database is unavailable or fails.
  */
 public final class GlobalCheckpoints {
   private final Reads reads;
 
-  /** Over the same unit as {@link JpaStore}. */
+  /** Uses the same unit as {@link JpaStore}. */
   public GlobalCheckpoints(EntityManagerFactory factory) {
     this.reads = new Reads(factory);
   }
 
-  /** All that were not removed, the first completed first; at one time, by their ids. */
+  /** All checkpoints that were not removed, by completion time and then by id. */
   public List<CompletedCheckpoint> all() {
     return reads.read(
         "the checkpoints",
@@ -34,7 +34,7 @@ public final class GlobalCheckpoints {
                 .getResultList()
                 .stream()
                 .map(GlobalCheckpointRow::checkpoint)
-                // Not by the database, whose order of texts is its own.
+                // Sort here, because collations differ between databases.
                 .sorted(
                     Comparator.comparingLong(CompletedCheckpoint::completed)
                         .thenComparing(CompletedCheckpoint::id))
@@ -42,8 +42,7 @@ public final class GlobalCheckpoints {
   }
 
   /**
-   * Over all that were ever complete here. One that is written again counts once, as it was last
-   * written; but one that was removed and is written again after that counts twice.
+   * Totals over all checkpoints ever completed here. A rewritten checkpoint counts once, with its latest values. It counts twice if it was removed in between.
    */
   public CheckpointTotals totals() {
     return reads.read("the totals of checkpoints", GlobalCheckpoints::totals);

@@ -5,10 +5,10 @@ import io.parley.merkle.Hash;
 import java.util.Objects;
 
 /**
- * What an append under an idempotency key was answered, kept to give the same answer again.
+ * The answer to an append with an idempotency key, kept for retries.
  *
  * @param key at most {@link #MAX_KEY_CHARS} characters
- * @param request a hash over what was asked, to tell another request under the same key
+ * @param request a hash of the request, to detect a different request under the same key
  * @param origin who wrote the entries
  * @param first the sequence of the first entry
  * @param count the number of entries, from 1
@@ -24,7 +24,7 @@ public record IdempotentAnswer(
     long timestamp,
     long createdMicros) {
 
-  /** An index key on every supported database; clients send UUIDs of 36. */
+  /** Fits an index key on every supported database. Clients send UUIDs of 36 characters. */
   public static final int MAX_KEY_CHARS = 255;
 
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */

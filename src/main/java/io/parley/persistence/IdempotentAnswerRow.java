@@ -7,7 +7,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
-/** What an append under an idempotency key was answered. */
+/** The answer to an append with an idempotency key. */
 @Entity
 @Table(name = "parley_idempotent_answer")
 class IdempotentAnswerRow {

@@ -33,9 +33,9 @@ public final class IdempotentAnswers {
   }
 
   /**
-   * Forgets answers of before {@code createdMicros}, the oldest first. For the one writer alone.
+   * Deletes answers older than {@code createdMicros}, the oldest first. Only the writer may call it.
    *
-   * @param max at most so many, to bound the transaction
+   * @param max the maximum count, to bound the transaction
    * @return how many; {@code max} means that there may be more
    */
   public int forget(long createdMicros, int max) {

@@ -34,7 +34,7 @@ import java.util.function.Function;
  * same database.
  */
 public final class JpaStore implements Store {
-  /** As large values are. */
+  /** The size of a large value. */
   private static final int PROBE_ROW_BYTES = 256 * 1024;
 
   private static final List<Integer> CHECKPOINTS =
@@ -49,15 +49,15 @@ public final class JpaStore implements Store {
   private final IdempotentAnswers answers;
 
   /**
-   * Over the persistence unit {@code parley}, whose schema is {@link Migration}'s.
+   * Uses the persistence unit {@code parley}, whose schema is {@link Migration}'s.
    *
-   * @param transactions which no crash undoes once they have returned
+   * @param transactions must be durable once they return
    */
   public JpaStore(EntityManagerFactory factory, Transactions transactions) {
     this(factory, new Origins(), origins -> new Commits(transactions, origins));
   }
 
-  /** Over an H2 database. Closed by {@link #end}, and relieved by {@link #relieve}. */
+  /** Uses an H2 database. Call {@link #relieve} regularly and {@link #end} at the end. */
   public JpaStore(EntityManagerFactory factory, H2Transactions transactions) {
     this(factory, new Origins(), origins -> new Commits(transactions, origins));
   }
@@ -86,8 +86,7 @@ public final class JpaStore implements Store {
   /**
    * {@inheritDoc}
    *
-   * <p>Waits for transactions that still write what it reads: a commit whose answer was lost may be
-   * under way in the database, and what was read before its end would be written once more.
+   * <p>Waits for transactions that still write what it reads. A commit whose answer was lost may still be running. Reading before it ends would cause a duplicate write.
    */
   @Override
   public Contents load() {
@@ -207,7 +206,7 @@ public final class JpaStore implements Store {
   }
 
   /**
-   * As {@link #write(Changes, List)}, with what becomes of completed checkpoints in the same
+   * As {@link #write(Changes, List)}, with changes to completed checkpoints in the same
    * transaction; {@link GlobalCheckpoints} reads them.
    */
   public void write(
@@ -216,7 +215,7 @@ public final class JpaStore implements Store {
   }
 
   /**
-   * Keeps short what is to be done again after a crash; to be called each second, by any thread.
+   * Keeps the redo log short. Call it every second, from any thread.
    *
    * @throws StoreException if the database lacks what was committed; {@link #load} brings it back
    */
@@ -224,7 +223,7 @@ public final class JpaStore implements Store {
     commits.relieve();
   }
 
-  /** Leaves nothing to be done again; after the last write. */
+  /** Empties the redo log. Call it after the last write. */
   public void end() {
     commits.end();
   }
@@ -234,7 +233,7 @@ public final class JpaStore implements Store {
     commits.run(em -> new TimestampWriter(em, origins).write(restamping));
   }
 
-  /** {@inheritDoc} In pages of the database that nothing else uses. */
+  /** {@inheritDoc} Writes to database pages that nothing else uses. */
   @Override
   public void probe(int bytes) {
     commits.run(
@@ -242,7 +241,7 @@ public final class JpaStore implements Store {
           removeProbes(em);
           for (int from = 0; from < bytes; from += PROBE_ROW_BYTES) {
             byte[] content = new byte[Math.min(PROBE_ROW_BYTES, bytes - from)];
-            // Not zeros: databases compress what is large.
+            // Not zeros: databases compress large values.
             new Random(from).nextBytes(content);
             em.persist(new ProbeRow(from / PROBE_ROW_BYTES, content));
           }

@@ -6,9 +6,9 @@ import java.util.Comparator;
 import java.util.Objects;
 
 /**
- * Where an entry stands in the log's one order: by timestamp, then origin, then sequence.
+ * An entry's position in the log's total order: by timestamp, then origin, then sequence.
  *
- * <p>Ordered alike.
+ * <p>Positions compare in that order.
  */
 public record LogPosition(long timestamp, Origin origin, long sequence)
     implements Comparable<LogPosition> {

@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * Reads the log for people: pages in log order, and single entries. Shows nothing beyond the
  * committed state that it is given. Safe for any thread; every method throws {@link
- * io.parley.replica.StoreException} when the database cannot do it now.
+ * io.parley.replica.StoreException} when the database is unavailable or fails.
  */
 public final class LogReader {
   /** Entries in one statement that loads payloads. */
@@ -23,7 +23,7 @@ public final class LogReader {
   private final Reads reads;
   private final Origins origins;
 
-  /** Over the database of {@code store}. */
+  /** Uses the database of {@code store}. */
   public LogReader(JpaStore store) {
     this.reads = store.reads();
     this.origins = store.origins();
@@ -47,7 +47,7 @@ public final class LogReader {
    * One origin's entries in log order, which is that of their sequences.
    *
    * @param from the first sequence, inclusive
-   * @param max at most so many, at least 1
+   * @param max the maximum count, at least 1
    * @param bytes stops after the entry with which the payloads reach this sum
    */
   public LogPage page(ReplicaState state, Origin origin, long from, int max, long bytes) {
@@ -69,7 +69,7 @@ public final class LogReader {
    * All origins' entries in log order.
    *
    * @param after exclusive; empty: from the beginning
-   * @param max at most so many, at least 1
+   * @param max the maximum count, at least 1
    * @param bytes stops after the entry with which the payloads reach this sum
    */
   public LogPage page(ReplicaState state, Optional<LogPosition> after, int max, long bytes) {
@@ -85,7 +85,7 @@ public final class LogReader {
   /**
    * The latest entries of all origins in log order, the newest first.
    *
-   * @param max at most so many, at least 1
+   * @param max the maximum count, at least 1
    * @param bytes stops after the entry with which the payloads reach this sum
    */
   public List<Entry> latest(ReplicaState state, int max, long bytes) {

@@ -13,11 +13,10 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds which entries are on a page, by their positions and sizes alone. Each origin's log is in
- * order, so the order of all is a merge of them.
+ * Selects the entries of a page using only positions and sizes. It merges the origins' logs, which are each in order.
  */
 final class LogScan {
-  /** Rows of one origin that are read at once: few for the first look, since most have no more. */
+  /** Rows in an origin's first query. Small, because most origins have no more. */
   private static final int FIRST_ROWS = 16;
 
   private static final int MAX_ROWS = 256;

@@ -6,7 +6,7 @@ import java.util.function.LongPredicate;
 
 /**
  * Finds places in the log of one origin. Versions and timestamps grow with the sequence, so a few
- * looks at single rows do what an index would.
+ * single-row lookups replace an index.
  */
 final class LogSearch {
   private static final int VERSION = 0;
@@ -23,7 +23,7 @@ final class LogSearch {
   /**
    * The first sequence with a later version; beyond the end of the log if there is none.
    *
-   * @param guess where it may be; the nearer it is, the fewer rows are looked at
+   * @param guess the likely sequence; the nearer it is, the fewer rows are looked at
    */
   long afterVersion(long version, long guess) {
     // A version is greater than its sequence.
@@ -31,14 +31,13 @@ final class LogSearch {
   }
 
   /**
-   * The first sequence with this timestamp or a later one; {@code size} if there is none. Looked
-   * for from the end, where most readers are.
+   * The first sequence with this timestamp or a later one; {@code size} if there is none. Searches from the end, where most readers are.
    */
   long fromTimestamp(long timestamp, long size) {
     return first(sequence -> value(sequence, TIMESTAMP) >= timestamp, size - 1, size);
   }
 
-  /** Greater than any if there is no such entry. */
+  /** The entry's version or timestamp; {@code Long.MAX_VALUE} if there is no such entry. */
   private long value(long sequence, int which) {
     List<Object[]> rows =
         em.createQuery("select e.version, e.stamp from EntryRow e where e.id = :id", Object[].class)
@@ -48,8 +47,7 @@ final class LogSearch {
   }
 
   /**
-   * The least number below {@code end} from which on {@code wanted} holds, else {@code end}. Goes
-   * from the guess in steps that double until it is passed, then halves what is left.
+   * The least number below {@code end} from which on {@code wanted} holds, else {@code end}. Uses exponential search from the guess, then binary search.
    */
   static long first(LongPredicate wanted, long guess, long end) {
     long low = 0;

@@ -8,13 +8,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Finds the entries at the end of the log, by their positions and sizes alone. */
+/** Finds the entries at the end of the log, using only positions and sizes. */
 final class LogTail {
   private final EntityManager em;
   private final Origins origins;
   private final int max;
 
-  /** By position, with their sizes: no more than are wanted. */
+  /** The sizes of at most {@code max} entries, by position. */
   private final TreeMap<LogPosition, Integer> latest = new TreeMap<>();
 
   LogTail(EntityManager em, Origins origins, int max) {
@@ -23,7 +23,7 @@ final class LogTail {
     this.max = max;
   }
 
-  /** The newest first; with the last of them the payloads reach {@code bytes}, or all are in. */
+  /** Selects entries, the newest first, until their payloads reach {@code bytes}. */
   List<LogPosition> chosen(Collection<OriginState> states, long bytes) {
     List<OriginState> byTime =
         states.stream()
@@ -31,7 +31,7 @@ final class LogTail {
             .sorted(Comparator.comparingLong(OriginState::timestamp).reversed())
             .toList();
     for (OriginState state : byTime) {
-      // No entry of this origin or of those behind it is so late.
+      // This origin and the remaining ones have only older entries.
       if (latest.size() == max && state.timestamp() < latest.firstKey().timestamp()) {
         break;
       }

@@ -25,8 +25,7 @@ public final class Migration {
   static final String TABLE = "parley_schema_history";
 
   /**
-   * The scripts, by name: what a class loader lists of a folder differs from server to server, what
-   * it finds by name does not.
+   * The scripts, listed by name. Listing a folder through a class loader differs between servers, but lookup by name does not.
    */
   static final List<String> SCRIPTS =
       List.of(
@@ -42,7 +41,7 @@ public final class Migration {
 
   private static final String FOLDER = "db/migration/";
 
-  /** This one and all later ones can run again after a failure in the middle. */
+  /** This migration and all later ones can run again after a failure in the middle. */
   private static final String REPEATABLE_FROM = "7";
 
   private Migration() {}
@@ -71,7 +70,9 @@ public final class Migration {
     flyway.migrate();
   }
 
-  /** So that it runs again: where DDL has no transactions a failure would stay for ever. */
+  /**
+   * Deletes a failed migration's record so that it runs again. Without transactional DDL, the failure would be permanent.
+   */
   private static void forget(DataSource dataSource, MigrationInfo failed) {
     try (Connection connection = dataSource.getConnection();
         PreparedStatement delete =
@@ -93,7 +94,7 @@ public final class Migration {
         .javaMigrations(new CellMigration())
         .baselineOnMigrate(true)
         .baselineVersion("0")
-        // As it comes, Flyway lets an older version run on a newer one's schema.
+        // By default, Flyway lets an older version run on a newer one's schema.
         .ignoreMigrationPatterns(new String[0])
         .load();
   }

@@ -6,28 +6,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds names by how they begin. H2, and PostgreSQL with the locale C, sort names by their units or
- * bytes: there those that begin alike lie together, and no others are read. In any other order all
- * names are looked through. Thread-safe.
+ * Finds names by prefix. H2, and PostgreSQL with the C locale, sort names by code units or bytes. Names with one prefix are then adjacent, so a range scan finds them. Any other collation needs a full scan. Thread-safe.
  */
 final class NameOrder {
   /** The greatest unit of UTF-16, and the greatest character. */
   private static final List<String> GREATEST = List.of("\uffff", "\udbff\udfff");
 
-  /** Nobody has a name that begins with so many of them. */
+  /** No real name has this many of the greatest character in a row. */
   private static final int MANY = 8;
 
-  /** Empty: names that begin alike do not lie together; null: not known yet. */
+  /** The character that sorts last; empty if range scans do not work; null if not known yet. */
   private volatile @Nullable String greatest;
 
-  /** A condition on {@code c.name} beside that of its pattern; {@link #bind} says what it needs. */
+  /**
+   * A range condition on {@code c.name} to add to the pattern. {@link #bind} sets its parameters.
+   */
   String range(EntityManager em, String prefix) {
     return prefix.isEmpty() || greatest(em).isEmpty()
         ? ""
         : " and c.name >= :from and c.name < :end";
   }
 
-  /** Sets the parameters of a query whose condition is of {@link #range}. */
+  /** Sets the parameters of a query whose condition comes from {@link #range}. */
   <Q extends Query> Q bind(EntityManager em, Q query, String prefix) {
     if (!range(em, prefix).isEmpty()) {
       query.setParameter("from", prefix);

@@ -20,13 +20,12 @@ import java.util.Optional;
 
 /**
  * Reads counters and registers for people. Safe for any thread; every method throws {@link
- * io.parley.replica.StoreException} when the database cannot do it now.
+ * io.parley.replica.StoreException} when the database is unavailable or fails.
  *
- * <p>Names come in the database's own order, which its collation decides; a page goes on behind a
- * name on the same node. What was committed after the state that is given may be seen.
+ * <p>Names come in the database's own order, which its collation decides. So paging must continue on the same node. Results may include commits newer than the given state.
  */
 public final class NamedCellReader {
-  /** The two that the log keeps itself; they come before all others. */
+  /** The two counters that the log keeps itself; they come before all others. */
   private static final List<String> OF_THE_LOG = List.of(Counters.ACTIVITY, Counters.EVENTS);
 
   /** Shares of all counters on one page: bounds memory where many origins count. */
@@ -34,12 +33,11 @@ public final class NamedCellReader {
 
   private static final int CHUNK = 1024;
 
-  /** Deleted registers among which a page looks for others: bounds its time. */
+  /** The most deleted registers that a page skips. Bounds the time of a page. */
   private static final int MAX_DELETED = 2 * CHUNK;
 
   /**
-   * Of the content only what is before the value: the name and the media type, 3 bytes for each of
-   * their UTF-16 units at most, and some heads. Native, because JPQL has no part of bytes.
+   * Selects only the content before the value: the name, the media type and some headers. Each UTF-16 unit takes at most 3 bytes. Native SQL, because JPQL has no substring for bytes.
    */
   private static final String REGISTERS =
       "select c.id, c.name, c.stamp, substring(c.content from 1 for "
@@ -54,14 +52,14 @@ public final class NamedCellReader {
   private final Origins origins;
   private final NameOrder order = new NameOrder();
 
-  /** Over the database of {@code store}. */
+  /** Uses the database of {@code store}. */
   public NamedCellReader(JpaStore store) {
     this.store = store;
     this.reads = store.reads();
     this.origins = store.origins();
   }
 
-  /** A counter; empty if nobody ever counted under this name. The log's own two always are. */
+  /** A counter; empty if nobody ever counted under this name. The log's own two always exist. */
   public Optional<PnCounter> counter(ReplicaState state, String name) {
     List<CounterCell> shares = store.named(CounterCell.KIND, name);
     return shares.isEmpty() && !Counters.reserved(name)
@@ -74,7 +72,7 @@ public final class NamedCellReader {
    *
    * @param prefix may be empty
    * @param after a name, exclusive; empty: from the beginning
-   * @param max at most so many, at least 1; fewer where they have very many shares
+   * @param max the maximum count, at least 1; fewer where they have very many shares
    */
   public NamedPage<NamedCounter> counters(
       ReplicaState state, String prefix, String after, int max) {
@@ -112,7 +110,7 @@ public final class NamedCellReader {
         });
   }
 
-  /** Some counters behind a name, each with all its shares. */
+  /** Some counters after a name, each with all its shares. */
   private Map<String, List<CounterCell>> shares(EntityManager em, String prefix, String after) {
     em.clear();
     List<CellRow> rows =
@@ -155,7 +153,7 @@ public final class NamedCellReader {
    *
    * @param prefix may be empty
    * @param after a name, exclusive; empty: from the beginning
-   * @param max at most so many, at least 1; fewer, or none, where very many were deleted
+   * @param max the maximum count, at least 1; fewer, or none, where very many were deleted
    */
   public NamedPage<RegisterHead> registers(String prefix, String after, int max) {
     return reads.read(
@@ -185,7 +183,7 @@ public final class NamedCellReader {
         });
   }
 
-  /** Rows of registers behind a name, those of deleted ones too. */
+  /** Rows of registers after a name, including deleted ones. */
   private List<?> registers(EntityManager em, String prefix, String after, int max) {
     return order
         .bind(em, em.createNativeQuery(REGISTERS + order.range(em, prefix) + IN_ORDER), prefix)
@@ -197,11 +195,11 @@ public final class NamedCellReader {
   }
 
   /**
-   * Small cells of a kind that has one under a name, whose names begin with {@code prefix}.
+   * Cells whose names begin with {@code prefix}. Only for kinds with one small cell per name.
    *
    * @param prefix may be empty
    * @param after a name, exclusive; empty: from the beginning
-   * @param max at most so many, at least 1
+   * @param max the maximum count, at least 1
    */
   public <C extends NamedCell> NamedPage<C> named(
       CellKind<C> kind, String prefix, String after, int max) {

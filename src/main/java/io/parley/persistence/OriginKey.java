@@ -10,7 +10,7 @@ final class OriginKey {
   private OriginKey() {}
 
   /**
-   * @param number 0 to {@link Limits#MAX_VERSION}; a greater one is taken for that
+   * @param number 0 to {@link Limits#MAX_VERSION}; larger numbers are clamped
    */
   static long of(int originNo, long number) {
     return (long) originNo << Limits.VERSION_BITS | Math.min(number, Limits.MAX_VERSION);

@@ -8,14 +8,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The small numbers that stand for origins in the rows. What is committed is remembered: a number
- * never changes. Safe for any thread.
+ * The small numbers that stand for origins in the rows. Committed numbers are cached, because they never change. Safe for any thread.
  */
 final class Origins {
   private final Map<Origin, Integer> numbers = new ConcurrentHashMap<>();
   private final Map<Integer, Origin> origins = new ConcurrentHashMap<>();
 
-  /** Of each origin, how many of its cells before a place in its log were no entries. */
+  /** A search hint per origin: how many cells before the last position were not entries. */
   private final Map<Integer, Long> others = new ConcurrentHashMap<>();
 
   /** Remembers a committed number. */
@@ -24,15 +23,14 @@ final class Origins {
     origins.put(number, origin);
   }
 
-  /** Forgets all, because it is not known what was committed. */
+  /** Clears the cache, because it is not known what was committed. */
   void clear() {
     numbers.clear();
     origins.clear();
   }
 
   /**
-   * The sequence of an origin's first entry behind a version; beyond its log if there is none. Who
-   * reads on from page to page is told after two looks.
+   * The sequence of an origin's first entry after a version; beyond its log if there is none. Sequential paging takes two lookups per page.
    */
   long sequenceAfter(EntityManager em, int number, long version) {
     long before = others.getOrDefault(number, 0L);
@@ -58,7 +56,7 @@ final class Origins {
     return found.stream().findFirst();
   }
 
-  /** The origin with a number that stands in a row. */
+  /** The origin for a number from a row. */
   Origin origin(EntityManager em, int number) {
     Origin known = origins.get(number);
     if (known == null) {

@@ -22,14 +22,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The bytes of a {@link Commit} in the {@code RedoLog}. What the database still has is left out:
- * removed cells but for their stamps, and hashes that stay as they are.
+ * The bytes of a {@link Commit} in the {@code RedoLog}. It omits data that the database still has: unchanged hashes, and everything but the stamp of a removed cell.
  */
 final class RedoRecord {
-  /** The first byte. A release reads the records of all before it: one may have been killed. */
+  /**
+   * The first byte. A release must read all earlier formats, because a killed node leaves records.
+   */
   private static final int FORM = 1;
 
-  /** Where what was left out is. */
+  /** Supplies the data that a record omits. */
   interface Stored {
     SetHash cells(Origin origin);
 
@@ -61,7 +62,7 @@ final class RedoRecord {
   }
 
   /**
-   * Refuses what is no record, or one of a later release, with an {@link IllegalStateException}.
+   * Parses a record. Throws {@link IllegalStateException} if it is malformed or from a later release.
    */
   static Commit read(byte[] record, Stored stored) {
     try {

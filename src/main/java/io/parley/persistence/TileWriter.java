@@ -23,12 +23,12 @@ final class TileWriter {
     this.origin = origin;
   }
 
-  /** All entries under a tile of the lowest level are there. */
+  /** Writes a lowest-level tile whose entries are all stored. */
   void completed(long index) {
     write(0, index, leaves(index * TileRow.WIDTH));
   }
 
-  /** Entries from {@code first} on have changed. */
+  /** Rewrites the tiles for the entries from {@code first} on. */
   void changed(long first, long size) {
     long index = first / TileRow.WIDTH;
     for (int level = 0; level < LEVELS; level++) {

@@ -36,7 +36,7 @@ final class TimestampWriter {
         .setParameter("first", OriginKey.of(number, restamping.first()))
         .setParameter("last", OriginKey.of(number, Limits.MAX_VERSION))
         .executeUpdate();
-    // These also name the timestamps of others.
+    // Checkpoint cells also contain the timestamps of other cells.
     for (CheckpointCell cell : restamping.checkpoints()) {
       em.createQuery("update CellRow c set c.content = :content where c.id = :id")
           .setParameter("content", cell.content())

@@ -9,8 +9,7 @@ import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Begins and ends with the web application: only then has it the names of its server. Servers find
- * it in every application that has this jar, also in those without beans.
+ * Starts and stops with the web application, because the server's JNDI names are available only then. Servers find this listener in every application with this jar, even one without beans.
  */
 @WebListener
 public class ApplicationListener implements ServletContextListener {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
-/** The {@link Parley} that an application has by its configuration. */
+/** Creates a {@link Parley} from the application's configuration. */
 final class ConfiguredParley {
   private static final String NODES = "parley.client.nodes";
   private static final String USER = "parley.client.user";
@@ -21,7 +21,7 @@ final class ConfiguredParley {
   private ConfiguredParley() {}
 
   /**
-   * Ready to call.
+   * Creates the client.
    *
    * @throws IllegalArgumentException naming what is missing or wrong
    */

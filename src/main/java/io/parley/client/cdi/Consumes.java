@@ -6,17 +6,15 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A method of a bean that gets all entries of the log, in an order in which none comes before those
- * that its writer had seen. It takes a {@code List<Entry>}, in a transaction of the server's.
+ * Marks a bean method that gets all entries of the log. Each entry comes after all entries that its writer had seen. The method takes a {@code List<Entry>} and runs in a server transaction.
  *
- * <p>How far it is lies in the same transaction, in the table {@code parley_cursor} (see {@link
- * io.parley.client.DatabaseCursors}): so each entry has its effect once, on however many servers
- * the application runs. When the method throws, the same entries come again after a while.
+ * <p>The same transaction stores its position in the table {@code parley_cursor} (see {@link
+ * io.parley.client.DatabaseCursors}). So each entry takes effect once, however many servers run the application. When the method throws, the same entries come again after a while.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface Consumes {
-  /** What has got an entry under this name gets it no more. */
+  /** The consumer group. A group handles each entry once. */
   String group();
 
   /** The JNDI name of the database that the method writes to. */

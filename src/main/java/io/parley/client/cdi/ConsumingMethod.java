@@ -68,7 +68,9 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
     }
   }
 
-  /** The consumer logs why it ends; then it begins anew, from where it was. */
+  /**
+   * Runs the consumer and restarts it from its cursor after a failure. The consumer logs the cause.
+   */
   @Override
   public void run() {
     try {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param changed a {@link Changed} of a class
  */
 record ObservedValue(ParameterizedType changed, Key key) {
-  /** The class of its values; null: there is no codec for others. */
+  /** The class of the values; null if the type is not a plain class and so has no codec. */
   static @Nullable Class<?> valueOf(Type changed) {
     return changed instanceof ParameterizedType generic
             && generic.getRawType() == Changed.class
@@ -34,7 +34,7 @@ record ObservedValue(ParameterizedType changed, Key key) {
         : null;
   }
 
-  /** Tells the beans from now on. */
+  /** Starts notifying the beans. */
   Watch watch(Parley parley, BeanManager beans, NotificationOptions how) {
     Event<Object> event = event(beans);
     String name = key.value();
@@ -56,7 +56,7 @@ record ObservedValue(ParameterizedType changed, Key key) {
     return value == byte[].class ? Codec.bytes() : Codec.json(value);
   }
 
-  /** As a bean has it that injects an event of this type: its type is not known before. */
+  /** Gets the event as if a bean injected it, because its type is known only at run time. */
   @SuppressWarnings("unchecked") // Only such events are fired.
   private Event<Object> event(BeanManager beans) {
     return (Event<Object>)

@@ -40,11 +40,10 @@ import javax.naming.NamingException;
 
 /**
  * Gives beans what they ask for: a {@link Parley}, an {@link EventLog}, and by {@link Named} each
- * {@link Counter} and {@link Register}. Tells those that observe {@link Changed} values, and runs
- * those that {@link Consumes} the log. Containers find it by themselves.
+ * {@link Counter} and {@link Register}. Notifies observers of {@link Changed} values and runs {@link Consumes} methods. Containers find this extension automatically.
  *
  * <p>The application has one {@link Parley}. Either one of its producer methods makes it, or it
- * follows from MicroProfile Config: {@code parley.client.nodes} (addresses, the nearest first,
+ * is built from MicroProfile Config: {@code parley.client.nodes} (addresses, the nearest first,
  * separated by commas), {@code parley.client.user}, and {@code parley.client.password} or {@code
  * parley.client.password-file}.
  */
@@ -59,7 +58,7 @@ public class ParleyExtension implements Extension {
       return ObservedValue.codec((Class<?>) ((ParameterizedType) type).getActualTypeArguments()[0]);
     }
 
-    /** Whether its values can be read: for those of another generic type no codec is known. */
+    /** Whether there is a codec for the values. Generic value types have none. */
     boolean isReadable() {
       return type == Counter.class
           || (type instanceof ParameterizedType register
@@ -128,7 +127,7 @@ public class ParleyExtension implements Extension {
     }
   }
 
-  /** Beans are told of changes and entries from now on, in threads of the application's. */
+  /** Starts delivering changes and entries to beans, in application threads. */
   @SuppressWarnings("BanJNDI") // The name is the server's.
   void begin(BeanManager beans) throws NamingException {
     if (observed.isEmpty() && consuming.isEmpty()) {
@@ -140,7 +139,7 @@ public class ParleyExtension implements Extension {
       consumers.add(new ConsumingMethod(beans, one.bean(), one.method(), parley));
     }
     ManagedThreadFactory threads = InitialContext.doLookup("java:comp/DefaultManagedThreadFactory");
-    // One thread: of two changes the last one is told last.
+    // A single thread keeps the changes in order.
     ThreadPoolExecutor teller =
         new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
     teller.prestartCoreThread();

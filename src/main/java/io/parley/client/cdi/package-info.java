@@ -1,5 +1,5 @@
 /**
- * What all nodes share, for the beans of a Jakarta EE application:
+ * Injects the shared data into the beans of a Jakarta EE application:
  *
  * <pre>{@code
  * @Inject @Named("orders") private Counter orders;
@@ -7,7 +7,7 @@
  * @Inject private EventLog log;
  * }</pre>
  *
- * <p>Where the nodes are, and who calls them, is read from MicroProfile Config: see {@link
+ * <p>Node addresses and credentials come from MicroProfile Config: see {@link
  * io.parley.client.cdi.ParleyExtension}.
  */
 @NullMarked

@@ -23,8 +23,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a member may have built for it here: joining and leaving, who is there, topics, and nothing
- * else that Hazelcast can do. No map, executor, query, job, cluster state or class of another's.
+ * The types that this member deserializes: only those for membership and topics. It refuses maps, executors, queries, jobs, cluster states and other members' classes.
  */
 final class AllowedTypes {
   private static final Set<Integer> CONSTANTS =
@@ -36,7 +35,7 @@ final class AllowedTypes {
           CONSTANT_TYPE_STRING,
           CONSTANT_TYPE_BYTE_ARRAY,
           CONSTANT_TYPE_UUID,
-          // Failures; the filter of Java's serialization says which.
+          // Exceptions. The Java serialization filter decides which.
           JAVA_DEFAULT_TYPE_SERIALIZABLE);
 
   private static final Map<Integer, BitSet> IDENTIFIED = new HashMap<>();
@@ -94,8 +93,8 @@ final class AllowedTypes {
         SpiDataSerializerHook.DISTRIBUTED_OBJECT_EVENT_PACKET,
         SpiDataSerializerHook.OPERATION_CONTROL);
     allow(TopicDataSerializerHook.F_ID, TopicDataSerializerHook.TOPIC_EVENT);
-    // A member that joins is told of maps, and where the server has JCache (as Payara has) of
-    // caches; of both there are none. Who refused to read that could not join.
+    // A joining member gets a list of maps, and of caches if the server has JCache (Payara does).
+    // Both are empty, but the member must read them to join.
     allow(CacheDataSerializerHook.F_ID, CacheDataSerializerHook.CACHE_POST_JOIN);
     allow(MapDataSerializerHook.F_ID, MapDataSerializerHook.POST_JOIN_MAP_OPERATION);
     allow(
@@ -129,7 +128,7 @@ final class AllowedTypes {
   }
 
   /**
-   * Holds an object against what is allowed before it is built.
+   * Checks an object's type against the allowlist before deserialization.
    *
    * @param type Hazelcast's number of its serializer
    * @param bytes what follows the number
@@ -152,7 +151,7 @@ final class AllowedTypes {
     }
   }
 
-  /** Whether an object that is allowed is an operation that brings an event. */
+  /** Whether an allowed object is an operation that carries an event. */
   static boolean isEvent(int type, Bytes bytes) {
     return type == CONSTANT_TYPE_DATA_SERIALIZABLE
         && number(bytes, 1) == SpiDataSerializerHook.F_ID

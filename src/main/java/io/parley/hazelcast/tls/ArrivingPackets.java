@@ -8,14 +8,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * What packets that have begun to arrive hold of the heap: Hazelcast takes the memory of a whole
- * one with its first bytes. When they hold too much, connections are closed: of the host that has
- * most of them, the one that waits longest for its rest. Thread-safe.
+ * Limits the heap that partly received packets hold. Hazelcast allocates a whole packet when its first bytes arrive. Over the limit, this class closes the longest-waiting connection of the host with the most such packets. Thread-safe.
  *
  * @param <C> a connection
  */
 final class ArrivingPackets<C> {
-  /** Smaller ones hold little beside the buffers of their connection. */
+  /** Smaller packets take little memory compared with their connection's buffers. */
   static final int SMALL = 64 * 1024;
 
   private final long max;
@@ -34,7 +32,7 @@ final class ArrivingPackets<C> {
     this.close = close;
   }
 
-  /** The first part of a packet is there. Each connection has one at a time. */
+  /** Records the start of a packet. A connection receives one packet at a time. */
   void begins(C connection, int length) {
     if (length <= SMALL) {
       return;
@@ -52,7 +50,7 @@ final class ArrivingPackets<C> {
     closing.forEach(close);
   }
 
-  /** The packet is there as a whole, or its connection is closed. */
+  /** Records that the packet is complete or its connection is closed. */
   synchronized void ends(C connection) {
     Integer length = arriving.remove(connection);
     if (length != null) {

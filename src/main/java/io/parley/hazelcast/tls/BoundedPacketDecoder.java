@@ -15,8 +15,7 @@ import java.lang.System.Logger.Level;
 import java.util.function.Consumer;
 
 /**
- * Takes no memory for a packet that announces more bytes than any that members send, and drops one
- * that holds what members do not need, or for which there is no room.
+ * Refuses an oversized packet before allocating memory for it. Drops packets that have a forbidden type or exceed the budget.
  */
 final class BoundedPacketDecoder extends PacketDecoder {
   private static final Logger LOG = System.getLogger(BoundedPacketDecoder.class.getName());
@@ -107,7 +106,7 @@ final class BoundedPacketDecoder extends PacketDecoder {
             within = true;
             arriving.begins(connection, length);
             if (!connection.isAlive()) {
-              // Closed by another thread meanwhile, which has told it already.
+              // Another thread closed it meanwhile, and the close listener has already run.
               arriving.ends(connection);
             }
           }

@@ -8,8 +8,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /**
- * Bounds what is logged of connections that end: a stranger ends as many as he likes. Of a failed
- * handshake one line is enough. Thread-safe.
+ * Rate-limits logging of closed connections, because an attacker can cause any number of them. A failed handshake gets one line. Thread-safe.
  */
 final class ConnectionLog implements Filter {
   private static final int MAX_A_MINUTE = 20;
@@ -35,7 +34,7 @@ final class ConnectionLog implements Filter {
     OF_CONNECTIONS.setFilter(this);
   }
 
-  /** Leaves the server's logger as it was: it would hold the application. */
+  /** Removes the filter, or the server's logger would keep the application in memory. */
   void end() {
     if (OF_CONNECTIONS.getFilter() == this) {
       OF_CONNECTIONS.setFilter(null);

@@ -31,41 +31,37 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
 /**
- * The connections of one member: how many may be without proof and for how long, who is at the
- * other end of the rest, and which of them are let in no more. Thread-safe.
+ * Tracks one member's connections. It limits the number and age of unauthenticated connections. It knows the node behind each other connection, and closes those no longer trusted. Thread-safe.
  */
 public final class Connections implements AutoCloseable, TlsSession.Observer {
   private static final Logger LOG = System.getLogger(Connections.class.getName());
 
   /**
-   * So many connections of others may be without proof; for one more, that which waits longest is
-   * closed.
+   * The limit on unauthenticated incoming connections. Beyond it, the host with the most loses its oldest.
    */
   static final int MAX_WITHOUT_PROOF = 64;
 
-  /** So long a handshake may take: more than that of a server that has just started. */
+  /** The handshake timeout. Long enough for a server that has just started. */
   static final Duration HANDSHAKE = Duration.ofSeconds(10);
 
   /** How soon a secret or a certificate that was changed is noticed. */
   private static final Duration REFRESH = Duration.ofSeconds(2);
 
-  /** With every so many of these looks, who has shown what has expired since is let in no more. */
+  /** The number of refreshes between checks for expired peer certificates. */
   private static final int LOOKS_UNTIL_EXPIRY = 15;
 
-  /** Fast first, in hardware where it is there; both are as strong as P-256. */
+  /** The fastest first, given hardware support. Both AES and ChaCha20 are as strong as P-256. */
   private static final String[] CIPHERS = {
     "TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256"
   };
 
   /**
-   * A node has one connection, and two while one of them ends. Of two nodes of one id the first has
-   * the oldest. Whoever opens thousands makes no message longer, and none slower to prove.
+   * The most keys used per node. A node has one connection, or two while one closes. If two nodes share an id, the first has the oldest connection. Thousands of connections make no message longer or slower to verify.
    */
   private static final int KEYS = 3;
 
   /**
-   * More than a node has while some of its connections end. For one more, the second one is closed:
-   * the first may be that of a node whose id another one bears by mistake.
+   * The connection limit per node, with room for closing connections. Beyond it, the second oldest is closed. The oldest may belong to a node whose id another uses by mistake.
    */
   public static final int MAX_OF_NODE = 8;
 
@@ -76,7 +72,7 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
   private final ScheduledThreadPoolExecutor thread;
 
   /**
-   * Each with the end of its patience, which is cancelled with the connection: it holds buffers.
+   * Sessions with their timeout tasks. A task holds buffers, so closing the connection cancels it.
    */
   private final Map<TlsSession, Future<?>> unproved = new LinkedHashMap<>();
 
@@ -88,12 +84,12 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
   private long refused;
   private long changes;
 
-  /** By this class's own thread alone. */
+  /** Used only by this class's own thread. */
   private long looks;
 
   private boolean watching;
 
-  /** Does nothing yet; what it starts, {@link #close} ends. */
+  /** Starts nothing yet. {@link #close} stops everything started later. */
   public Connections(MemberIdentity identity) {
     this(identity, HANDSHAKE);
   }
@@ -113,9 +109,7 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
-  /**
-   * Bounds what is logged, and looks now and again whether a secret or a certificate was changed.
-   */
+  /** Starts limiting log output and polling for a changed secret or certificate. */
   public synchronized void watch() {
     if (watching) {
       return;
@@ -127,7 +121,7 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
             this::refresh, REFRESH.toMillis(), REFRESH.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** A session for a connection that begins. */
+  /** Creates the session for a new connection. */
   TlsSession admit(Channel channel) throws IOException {
     SSLEngine engine = identity.context().createSSLEngine();
     engine.setUseClientMode(channel.isClientMode());
@@ -163,7 +157,7 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
         : session;
   }
 
-  /** The first one of the greatest group: who opens many connections ends his own. */
+  /** The first item of the largest group, so that a host with many connections loses its own. */
   static <T> T firstOfMost(List<T> all, Function<T, Object> group) {
     Map<Object, List<T>> groups =
         all.stream().collect(Collectors.groupingBy(group, LinkedHashMap::new, Collectors.toList()));
@@ -190,7 +184,7 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
     LOG.log(Level.DEBUG, "{0} is {1}", session.channel(), node);
   }
 
-  /** Whether it was without proof until now. */
+  /** Cancels the handshake timeout. Returns whether the session was still unauthenticated. */
   private boolean waitsNoMore(TlsSession session) {
     Future<?> end = unproved.remove(session);
     if (end != null) {
@@ -236,7 +230,7 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
     }
   }
 
-  /** By Hazelcast's own connection, which holds more than the channel. */
+  /** Closes Hazelcast's connection, which holds more resources than the channel. */
   private static void refuse(TlsSession session, String why) {
     if (session.channel().attributeMap().get(ServerConnection.class)
         instanceof ServerConnection connection) {
@@ -244,25 +238,24 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
     }
   }
 
-  /** How often what is shown was changed. */
+  /** How often this node's credentials changed. */
   public synchronized long changes() {
     return changes;
   }
 
-  /** How many connections of others have ended without a proof. */
+  /** How many incoming connections ended without authenticating. */
   public synchronized long refused() {
     return refused;
   }
 
   /**
-   * HMAC-SHA256 with the keys that this node has sent first on its connections with another: the
-   * oldest one and the newest ones, {@link #KEYS} at most.
+   * HMAC-SHA256 with the keys that this node sent to another on connecting. Covers the oldest and the newest connections, {@link #KEYS} at most.
    */
   public List<Mac> keysTo(String node) {
     return keysTo.getOrDefault(node, List.of());
   }
 
-  /** Those that the other one has sent first on the same connections. */
+  /** The keys that the other node sent on the same connections. */
   public List<ReceivedKey> keysFrom(String node) {
     return keysFrom.getOrDefault(node, List.of());
   }
@@ -310,7 +303,7 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
     }
   }
 
-  /** Ends the thread; connections are the member's to close. */
+  /** Stops the thread. The member closes the connections. */
   @Override
   public void close() {
     thread.shutdownNow();

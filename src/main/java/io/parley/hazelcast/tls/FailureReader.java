@@ -13,9 +13,7 @@ import java.io.ObjectStreamClass;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the failures that members answer with, by Java's serialization. Hazelcast looks at the
- * names of classes alone; here what is read is small as well: a list that states a length of 2,000
- * million takes eight gigabytes before its first element is read.
+ * Deserializes the exceptions that members answer with, using Java serialization. Hazelcast checks only class names, so this class also limits sizes. A list that claims 2,000 million elements would take eight gigabytes before its first element is read.
  */
 final class FailureReader {
   /** A stack trace has 1,024 lines at most. */
@@ -26,7 +24,7 @@ final class FailureReader {
   private final ClassNameFilter classes;
 
   /**
-   * @param classes those that are read at all
+   * @param classes the allowed classes
    */
   FailureReader(JavaSerializationFilterConfig classes) {
     this.classes = new SerializationClassNameFilter(classes);

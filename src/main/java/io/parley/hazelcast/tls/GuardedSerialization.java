@@ -10,8 +10,7 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds Hazelcast's serialization so that each object, also within another, is held against {@link
- * AllowedTypes} before it is built, and {@link StatedTopics} after.
+ * Builds Hazelcast's serialization with checks on every object, including nested ones. {@link AllowedTypes} checks before deserialization, and {@link StatedTopics} after.
  */
 @SuppressWarnings("unchecked") // Its base implements build() so.
 final class GuardedSerialization extends DefaultSerializationServiceBuilder {
@@ -22,7 +21,7 @@ final class GuardedSerialization extends DefaultSerializationServiceBuilder {
 
   /**
    * @param budget is told of each packet that is read
-   * @param failures reads what members failed with
+   * @param failures reads the members' exceptions
    */
   GuardedSerialization(StatedTopics topics, PacketBudget budget, FailureReader failures) {
     this.topics = topics;
@@ -30,13 +29,13 @@ final class GuardedSerialization extends DefaultSerializationServiceBuilder {
     this.failures = failures;
   }
 
-  /** Hazelcast's own, guarded. */
+  /** Hazelcast's serialization service, wrapped in the checks. */
   InternalSerializationService guarded() {
     guarded = new GuardedService(build(), topics, budget, failures);
     return guarded;
   }
 
-  /** Inputs read what is in them by the guarded service. */
+  /** Makes inputs read nested objects through the guarded service. */
   @Override
   protected InputOutputFactory createInputOutputFactory() {
     return new Inputs(super.createInputOutputFactory());

@@ -24,11 +24,10 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hazelcast's own serialization, which holds each object against {@link AllowedTypes} before it is
- * built, and against {@link StatedTopics} before it is used. What it reads out of must read what is
- * within by this one, too.
+ * Wraps Hazelcast's serialization and checks each object against {@link AllowedTypes} before it is
+ * built, and against {@link StatedTopics} before it is used. Its inputs must also read nested objects through this service.
  */
-// All as Hazelcast has them.
+// The signatures are Hazelcast's.
 @SuppressWarnings({"rawtypes", "unchecked", "TypeParameterUnusedInFormals"})
 record GuardedService(
     InternalSerializationService own,
@@ -56,7 +55,7 @@ record GuardedService(
     return failures.read((InputStream) own.createObjectDataInput((Data) data), getClassLoader());
   }
 
-  /** Holds what comes next against what is allowed. */
+  /** Checks that the next object is allowed. Returns whether it is an exception. */
   private static boolean isNextFailure(ObjectDataInput in) {
     if (!(in instanceof BufferObjectDataInput input)) {
       throw new HazelcastSerializationException("input: got " + in.getClass());

@@ -7,14 +7,13 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * What events that have arrived may hold of the heap until somebody reads them: Hazelcast bounds
- * how many wait, and not their bytes. Of one connection they may hold half of it. Thread-safe.
+ * Limits the heap that unread events hold. Hazelcast limits their number but not their bytes. One connection may use half the budget. Thread-safe.
  */
 final class PacketBudget {
-  /** Of these, as many as Hazelcast lets wait take little. */
+  /** Even a full Hazelcast queue of packets this small takes little memory. */
   static final int SMALL = 4096;
 
-  /** Nothing waits for so long, unless Hazelcast has dropped it. */
+  /** A packet that is unread for this long was dropped by Hazelcast. */
   private static final long FORGOTTEN_NANOS = 20_000_000_000L;
 
   private static final long LOOK_NANOS = 1_000_000_000L;
@@ -37,7 +36,7 @@ final class PacketBudget {
     this.nanos = nanos;
   }
 
-  /** Whether there is room for a packet; then it has its place until it is {@link #read}. */
+  /** Reserves room for a packet until it is {@link #read}. Returns false if there is none. */
   synchronized boolean admit(Packet packet, Object connection) {
     int length = packet.totalSize();
     if (length <= SMALL) {
@@ -61,7 +60,7 @@ final class PacketBudget {
     return bytes + length <= max && perConnection.getOrDefault(connection, 0L) + length <= max / 2;
   }
 
-  /** Somebody begins to read it: it waits no more. */
+  /** Releases a packet's room when reading begins. */
   synchronized void read(Packet packet) {
     Waiting one = waiting.remove(packet);
     if (one != null) {

@@ -4,8 +4,7 @@ import java.util.BitSet;
 import javax.crypto.Mac;
 
 /**
- * By which the other side of a connection proves its messages, and the numbers of those that have
- * come: each is taken once (RFC 4303, section 3.4.3). Thread-safe.
+ * The key that authenticates the other side's messages, with a replay window. Each message number is accepted once (RFC 4303, section 3.4.3). Thread-safe.
  */
 public final class ReceivedKey {
   /** Two threads send, so one message may overtake some others. */
@@ -27,13 +26,13 @@ public final class ReceivedKey {
     return mac;
   }
 
-  /** Whether a number has come by now. */
+  /** Whether a numbered message has arrived. */
   public synchronized boolean isNumbered() {
     return highest > 0;
   }
 
   /**
-   * Takes the message of this number; false if it was taken before, or is so old that nobody knows.
+   * Accepts a message number. Returns false if it is a duplicate or older than the window.
    *
    * @param number from 1
    */

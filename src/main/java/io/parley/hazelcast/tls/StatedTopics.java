@@ -23,14 +23,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What members say of topics, cut down to what nodes need. Hazelcast keeps an object for each name
- * and each listener that it is told of, without a bound; a member could fill the others' memory.
+ * Limits the topics and listeners that members announce to what nodes need. Hazelcast keeps an object for each name and listener, without a limit. A member could otherwise fill the others' memory.
  */
 final class StatedTopics {
-  /** Two for each of as many nodes as there can be, and as many again. */
+  /** Two listeners for each possible node, doubled. */
   static final int MAX_LISTENERS = 4096;
 
-  /** Of one member: two, and those of its lives before while it is not known that they ended. */
+  /** A member has two listeners, plus those of earlier runs not yet known to have ended. */
   private static final int MAX_OF_MEMBER = 8;
 
   private static final int MAX_NAME_LENGTH = 128;
@@ -65,20 +64,20 @@ final class StatedTopics {
   }
 
   /**
-   * The same, or what is harmless in its place.
+   * Returns the object or a harmless replacement.
    *
-   * @param sender the member from which it came by itself; null: it was within something else
+   * @param sender the member that sent it directly; null for a nested object
    */
   @SuppressWarnings("unchecked") // Of the same class.
   <T> T bounded(T built, @Nullable Address sender) {
     if (EVENT.isInstance(built)) {
       if (!heard.contains((String) NAME.get(built))) {
-        // Who listens is found by a number; by the name Hazelcast only counts.
+        // Hazelcast finds the listener by id. It uses the name only for counting.
         NAME.set(built, heard.iterator().next());
       }
     } else if (built instanceof RegistrationOperation operation) {
       if (!takes(listener(operation), sender)) {
-        // One that is there already: its sender gets an answer, and would wait for it.
+        // Substitute an existing listener, because the sender waits for an answer.
         listeners.all().stream().findFirst().ifPresent(one -> LISTENER.set(built, one));
       }
     } else if (built instanceof OnJoinRegistrationOperation) {
@@ -87,14 +86,16 @@ final class StatedTopics {
     } else if (built instanceof PostJoinProxyOperation) {
       return (T) new PostJoinProxyOperation();
     } else if (built instanceof DistributedObjectEventPacket packet) {
-      // The end of something that is not there. Each member makes its own topics when it uses them.
+      // Substitute an event that destroys nothing. Each member creates its topics on first use.
       return (T)
           new DistributedObjectEventPacket(EventType.DESTROYED, "none", "none", packet.getSource());
     }
     return built;
   }
 
-  /** A member that speaks for itself always has room: others may have spoken for it before. */
+  /**
+   * Whether to accept a listener. A member may always register its own, even if others filled its quota.
+   */
   private boolean takes(Registration one, @Nullable Address sender) {
     Address member = one.getSubscriber();
     if (!isOfTopic(one) || !member.equals(sender)) {
@@ -116,7 +117,7 @@ final class StatedTopics {
         && one.getTopic().length() <= MAX_NAME_LENGTH;
   }
 
-  /** Those who listen to topics, as many as there is room for. */
+  /** The stated topic listeners that fit within the limits. */
   Collection<Registration> known(Collection<Registration> stated) {
     Map<UUID, Registration> all = new HashMap<>();
     Map<Address, Integer> ofMember = new HashMap<>();
@@ -147,9 +148,9 @@ final class StatedTopics {
   }
 
   /**
-   * Forgets the listeners at addresses that are no member's, and were none the last time.
+   * Removes listeners whose address belonged to no member in both this check and the last.
    *
-   * @param members the addresses of those who are members now
+   * @param members the addresses of the current members
    */
   synchronized void forgetStrangers(Supplier<Set<Address>> members) {
     Set<Address> before = members.get();
@@ -168,14 +169,14 @@ final class StatedTopics {
     }
     strangers = now;
     ofThemselves.retainAll(listeners.all().stream().map(Registration::getId).toList());
-    // Who has joined between the two lines above: nobody tells of its listeners once more.
+    // Restore the listeners of members that joined meanwhile. Nobody announces them again.
     Set<Address> after = members.get();
     forgotten.stream()
         .filter(one -> after.contains(one.getSubscriber()))
         .forEach(listeners::restore);
   }
 
-  /** Those who joined others meanwhile are strangers to nobody yet. */
+  /** Resets the strangers while joining, because they may have joined other members meanwhile. */
   synchronized void joining() {
     strangers = Set.of();
   }

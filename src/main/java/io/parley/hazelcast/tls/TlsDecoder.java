@@ -6,7 +6,7 @@ import com.hazelcast.internal.networking.HandlerStatus;
 import com.hazelcast.internal.networking.InboundHandler;
 import java.nio.ByteBuffer;
 
-/** The first handler of what arrives: hands on what was unwrapped, and nothing before the proof. */
+/** The first inbound handler. It passes on decrypted data, and only after authentication. */
 final class TlsDecoder extends InboundHandler<ByteBuffer, ByteBuffer> {
   private final TlsSession session;
 

@@ -6,7 +6,7 @@ import com.hazelcast.internal.networking.HandlerStatus;
 import com.hazelcast.internal.networking.OutboundHandler;
 import java.nio.ByteBuffer;
 
-/** The last handler of what leaves: wraps it, once the other side has proved itself. */
+/** The last outbound handler. It encrypts data once the other side has authenticated. */
 final class TlsEncoder extends OutboundHandler<ByteBuffer, ByteBuffer> {
   private final TlsSession session;
 

@@ -37,14 +37,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A member whose connections are all TLS, and which node is at the other end of each. */
+/** A member whose connections are all TLS. It knows which node is at the other end of each. */
 public final class TlsMember {
   private static final Logger LOG = System.getLogger(TlsMember.class.getName());
 
   /** Longer than it takes to join. */
   private static final Duration STRANGERS = Duration.ofSeconds(10);
 
-  /** Packets that nobody has read yet may fill an eighth of the heap, and those that arrive too. */
+  /** Unread packets may fill an eighth of the heap, and so may partly received packets. */
   private static final int SHARE = 8;
 
   private static final long MIN_PACKETS = 4;
@@ -69,7 +69,7 @@ public final class TlsMember {
     this.connections = connections;
     this.topics = new StatedTopics(heard, new KnownListeners());
     this.maxBytes = maxBytes;
-    // Where the heap is small, a few of the greatest packets fit all the same.
+    // Even a small heap must fit a few of the largest packets.
     long packets = Math.max(Runtime.getRuntime().maxMemory() / SHARE, MIN_PACKETS * maxBytes);
     this.arriving =
         new ArrivingPackets<>(
@@ -89,7 +89,7 @@ public final class TlsMember {
    * Starts a member of this configuration, whose connections are {@code connections}.
    *
    * @param heard the topics that it will listen to, one at least
-   * @param maxBytes the greatest packet that is taken
+   * @param maxBytes the packet size limit
    * @param refused told of each packet that holds what members do not need; must not block
    * @param full the same for each one that is dropped because too much waits to be read
    */
@@ -103,12 +103,12 @@ public final class TlsMember {
     return new TlsMember(config, connections, heard, maxBytes, refused, full);
   }
 
-  /** Hazelcast's own view of it. */
+  /** The Hazelcast instance. */
   public HazelcastInstance instance() {
     return instance;
   }
 
-  /** Goes on until the member has ended. */
+  /** Periodically removes the listeners of non-members, until the member ends. */
   private void forgetStrangers() {
     try {
       if (Objects.requireNonNull(node).getClusterService().isJoined()) {
@@ -188,13 +188,12 @@ public final class TlsMember {
     }
 
     /**
-     * Whoever was there first says in which state the cluster is. In most of them nobody can join,
-     * also when he has long gone.
+     * Refuses a cluster that is not active. The first member sets the cluster state. Most states block joins, even long after that member has left.
      */
     @Override
     public void onInitialClusterState(ClusterState state) {
       if (state != ClusterState.ACTIVE) {
-        // The one failure that ends the member, to be started alone; after others it tries again.
+        // Only this exception ends the member, so it can start alone. Others cause a retry.
         throw new VersionMismatchException("cluster: got " + state + ", want ACTIVE");
       }
       super.onInitialClusterState(state);

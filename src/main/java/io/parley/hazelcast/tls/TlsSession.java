@@ -23,16 +23,15 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The TLS of one connection: what arrived is unwrapped by one thread of Hazelcast's, what leaves is
- * wrapped by another, and the handshake is calculated by a third.
+ * The TLS session of one connection. One Hazelcast thread decrypts and another encrypts. A third thread computes the handshake.
  */
 final class TlsSession {
-  /** More than a handshake takes; a stranger sends no more. */
+  /** The most that an unauthenticated peer may send. A handshake needs less. */
   private static final int MAX_HANDSHAKE_BYTES = 64 * 1024;
 
   private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
-  /** Each side sends so many random bytes first: what it proves its messages with. */
+  /** The size of the random key that each side sends first and authenticates its messages with. */
   static final int KEY_BYTES = 32;
 
   /** Told what becomes of a session; must not block. */
@@ -68,7 +67,7 @@ final class TlsSession {
     engine.beginHandshake();
   }
 
-  /** At least so many bytes at once are read or written. */
+  /** The minimum buffer size for a read or a write. */
   int packetBytes() {
     return engine.getSession().getPacketBufferSize();
   }
@@ -82,12 +81,12 @@ final class TlsSession {
     return node;
   }
 
-  /** HMAC-SHA256 with what this side has sent first. */
+  /** HMAC-SHA256 with the key that this side sent. */
   Mac sentKey() {
     return mac(sentKey.array());
   }
 
-  /** What the other side has sent first; the same each time. */
+  /** The key that the other side sent; always the same instance. */
   synchronized ReceivedKey receivedKey() {
     ReceivedKey key = proof;
     if (key == null) {
@@ -107,13 +106,13 @@ final class TlsSession {
     }
   }
 
-  /** What the other side has shown. */
+  /** The other side's certificate chain. */
   synchronized List<X509Certificate> chain() {
     return chain;
   }
 
   /**
-   * Unwraps what has arrived.
+   * Decrypts incoming data.
    *
    * @param src what arrived, to be read
    * @param dst where the next handler reads from, to be written
@@ -178,7 +177,7 @@ final class TlsSession {
   }
 
   /**
-   * Wraps what is to leave.
+   * Encrypts outgoing data.
    *
    * @param src what the handler before has written, to be read
    * @param dst what goes to the socket, to be written

@@ -1,6 +1,5 @@
 /**
- * TLS between members: in Hazelcast's own channel pipeline, before anything of Hazelcast's is
- * parsed. All use of Hazelcast's internal types for it is here; they are those of one version.
+ * TLS between members. It runs in Hazelcast's channel pipeline, before Hazelcast parses anything. This package holds all use of Hazelcast's internal types for TLS. Those types are specific to one version.
  */
 @NullMarked
 package io.parley.hazelcast.tls;

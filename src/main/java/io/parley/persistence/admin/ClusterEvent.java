@@ -21,25 +21,25 @@ public record ClusterEvent(long id, long micros, Kind kind, String node, String 
     ERROR
   }
 
-  /** What happened. A name that is in databases is never given to something else. */
+  /** What happened. Databases store these names, so never reuse one. */
   public enum Kind {
     STARTED(Severity.INFO),
-    /** In good order; who was killed leaves no such event. */
+    /** A clean stop. A killed node leaves no such event. */
     STOPPED(Severity.INFO),
     READY(Severity.INFO),
     NOT_READY(Severity.ERROR),
     /** Heard of for the first time since this node started. */
     JOINED(Severity.INFO),
-    /** It is no member of the cluster any more. */
+    /** The node is no longer a cluster member. */
     LEFT(Severity.WARNING),
-    /** It is a member, and nothing was heard from it for a while. */
+    /** The node is a member, but has been silent for a while. */
     SILENT(Severity.WARNING),
     BACK(Severity.INFO),
     REMOVED(Severity.INFO),
     CLOCK_WRONG(Severity.WARNING),
     CLOCK_RIGHT(Severity.INFO),
     FORK(Severity.ERROR),
-    /** It speaks no version of the protocol that this node speaks. */
+    /** The node shares no protocol version with this node. */
     INCOMPATIBLE(Severity.ERROR),
     INCARNATION(Severity.WARNING);
 
@@ -59,7 +59,7 @@ public record ClusterEvent(long id, long micros, Kind kind, String node, String 
   public ClusterEvent {
     Objects.requireNonNull(kind, "kind");
     Objects.requireNonNull(node, "node");
-    // PostgreSQL keeps no zero.
+    // PostgreSQL cannot store NUL characters.
     text = text.replace('\0', '\ufffd');
     text = text.length() <= MAX_TEXT_CHARS ? text : text.substring(0, MAX_TEXT_CHARS - 1) + "…";
   }

@@ -9,13 +9,13 @@ import java.util.List;
 
 /**
  * The audit of this node, bounded. For any thread, but only one at a time may write. Every method
- * throws {@link io.parley.replica.StoreException} when the database cannot do it now.
+ * throws {@link io.parley.replica.StoreException} when the database is unavailable or fails.
  */
 public final class StoredAudit {
   private final Transactions transactions;
   private final Reads reads;
 
-  /** Over the same unit and transactions as {@code JpaStore}. */
+  /** Uses the same unit and transactions as {@code JpaStore}. */
   public StoredAudit(EntityManagerFactory factory, Transactions transactions) {
     this.transactions = transactions;
     this.reads = new Reads(factory);
@@ -38,10 +38,7 @@ public final class StoredAudit {
                 .toList());
   }
 
-  /**
-   * Writes these, behind those that are there, and keeps no more than {@code kept} refusals, and as
-   * many others.
-   */
+  /** Appends events. Keeps at most {@code kept} refusals and as many other events. */
   public void add(List<StoredEvent> events, int kept) {
     try {
       transactions.run(

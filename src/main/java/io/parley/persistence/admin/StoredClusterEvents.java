@@ -8,20 +8,19 @@ import java.util.List;
 
 /**
  * What happened in the cluster as this node saw it, bounded. For any thread, but only one at a time
- * may write. Every method throws {@link io.parley.replica.StoreException} when the database cannot
- * do it now.
+ * may write. Every method throws {@link io.parley.replica.StoreException} when the database is unavailable or fails.
  */
 public final class StoredClusterEvents {
   private final Transactions transactions;
   private final Reads reads;
 
-  /** Over the same unit and transactions as {@code JpaStore}. */
+  /** Uses the same unit and transactions as {@code JpaStore}. */
   public StoredClusterEvents(EntityManagerFactory factory, Transactions transactions) {
     this.transactions = transactions;
     this.reads = new Reads(factory);
   }
 
-  /** Those with a number below {@code before}, the newest first. */
+  /** Events with a number below {@code before}, the newest first. */
   public List<ClusterEvent> before(long before, int max) {
     return reads.read(
         "what happened",
@@ -38,7 +37,7 @@ public final class StoredClusterEvents {
                 .toList());
   }
 
-  /** Writes these behind those that are there, of which the last {@code kept} stay. */
+  /** Appends events and keeps only the last {@code kept}. */
   public void add(List<ClusterEvent> events, int kept) {
     try {
       transactions.run(

@@ -31,7 +31,7 @@ public record StoredEvent(
   private static final int MAX_METHOD_CHARS = 32;
   private static final int MAX_PATH_CHARS = 500;
 
-  /** Cuts what is too long. */
+  /** Truncates fields that are too long. */
   public StoredEvent {
     caller = cut(caller, MAX_CALLER_CHARS);
     sender = cut(sender, MAX_SENDER_CHARS);
@@ -40,7 +40,7 @@ public record StoredEvent(
   }
 
   private static String cut(String text, int max) {
-    // PostgreSQL keeps no zero.
+    // PostgreSQL cannot store NUL characters.
     String kept = text.replace('\0', '\ufffd');
     return kept.length() <= max ? kept : kept.substring(0, max - 1) + "…";
   }

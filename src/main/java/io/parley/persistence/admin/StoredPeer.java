@@ -5,14 +5,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A peer as it was last seen, registered or removed; whether it lives is not kept.
+ * A peer as it was last seen, registered or removed. Liveness is not stored.
  *
  * @param address where it was last seen; at most {@link #MAX_ADDRESS_CHARS} characters
  * @param protocol the highest version of the protocol that it has said it speaks; 0: none yet
  */
 public record StoredPeer(String node, State state, Optional<String> address, int protocol) {
 
-  /** What an administrator or the membership made of it. */
+  /** The state that an administrator or the membership gave the peer. */
   public enum State {
     /** It was a member, and nobody registered it. */
     MEMBER,
@@ -23,7 +23,7 @@ public record StoredPeer(String node, State state, Optional<String> address, int
   /** The longest host name is 253. */
   public static final int MAX_ADDRESS_CHARS = 255;
 
-  /** Refuses what is no node id, and a longer address. */
+  /** Refuses an invalid node id or an address that is too long. */
   public StoredPeer {
     Origin.requireNodeId(node);
     Objects.requireNonNull(state, "state");

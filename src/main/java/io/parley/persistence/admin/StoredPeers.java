@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The peers that have a place, and those that were removed; they survive a restart. For any thread,
+ * The current and the removed peers; they survive a restart. For any thread,
  * but only one at a time may write. Every method throws {@link io.parley.replica.StoreException}
- * when the database cannot do it now.
+ * when the database is unavailable or fails.
  */
 public final class StoredPeers {
   private final Transactions transactions;
   private final Reads reads;
 
-  /** Over the same unit and transactions as {@code JpaStore}. */
+  /** Uses the same unit and transactions as {@code JpaStore}. */
   public StoredPeers(EntityManagerFactory factory, Transactions transactions) {
     this.transactions = transactions;
     this.reads = new Reads(factory);
   }
 
-  /** All peers, what was written first comes first; removed ones are among them. */
+  /** All peers, including removed ones, in write order. */
   public List<StoredPeer> all() {
     return reads.read(
         "the peers",
@@ -42,7 +42,7 @@ public final class StoredPeers {
                 .toList());
   }
 
-  /** Writes a peer, in place of what was known of it. */
+  /** Inserts or replaces a peer. */
   public void put(StoredPeer peer) {
     change(List.of(peer), List.of());
   }

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 
 /**
  * Settings that an administrator changed, by name; they survive a restart. Safe for any thread.
- * Every method throws {@link StoreException} when the database cannot do it now.
+ * Every method throws {@link StoreException} when the database is unavailable or fails.
  */
 public final class StoredSettings {
   /** Longest name. */
@@ -25,7 +25,7 @@ public final class StoredSettings {
   private final Transactions transactions;
   private final Reads reads;
 
-  /** Over the same unit and transactions as {@code JpaStore}. */
+  /** Uses the same unit and transactions as {@code JpaStore}. */
   public StoredSettings(EntityManagerFactory factory, Transactions transactions) {
     this.transactions = transactions;
     this.reads = new Reads(factory);

@@ -16,19 +16,19 @@ import java.util.stream.Collectors;
 
 /**
  * The users of this node; they survive a restart. Safe for any thread. Every method throws {@link
- * io.parley.replica.StoreException} when the database cannot do it now.
+ * io.parley.replica.StoreException} when the database is unavailable or fails.
  */
 public final class StoredUsers {
   private final Transactions transactions;
   private final Reads reads;
 
-  /** Over the same unit and transactions as {@code JpaStore}. */
+  /** Uses the same unit and transactions as {@code JpaStore}. */
   public StoredUsers(EntityManagerFactory factory, Transactions transactions) {
     this.transactions = transactions;
     this.reads = new Reads(factory);
   }
 
-  /** All of them, by name. */
+  /** All users, by name. */
   public List<User> all() {
     return reads.read(
         "the users",
@@ -51,7 +51,7 @@ public final class StoredUsers {
         PasswordHash.parse(row.password));
   }
 
-  /** Writes a user, in place of one of this name. */
+  /** Inserts or replaces a user. */
   public void put(User user) {
     String roles = user.roles().stream().map(Role::label).sorted().collect(Collectors.joining(" "));
     change(

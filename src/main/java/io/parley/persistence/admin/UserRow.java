@@ -5,13 +5,13 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
-/** One who may log in at this node, by name. */
+/** A user who may log in at this node, by name. */
 @Entity
 @Table(name = "parley_user")
 class UserRow {
   @Id String name;
 
-  /** Their labels, with a space between. */
+  /** The role labels, separated by spaces. */
   @Column(nullable = false)
   String roles;
 

@@ -2,7 +2,7 @@
  * What a node keeps for itself and never sends: users, peers, settings, the audit, and what
  * happened to the cluster.
  *
- * <p>Uses {@code transaction} alone of {@code persistence}.
+ * <p>Within {@code persistence}, uses only {@code transaction}.
  */
 @NullMarked
 package io.parley.persistence.admin;

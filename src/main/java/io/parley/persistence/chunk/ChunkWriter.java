@@ -15,12 +15,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The statements of one transaction on chunks and states. Between transactions, what it leaves:
- * every chunk stands in some state; and a chunk that stands in a state and is not here is listed as
- * missing there, once, at its first index.
+ * The statements of one transaction on chunks and states. Two invariants hold between transactions. Every chunk belongs to some state. A state lists each chunk that is not stored as missing, once, at its first index.
  *
- * <p>Removals come before inserts in each, because they may make the provider look through what it
- * was given to insert.
+ * <p>Removals come before inserts, because they may make the provider scan pending inserts.
  */
 final class ChunkWriter {
   /** Names in one statement, and rows that the provider holds at a time. */
@@ -33,8 +30,7 @@ final class ChunkWriter {
   }
 
   /**
-   * Stores what is not here as it is given, and returns its bytes. A chunk that rotted counts as
-   * not here: else a state could rest on it although its bytes were given.
+   * Stores new chunks, replaces corrupt ones and returns the bytes written. Without the replacement, a state could use a corrupt chunk although the right bytes were given.
    */
   long store(List<Chunk> chunks) {
     Map<String, Chunk> fresh = byName(chunks);
@@ -54,7 +50,7 @@ final class ChunkWriter {
     return bytes(fresh.values()) + bytes(rotten);
   }
 
-  /** Stores those that a known state lacks; returns how many. */
+  /** Stores the chunks that a known state lacks; returns how many. */
   int storeMissing(List<Chunk> chunks) {
     Map<String, Chunk> wanted = byName(chunks);
     wanted
@@ -103,7 +99,7 @@ final class ChunkWriter {
     return bytes;
   }
 
-  /** Puts chunks that are here into a state, from an index on. */
+  /** Adds stored chunks to a state, starting at an index. */
   void place(long stateNo, int from, List<Chunk> chunks) {
     int idx = from;
     for (Chunk chunk : chunks) {
@@ -118,7 +114,7 @@ final class ChunkWriter {
         .isEmpty();
   }
 
-  /** Makes a state known whose chunks are placed. */
+  /** Sets a state's root and size after its chunks are placed. */
   void name(long stateNo, StateHead head) {
     int updated =
         em.createQuery(
@@ -133,11 +129,11 @@ final class ChunkWriter {
     }
   }
 
-  /** Makes a state known of which some chunks may not be here. */
+  /** Records a state whose chunks may be partly missing. */
   void list(long stateNo, Manifest manifest) {
     List<Hash> chunks = manifest.chunks();
     em.persist(new StateRow(stateNo, manifest.head()));
-    // Before the rows that refer to it.
+    // Flush the state before the rows that refer to it.
     em.flush();
     Set<Hash> seen = new HashSet<>();
     for (int from = 0; from < chunks.size(); from += PAGE) {
@@ -159,7 +155,7 @@ final class ChunkWriter {
     }
   }
 
-  /** Removes a chunk's bytes; it is missing in every state that it stands in. */
+  /** Removes a chunk's bytes and lists it as missing in every state that uses it. */
   void forget(Hash name) {
     em.createQuery("delete from ChunkRow c where c.hash = :hash")
         .setParameter("hash", name.hex())
@@ -183,7 +179,7 @@ final class ChunkWriter {
     }
   }
 
-  /** Makes a state unknown, so that what is left of it can be removed in steps. */
+  /** Clears a state's root, so that its rows can be removed in steps. */
   void unname(long stateNo) {
     em.createQuery(
             "update StateRow s set s.root = null, s.sizeBytes = null where s.stateNo = :number")
@@ -191,7 +187,7 @@ final class ChunkWriter {
         .executeUpdate();
   }
 
-  /** Removes a state of which nothing is left. */
+  /** Removes a state that has no chunks left. */
   void removeState(long stateNo) {
     em.createQuery("delete from StateRow s where s.stateNo = :number")
         .setParameter("number", stateNo)
@@ -199,16 +195,16 @@ final class ChunkWriter {
   }
 
   /**
-   * Takes chunks out of a state, and removes those that stand in none any more.
+   * Takes chunks out of a state, and removes those that no state uses any more.
    *
    * @param from the index of the first, inclusive
-   * @param max at most so many
+   * @param max the maximum count
    * @return how many were taken out
    */
   int remove(long stateNo, int from, int max) {
     List<Object[]> places =
         em.createQuery(
-                // By all columns of the key, else H2 sorts what the index has in order.
+                // Order by all key columns, or H2 sorts instead of using the index.
                 "select s.idx, s.hash from StateChunkRow s where s.stateNo = :number"
                     + " and s.idx >= :from order by s.stateNo, s.idx",
                 Object[].class)

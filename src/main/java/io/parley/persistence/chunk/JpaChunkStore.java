@@ -25,13 +25,9 @@ import java.util.stream.Collectors;
  * The chunks of states in a relational database.
  *
  * <p>Any thread may call it; no other process, and no other instance of this class, changes the
- * same tables. Changes wait for each other, so that nothing is removed that another change has just
- * found to be here; reads wait for nothing. Of a state that is being written only its number and
- * how far it is are in memory: the states that an earlier process began are known to nobody, and
- * {@link #sweep} removes them.
+ * same tables. Changes run one at a time, so none removes a chunk that another has just found. Reads never wait. For a state being written, only its number and progress are in memory. States that an earlier process left unfinished are orphans, and {@link #sweep} removes them.
  *
- * <p>When a change fails, also with {@link io.parley.replica.InDoubtException}, it can be tried
- * again: whether or not it was committed, the result is the same as if it was done once. The memory
+ * <p>When a change fails, even with {@link io.parley.replica.InDoubtException}, it can be retried. It takes effect once, whether or not the first attempt committed. The memory
  * that it takes does not depend on the size of states.
  */
 public final class JpaChunkStore implements ChunkStore {
@@ -48,7 +44,7 @@ public final class JpaChunkStore implements ChunkStore {
   /** The last number that was given to a state; none is given twice, committed or not. */
   private Optional<Long> last = Optional.empty();
 
-  /** Over the same unit and transactions as {@code JpaStore}. */
+  /** Uses the same unit and transactions as {@code JpaStore}. */
   public JpaChunkStore(EntityManagerFactory factory, Transactions transactions) {
     this.transactions = transactions;
     this.reads = new Reads(factory);
@@ -102,8 +98,7 @@ public final class JpaChunkStore implements ChunkStore {
   /**
    * {@inheritDoc}
    *
-   * @throws IllegalArgumentException if this process does not write such a state, or its size is
-   *     another
+   * @throws IllegalArgumentException if this process does not write such a state, or its size differs
    */
   @Override
   public void finish(long number, StateHead head) {
@@ -118,7 +113,7 @@ public final class JpaChunkStore implements ChunkStore {
                 if (state.doubtful()) {
                   writer.remove(number, state.chunks(), MAX);
                 }
-                // Where it is known, what was begun keeps its rows until a sweep finds them.
+                // If the root is already known, the new rows stay until a sweep removes them.
                 if (!writer.known(head.root())) {
                   writer.name(number, head);
                 }
@@ -170,7 +165,7 @@ public final class JpaChunkStore implements ChunkStore {
         "the names of chunks",
         em ->
             em
-                // By bounds of the index, which the database finds at once, and not by a count.
+                // Use an index range, which the database finds at once, instead of an offset.
                 .createQuery(
                     "select c.hash from StateRow s, StateChunkRow c"
                         + " where s.root = :root and c.stateNo = s.stateNo"
@@ -214,7 +209,7 @@ public final class JpaChunkStore implements ChunkStore {
 
   private static List<String> missing(EntityManager em, long number, int max) {
     return em.createQuery(
-            // By all columns of the key, else H2 sorts what the index has in order.
+            // Order by all key columns, or H2 sorts instead of using the index.
             "select m.hash from MissingChunkRow m where m.stateNo = :number"
                 + " order by m.stateNo, m.idx",
             String.class)
@@ -276,10 +271,9 @@ public final class JpaChunkStore implements ChunkStore {
   }
 
   /**
-   * {@inheritDoc} The oldest states first.
+   * {@inheritDoc} Removes the oldest states first.
    *
-   * <p>Roots that became known after {@code keep} was made are not in it: the caller sees to it
-   * that none does that will be needed.
+   * <p>Roots that became known after {@code keep} was made are not in it. The caller must ensure that no such root is needed.
    *
    * @param max 64 or fewer is best: H2 holds what a transaction removes in memory, several times
    * @throws IllegalArgumentException if {@code max} is less than 1
@@ -297,7 +291,7 @@ public final class JpaChunkStore implements ChunkStore {
         });
   }
 
-  /** Returns how many more it might have removed. */
+  /** Returns the unused part of {@code max}. */
   private int sweep(EntityManager em, Set<Hash> keep, int max) {
     ChunkWriter writer = new ChunkWriter(em);
     int left = max;
@@ -316,7 +310,7 @@ public final class JpaChunkStore implements ChunkStore {
         if (removed < left) {
           writer.removeState(number);
         }
-        // One without chunks counts too: it bounds the transaction.
+        // An empty state counts too, to bound the transaction.
         left -= Math.max(1, removed);
       }
     }

@@ -5,9 +5,7 @@ import io.parley.checkpoint.StateHead;
 import java.util.List;
 
 /**
- * A state that this process is writing: what of it is known to be committed. When an append failed,
- * nobody knows whether its rows are there; they lie behind what is known, and are removed first by
- * the next write.
+ * The committed progress of a state that this process is writing. A failed append may have left rows after the committed ones. The next write removes them first.
  */
 final class PendingState {
   private int chunks;
@@ -19,12 +17,12 @@ final class PendingState {
     return chunks;
   }
 
-  /** Whether there may be rows behind those that are committed. */
+  /** Whether there may be rows after those that are committed. */
   boolean doubtful() {
     return doubtful;
   }
 
-  /** An append begins; until it is committed, it may be there or not. */
+  /** Records the start of an append. Its rows are in doubt until it commits. */
   void attempted() {
     doubtful = true;
   }
@@ -36,7 +34,7 @@ final class PendingState {
     doubtful = false;
   }
 
-  /** Refuses chunks behind the end of a state. */
+  /** Refuses chunks past the end of a state. */
   void require(List<Chunk> next) {
     long before = bytes;
     for (Chunk chunk : next) {

@@ -9,7 +9,7 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
-/** Which chunk stands at an index of a state. */
+/** Which chunk is at an index of a state. */
 @Entity
 @IdClass(StateChunkRow.Key.class)
 @Table(name = "parley_state_chunk")

@@ -8,7 +8,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.Optional;
 
-/** A state. One that has no root is being written, or what was left of it is being removed. */
+/** A state. A state without a root is being written or removed. */
 @Entity
 @Table(name = "parley_state")
 class StateRow {
@@ -35,7 +35,7 @@ class StateRow {
     sizeBytes = head.size();
   }
 
-  /** Empty if its size is none that a state can have. */
+  /** The state's head; empty if the stored size is invalid. */
   Optional<StateHead> head() {
     return sizeBytes == null || sizeBytes < 1 || sizeBytes > StateHead.MAX_SIZE
         ? Optional.empty()

@@ -1,7 +1,7 @@
 /**
  * The states of checkpoints, as chunks that are stored once each.
  *
- * <p>Uses {@code transaction} alone of {@code persistence}.
+ * <p>Within {@code persistence}, uses only {@code transaction}.
  */
 @NullMarked
 package io.parley.persistence.chunk;

@@ -16,14 +16,14 @@ import javax.sql.DataSource;
 /**
  * An H2 database that this process keeps in a file.
  *
- * @param file must not be opened by this process: the system would take H2's lock from it
- * @param delayed whether the file gets commits when the database is told so; else at once
+ * @param file must not be opened by this process: the system would release H2's lock
+ * @param delayed whether H2 writes commits to the file only on request, instead of at once
  * @param source gives out connections
  */
 public record EmbeddedDatabase(Path file, boolean delayed, DataSource source) {
   private static final System.Logger LOG = System.getLogger(EmbeddedDatabase.class.getName());
 
-  /** In milliseconds; H2 never writes by itself then. */
+  /** The write delay, in milliseconds, at which H2 never writes by itself. */
   private static final int NEVER = Integer.MAX_VALUE;
 
   private static final String ASK =
@@ -31,9 +31,9 @@ public record EmbeddedDatabase(Path file, boolean delayed, DataSource source) {
           + " where setting_name = 'WRITE_DELAY'";
 
   /**
-   * The one behind a data source, unless that is another product or another process.
+   * The database behind a data source; empty for another product or another process.
    *
-   * @throws IllegalStateException if it cannot be asked, or may lose what it was given
+   * @throws IllegalStateException if it does not answer, or may lose commits
    */
   public static Optional<EmbeddedDatabase> of(DataSource dataSource) {
     try (Connection connection = dataSource.getConnection()) {
@@ -45,7 +45,7 @@ public record EmbeddedDatabase(Path file, boolean delayed, DataSource source) {
         row.next();
         String path = row.getString(1);
         int delay = row.getInt(2);
-        // None for a database in memory.
+        // An in-memory database has no path.
         Optional<EmbeddedDatabase> found =
             Optional.ofNullable(path)
                 .map(name -> Path.of(name + ".mv.db"))
@@ -61,7 +61,7 @@ public record EmbeddedDatabase(Path file, boolean delayed, DataSource source) {
 
   private static boolean delayed(int delay) {
     if (delay != 0 && delay != NEVER) {
-      // It writes while others write, and a kill then leaves half of a transaction.
+      // H2 would store during other writes, and a kill would leave half a transaction.
       throw new IllegalStateException(
           "WRITE_DELAY in the URL of the H2 database: got %d%s, want %d, or 0"
               .formatted(delay, delay == 500 ? " (H2's default)" : "", NEVER));
@@ -80,10 +80,7 @@ public record EmbeddedDatabase(Path file, boolean delayed, DataSource source) {
     }
   }
 
-  /**
-   * Closes the file to other users of this machine, whatever mask the server was started with:
-   * users' passwords are in it, hashed.
-   */
+  /** Restricts the file to its owner, whatever the server's umask. It holds password hashes. */
   public void closeToOthers() {
     try {
       Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
@@ -92,7 +89,7 @@ public record EmbeddedDatabase(Path file, boolean delayed, DataSource source) {
     }
   }
 
-  /** Whether there is a redo log from before: of a process that was killed. */
+  /** Whether a killed process left a redo log. */
   boolean hasRedo() {
     return Files.exists(redo()) || Files.exists(RedoFiles.older(redo()));
   }

@@ -19,8 +19,7 @@ import java.util.function.LongSupplier;
  */
 public final class H2Transactions implements Transactions {
   /**
-   * H2 closes itself when it cannot store, and then lacks what was in memory alone. So nothing is
-   * begun that may not fit.
+   * The free disk space that a write requires. H2 closes itself when it cannot store, and loses data that was only in memory.
    */
   static final long RESERVED_BYTES = 64 << 20;
 
@@ -29,12 +28,12 @@ public final class H2Transactions implements Transactions {
   private final boolean forced;
   private final LongSupplier free;
 
-  /** Fair: whoever writes often must not keep the writer out. */
+  /** Fair, so that a busy thread cannot starve the writer. */
   private final ReentrantLock writing = new ReentrantLock(true);
 
   /**
-   * @param transactions all that write to the database, but for its migration
-   * @param forced whether the disk has a transaction when it returns, so that it outlives a power
+   * @param transactions all writes to the database except its migration
+   * @param forced whether a transaction is on disk when it returns, so that it survives a power
    *     cut
    */
   public H2Transactions(Transactions transactions, EmbeddedDatabase database, boolean forced) {
@@ -42,7 +41,7 @@ public final class H2Transactions implements Transactions {
   }
 
   /**
-   * As the other one.
+   * Also takes the source of the free disk space.
    *
    * @param free bytes that the disk has left
    */
@@ -54,7 +53,7 @@ public final class H2Transactions implements Transactions {
     this.free = free;
   }
 
-  /** The log for what H2 keeps in memory; also if there is one from before H2 wrote at once. */
+  /** Whether a redo log is needed: H2 delays its writes, or an earlier run left a log. */
   public boolean isLogged() {
     return database.delayed() || database.hasRedo();
   }
@@ -67,7 +66,7 @@ public final class H2Transactions implements Transactions {
     return forced;
   }
 
-  /** {@inheritDoc} It is in the database's file then. */
+  /** {@inheritDoc} On return, the transaction is in the database's file. */
   @Override
   public void run(Consumer<EntityManager> work) {
     requireRoom();
@@ -98,19 +97,17 @@ public final class H2Transactions implements Transactions {
   }
 
   /**
-   * Has H2 store in the thread that writes, and in none of its own. To be said again when the
-   * database may have been opened anew; outside any transaction.
+   * Makes H2 store in the writing thread instead of its own threads. Call it again whenever the database may have been reopened, outside any transaction.
    */
   void storeInWriter() {
     database.endThreads();
   }
 
   /**
-   * Has H2 write its file.
+   * Makes H2 write its file.
    *
-   * @param check throws if the database is not the one that is meant: one that has closed itself is
-   *     opened again, without what was in memory
-   * @param onDisk whether the disk has it then
+   * @param check throws if the database closed itself and was reopened without its in-memory data
+   * @param onDisk whether to force the file to disk
    */
   void store(Consumer<EntityManager> check, boolean onDisk) {
     requireRoom();
@@ -125,7 +122,7 @@ public final class H2Transactions implements Transactions {
                 }));
   }
 
-  /** One that this database has never had. */
+  /** A mark that this database has never had. */
   private static String nextMark() {
     return UUID.randomUUID().toString();
   }
@@ -150,11 +147,11 @@ public final class H2Transactions implements Transactions {
   }
 
   boolean hasRoom() {
-    // A file system that does not tell has none at all.
+    // A file system that does not report its space has a total of 0.
     return free.getAsLong() >= RESERVED_BYTES || database.file().toFile().getTotalSpace() == 0;
   }
 
-  /** Fails while the disk is as good as full. */
+  /** Fails while the disk is nearly full. */
   void requireRoom() {
     if (!hasRoom()) {
       throw new StoreException(

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 public record JtaTransactions(EntityManagerFactory factory, UserTransaction transaction)
     implements Transactions {
 
-  /** What the server says; other applications keep it. */
+  /** Restores the server's default timeout for other applications. */
   private static final int SERVERS_TIMEOUT = 0;
 
-  /** Over a JTA persistence unit of the same server. */
+  /** Uses a JTA persistence unit of the same server. */
   public JtaTransactions {
     Objects.requireNonNull(factory, "factory");
     Objects.requireNonNull(transaction, "transaction");
@@ -31,7 +31,7 @@ public record JtaTransactions(EntityManagerFactory factory, UserTransaction tran
   @Override
   public void run(Consumer<EntityManager> work) {
     begin();
-    // Closed after the commit: before it, what is not flushed might be lost with some providers.
+    // Close after the commit, or some providers might lose unflushed changes.
     EntityManager em = null;
     try {
       em = factory.createEntityManager();
@@ -52,8 +52,8 @@ public record JtaTransactions(EntityManagerFactory factory, UserTransaction tran
         | SystemException
         | RuntimeException e) {
       endIfActive(e);
-      // Not even a RollbackException says that nothing was committed: a server's pool makes one of
-      // whatever its driver throws at the commit, a connection that broke before the answer too.
+      // Even a RollbackException does not prove a rollback. A server's pool wraps any driver
+      // failure at commit in one, including a connection that broke before the answer.
       throw e instanceof StoreException known
           ? known
           : new InDoubtException("Whether it was committed is not known: " + e.getMessage(), e);
@@ -62,7 +62,7 @@ public record JtaTransactions(EntityManagerFactory factory, UserTransaction tran
     }
   }
 
-  /** The thread may be the server's, and serve another application next. */
+  /** Begins a transaction and resets the timeout. The thread may serve another application next. */
   private void begin() {
     try {
       transaction.setTransactionTimeout((int) TIMEOUT.toSeconds());
@@ -76,7 +76,7 @@ public record JtaTransactions(EntityManagerFactory factory, UserTransaction tran
     }
   }
 
-  /** What is marked, by a timeout for one, has certainly not been committed. */
+  /** Rolls back a transaction marked for rollback, as by a timeout. It certainly did not commit. */
   private void rollBackIfMarked() throws SystemException {
     if (transaction.getStatus() != Status.STATUS_ACTIVE) {
       transaction.rollback();

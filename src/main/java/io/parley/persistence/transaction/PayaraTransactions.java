@@ -5,8 +5,7 @@ import org.hibernate.engine.transaction.jta.platform.spi.JtaPlatform;
 import org.hibernate.engine.transaction.jta.platform.spi.JtaPlatformProvider;
 
 /**
- * Tells Hibernate where Payara has its transactions, which Hibernate does not find out by itself.
- * WildFly tells it, and this is not asked.
+ * Tells Hibernate where to find Payara's transactions, which it cannot detect. WildFly configures Hibernate itself and does not use this class.
  */
 public final class PayaraTransactions implements JtaPlatformProvider {
   @Override

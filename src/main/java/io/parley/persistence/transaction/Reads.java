@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Reads(EntityManagerFactory factory, @Nullable RedoLog redo) {
 
-  /** Over a database that always has what was committed. */
+  /** Uses a database that always has what was committed. */
   public Reads(EntityManagerFactory factory) {
     this(factory, null);
   }

@@ -11,8 +11,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Encrypts the records of one {@link RedoFile} (AES-GCM, NIST SP 800-38D). The secret lies in the
- * database, so who cannot read that one, because H2 encrypts it, cannot read the records either.
+ * Encrypts the records of one {@link RedoFile} (AES-GCM, NIST SP 800-38D). The secret is stored in the database. So if H2 encrypts the database, the records are protected too.
  * Not thread-safe.
  */
 final class RedoCipher {
@@ -30,7 +29,7 @@ final class RedoCipher {
 
   /**
    * @param secret the database's
-   * @param salt drawn for this file: a number may come again in another one, with other content
+   * @param salt random for each file, because another file may reuse a record number
    */
   RedoCipher(byte[] secret, byte[] salt) {
     try {
@@ -45,7 +44,7 @@ final class RedoCipher {
     }
   }
 
-  /** 16 bytes that only who has the secret can tell for this salt. */
+  /** 16 bytes that only a holder of the secret can derive from this salt. */
   byte[] proof() {
     return proof.clone();
   }
@@ -61,7 +60,7 @@ final class RedoCipher {
     }
   }
 
-  /** The record; empty if it is not whole, or was not encrypted with this number. */
+  /** The record; empty if it is damaged, or was not encrypted with this number. */
   Optional<byte[]> decrypt(long number, byte[] encrypted) {
     try {
       return Optional.of(run(Cipher.DECRYPT_MODE, number, encrypted));

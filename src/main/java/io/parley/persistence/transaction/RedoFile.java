@@ -20,19 +20,18 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Numbered records of one database in a file, each encrypted and with a check sum: one that a crash
- * cut off is not taken for whole. {@code append} and {@code bytes} are for one thread at a time.
+ * Numbered records of one database in a file, each encrypted. A checksum detects a record that a crash truncated. {@code append} and {@code bytes} are for one thread at a time.
  */
 final class RedoFile implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(RedoFile.class.getName());
 
-  /** "Parley1\n": a file of another form is refused, not misread. */
+  /** "Parley1\n": a file in another format is refused, not misread. */
   private static final long FORM = 0x5061726c6579310aL;
 
   /** The length of what follows, and the record's number. */
   private static final int FRAME_BYTES = Integer.BYTES + Long.BYTES;
 
-  /** More than a commit ever holds: what claims to be longer was not written. */
+  /** Larger than any commit. A greater length means a corrupt record. */
   private static final int MAX_RECORD_BYTES = 256 << 20;
 
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -47,7 +46,7 @@ final class RedoFile implements AutoCloseable {
   }
 
   /**
-   * An empty file, in the place of another one; a crash leaves one of the two.
+   * Atomically replaces the file with an empty one.
    *
    * @param secret the database's
    */
@@ -80,7 +79,7 @@ final class RedoFile implements AutoCloseable {
     return new RedoFile(channel, cipher);
   }
 
-  /** What users wrote is in it, as in the database's own file. */
+  /** Owner-only permissions, because the file holds user data, like the database's file. */
   private static FileAttribute<?>[] closedToOthers(Path path) {
     return path.getFileSystem().supportedFileAttributeViews().contains("posix")
         ? new FileAttribute<?>[] {
@@ -113,7 +112,7 @@ final class RedoFile implements AutoCloseable {
     return bytes;
   }
 
-  /** Returns once the disk has what was appended before; appends go on meanwhile. */
+  /** Forces earlier appends to disk. Other appends may continue meanwhile. */
   void force() throws IOException {
     channel.force(false);
   }
@@ -124,10 +123,10 @@ final class RedoFile implements AutoCloseable {
   }
 
   /**
-   * Reads the records behind {@code after}, up to the first that is missing or not whole.
+   * Reads the records after {@code after}, up to the first that is missing or incomplete.
    *
    * @param secret of the database whose records they must be
-   * @param reader what it throws ends the reading
+   * @param reader an exception from it ends the reading
    * @return the number of the last one; {@code after} if there was none
    */
   static long read(Path path, byte[] secret, long after, Consumer<byte[]> reader)

@@ -11,8 +11,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link RedoFile} that is written and, while the database takes in what came before, an older
- * one beside it. Thread-safe.
+ * The current {@link RedoFile}, plus an older one until the database has stored its commits. Thread-safe.
  */
 public final class RedoFiles {
   private static final System.Logger LOG = System.getLogger(RedoFiles.class.getName());
@@ -20,7 +19,9 @@ public final class RedoFiles {
   private final Path path;
   private final Path older;
 
-  /** Held by who forces a file: it must not be closed meanwhile. Taken before this object's own. */
+  /**
+   * Held while forcing a file, which must stay open meanwhile. Take it before this object's lock.
+   */
   private final Object forcing = new Object();
 
   private @Nullable RedoFile file;
@@ -28,9 +29,9 @@ public final class RedoFiles {
   private volatile long last;
 
   /**
-   * In a folder that exists.
+   * The folder must exist.
    *
-   * @param path the older file has the same name with ".old" behind it
+   * @param path the older file has the same name with ".old" appended
    */
   RedoFiles(Path path) {
     this.path = path;
@@ -53,7 +54,7 @@ public final class RedoFiles {
     last = number;
   }
 
-  /** Begins anew behind a commit: no record that was written before is needed any more. */
+  /** Starts a new log after a commit and discards all earlier records. */
   synchronized void begin(byte[] ofDatabase, long number) throws IOException {
     close();
     file = RedoFile.create(path, ofDatabase);
@@ -63,7 +64,7 @@ public final class RedoFiles {
     last = number;
   }
 
-  /** After a failure nothing more is taken before {@link #begin}. */
+  /** Appends a record. After a failure, appends fail until {@link #begin}. */
   synchronized void append(long number, byte[] record) throws IOException {
     if (number != last + 1) {
       throw new IllegalArgumentException("record: got number " + number + ", want " + (last + 1));
@@ -85,8 +86,7 @@ public final class RedoFiles {
   }
 
   /**
-   * Returns once the disk has what was appended before; appends go on meanwhile. After a failure
-   * nothing more is taken: the system tells of it once, and would call the next try a success.
+   * Forces earlier appends to disk. Other appends may continue meanwhile. A failure closes the file, because the system reports it only once and a retry would seem to succeed.
    */
   void force() throws IOException {
     synchronized (forcing) {
@@ -99,7 +99,7 @@ public final class RedoFiles {
     }
   }
 
-  /** The number of the last record, or of what the database had without one. */
+  /** The number of the last record, or of the database's last commit if there is no record. */
   long last() {
     return last;
   }
@@ -114,10 +114,7 @@ public final class RedoFiles {
     return file == null ? 0 : file.bytes();
   }
 
-  /**
-   * What was written becomes the older file, and a new one is begun; unless there still is an older
-   * one.
-   */
+  /** Rotates the files, unless an older file still exists. */
   void turn() throws IOException {
     synchronized (forcing) {
       synchronized (this) {
@@ -132,12 +129,12 @@ public final class RedoFiles {
     }
   }
 
-  /** The database has all that the older file holds. */
+  /** Deletes the older file. The database must have all its commits. */
   synchronized void dropOlder() throws IOException {
     Files.deleteIfExists(older);
   }
 
-  /** All that was written is not needed any more. */
+  /** Deletes both files once their records are no longer needed. */
   synchronized void delete() throws IOException {
     close();
     Files.deleteIfExists(path);
@@ -149,7 +146,7 @@ public final class RedoFiles {
     return file != null;
   }
 
-  /** What was appended is in the file. */
+  /** Closes the file and keeps its records. */
   synchronized void close() {
     RedoFile open = file;
     file = null;
@@ -157,15 +154,15 @@ public final class RedoFiles {
       try {
         open.close();
       } catch (IOException e) {
-        // What matters was forced, or has failed before.
+        // The records that matter were already forced, or their failure was reported.
         LOG.log(System.Logger.Level.DEBUG, "Closing " + path, e);
       }
     }
   }
 
-  /** Else a power cut may take a new file's name, with all that was forced into the file. */
+  /** Forces the folder to disk. Otherwise a power cut could lose a new file, even a forced one. */
   private void forceFolder() throws IOException {
-    // Other systems than POSIX ones open no folder, and keep names by themselves.
+    // Non-POSIX systems cannot open a folder, and persist file names by themselves.
     if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       try (FileChannel folder =
           FileChannel.open(path.toAbsolutePath().getParent(), StandardOpenOption.READ)) {

@@ -16,30 +16,28 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the writer's commits until an H2 database has them in its file, and does them again after a
+ * Keeps the writer's commits until an H2 database has them in its file, and replays them after a
  * crash.
  *
- * <p>H2 writes some 20 KB for a commit that has to be in its file at once. So it may take its time,
- * and this log has the commits meanwhile, at little more than their own size. The database holds
- * the number of its last commit: from that it is known what it lacks, after a crash or when it has
- * closed itself and was opened again.
+ * <p>H2 writes some 20 KB for a commit that has to be in its file at once. So H2 delays its writes, and this log holds the commits meanwhile, at little more than their own size. The database holds
+ * the number of its last commit. That number shows which commits it lacks after a crash, or after it closed itself and was reopened.
  *
- * <p>For the writer alone, except {@link #relieve} and {@link #read}.
+ * <p>Only the writer may call it, except {@link #relieve} and {@link #read}.
  */
 public final class RedoLog {
-  /** So old is what the log has, at most. */
+  /** The maximum age of the log's records. */
   private static final long SHORTEN_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /** What is done again in about a second. */
+  /** About one second of replay. */
   private static final long STORE_BYTES = 1 << 20;
 
-  /** H2 writes more slowly than commits come: they wait for it. */
+  /** Beyond this size H2 is not keeping up, so commits wait for it. */
   private static final long MAX_BYTES = 256L << 20;
 
   /**
-   * What the database says of itself.
+   * The position stored in the database.
    *
-   * @param secret in hexadecimal digits; drawn once, so that no other database's commits are done
+   * @param secret in hexadecimal digits; generated once, so that no other database's commits are replayed
    *     here
    * @param number how many commits it has had
    */
@@ -65,7 +63,7 @@ public final class RedoLog {
       return HexFormat.of().parseHex(secret);
     }
 
-    /** As the database has it. */
+    /** The stored form. */
     String text() {
       return secret + ":" + number;
     }
@@ -80,7 +78,7 @@ public final class RedoLog {
   private final RedoFiles files;
   private final BiConsumer<EntityManager, byte[]> redo;
 
-  /** After a failure not known. */
+  /** Null after a failure, when the position is unknown. */
   private @Nullable Position position;
 
   /** How many recoveries have begun and ended: odd while one is under way. */
@@ -88,11 +86,11 @@ public final class RedoLog {
 
   private volatile long shortened = System.nanoTime();
 
-  /** How much of the file that is written was there when the database last wrote its own. */
+  /** The size of the current log file when the database last wrote its own file. */
   private volatile long stored;
 
   /**
-   * @param redo does a commit again, given its record
+   * @param redo replays a commit from its record
    */
   public RedoLog(H2Transactions database, BiConsumer<EntityManager, byte[]> redo) {
     this.database = database;
@@ -100,7 +98,9 @@ public final class RedoLog {
     this.redo = redo;
   }
 
-  /** Does again what the database lacks: before anything is read, and after each failure. */
+  /**
+   * Replays the commits that the database lacks. Call it before any read and after each failure.
+   */
   public void recover() {
     position = null;
     files.close();
@@ -126,7 +126,7 @@ public final class RedoLog {
     } finally {
       recoveries.incrementAndGet();
     }
-    // On a full disk it can be read at least.
+    // On a full disk, the database at least stays readable.
     if (database.hasRoom()) {
       begin();
     }
@@ -163,7 +163,7 @@ public final class RedoLog {
   /**
    * Commits in one transaction, and returns when no crash can undo it.
    *
-   * @param record what {@code redo} is given if it is lost
+   * @param record passed to {@code redo} if the commit is lost
    */
   public void commit(Consumer<EntityManager> work, byte[] record) {
     Position before = begin();
@@ -185,7 +185,7 @@ public final class RedoLog {
     position = after;
   }
 
-  /** Makes the files ready for one more commit; what fails here has written nothing. */
+  /** Prepares the files for another commit. A failure here commits nothing. */
   private Position begin() {
     database.requireRoom();
     if (position == null) {
@@ -211,9 +211,7 @@ public final class RedoLog {
   }
 
   /**
-   * Has the disk take what was written, and now and then the database write its file, so that
-   * little is to be done again after a crash, and this log stays short. To be called each second by
-   * any thread.
+   * Forces the log to disk and periodically makes the database write its file. This keeps the log and crash recovery short. Call it every second, from any thread.
    *
    * @throws StoreException if something could not be written, or if the database lacks commits
    */
@@ -256,7 +254,7 @@ public final class RedoLog {
   /**
    * Reads from a database that has all commits.
    *
-   * @throws StoreException if it had not, all the time
+   * @throws StoreException if it lacked commits at any time during the read
    */
   public <T> T read(EntityManager em, Function<EntityManager, T> read) {
     int before = recoveries.get();
@@ -269,12 +267,12 @@ public final class RedoLog {
   }
 
   /**
-   * Looks whether the database has all commits.
+   * Checks that the database has all commits.
    *
    * @throws StoreException if it has closed itself, and was opened again without the last ones
    */
   public void check(EntityManager em) {
-    // Before the question: meanwhile there may be more.
+    // Read this before the query, because more commits may arrive meanwhile.
     long last = files.last();
     long number =
         SettingRow.content(em, SettingRow.COMMIT)
@@ -286,7 +284,9 @@ public final class RedoLog {
     }
   }
 
-  /** Has the database write all, and leaves nothing behind; what it lacks stays here. */
+  /**
+   * Makes the database write its file and deletes the log. Keeps the log if commits are missing.
+   */
   public void end() {
     position = null;
     try {

@@ -21,10 +21,10 @@ public class SettingRow {
   /** The last commit that {@link RedoLog} knows to be here. */
   static final String COMMIT = "commit.number";
 
-  /** How often {@link H2Transactions} had the file written. */
+  /** A random mark that {@link H2Transactions} changes whenever it has the file written. */
   static final String STORED = "file.stored";
 
-  /** What the stores keep for themselves; not for {@code StoredSettings}' callers. */
+  /** The stores' internal settings, hidden from callers of {@code StoredSettings}. */
   public static final Set<String> OWN = Set.of(CURRENT_ORIGIN, CHECKPOINT_TOTALS, COMMIT, STORED);
 
   public @Id String name;
@@ -39,7 +39,7 @@ public class SettingRow {
     this.content = content;
   }
 
-  /** As the database has it now, whatever was loaded before. */
+  /** Reads the current value from the database, bypassing loaded entities. */
   public static Optional<String> content(EntityManager em, String name) {
     return em.createQuery("select s.content from SettingRow s where s.name = :name", String.class)
         .setParameter("name", name)

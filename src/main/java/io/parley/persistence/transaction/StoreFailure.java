@@ -17,10 +17,10 @@ public final class StoreFailure {
         : new StoreException("Cannot " + doing + ": " + innermost(cause).getMessage(), cause);
   }
 
-  /** The driver's own message says most. */
+  /** The root cause, because the driver's message is the most useful. */
   private static Throwable innermost(Throwable error) {
     Throwable inner = error;
-    // Bounded, because a chain of causes can be a ring.
+    // Bounded, because a chain of causes can have a cycle.
     for (int depth = 0; depth < 20 && inner.getCause() != null; depth++) {
       inner = inner.getCause();
     }

@@ -9,12 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has an H2 database write its file in the thread that asks for it, and not in threads of its own.
+ * Makes an H2 database write its file in the calling thread instead of background threads.
  *
- * <p>With those, H2 begins to store what is new before it has stored what came before, and may then
- * take pages for free that the newer state still needs. A process that is killed at that moment
- * leaves a file of which pages are missing ("Chunk … not found"); so it is in all releases from 2.2
- * to 2.5. No setting has H2 keep commits in memory without these threads, so they are ended here.
+ * <p>With background threads, H2 starts a new store before the previous one ends. It may then reuse pages that the newer state still needs. A process that is killed at that moment
+ * leaves a file with missing pages ("Chunk … not found"). This affects all releases from 2.2
+ * to 2.5. No setting makes H2 keep commits in memory without these threads, so they are ended here.
  */
 final class SynchronousStores {
   private static final System.Logger LOG = System.getLogger(SynchronousStores.class.getName());
@@ -34,12 +33,12 @@ final class SynchronousStores {
       while (!type.getSimpleName().equals("FileStore")) {
         type = type.getSuperclass();
       }
-      // The delay stays: each new connection sets it, and threads begin with another one.
+      // Keep the delay: each new connection sets it, and a changed value restarts the threads.
       Method end = type.getDeclaredMethod("stopBackgroundThread", boolean.class);
       end.setAccessible(true);
       end.invoke(file, false);
     } catch (InvocationTargetException e) {
-      // One that is closing; the next time it is another one.
+      // The database is closing. The next call gets a reopened one.
       throw new SQLException("H2 does not say where it stores", e);
     } catch (ReflectiveOperationException | RuntimeException e) {
       unknown = true;
@@ -68,7 +67,7 @@ final class SynchronousStores {
     return found;
   }
 
-  /** What a pool gives out is a connection of its own. */
+  /** Unwraps H2's connection from the pool's wrapper. */
   private static @Nullable Object ofH2(Connection connection)
       throws SQLException, ReflectiveOperationException {
     Connection wildFly = connection.getMetaData().getConnection();
