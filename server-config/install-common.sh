@@ -1,4 +1,4 @@
-# What both install.sh have in common; they read it, nobody runs it.
+# Shared code of both install.sh scripts. They source this file; do not run it.
 # Wants: server (its name). Sets: home, war, libraries, settings, base, user, java, and what the settings say.
 
 fail() {
@@ -26,19 +26,19 @@ port() {
     echo "$value"
 }
 
-# Runs a command as the user that the node runs as. All that is done in the node's own folders is done so: its user may have put a
+# Runs a command as the user that the node runs as. Use this for all work in the node's folders: its user may have put a
 # link there, which root would follow.
 as_user() {
     # In a session of its own: it cannot type into root's terminal.
     (cd / && setsid -w runuser -u "$user" -- env "HOME=$base/server.new" "JAVA_HOME=$java_home" "AS_JAVA=$java_home" "$@")
 }
 
-# Runs a command as the one whose the server's folder is: the node's user, unless root's script says otherwise.
+# Runs a command as the owner of the server's folder: the node's user, unless root's script says otherwise.
 as_owner() {
     as_user "$@"
 }
 
-# Writes what comes in to a file of the server's folder, which others cannot read.
+# Writes standard input to a file of the server's folder, which others cannot read.
 put() {
     as_owner sh -c 'umask 077; cat > "$1"' put "$1"
 }
@@ -49,8 +49,7 @@ copy() {
     tar -C "$1" -cf - . | as_owner sh -c 'umask 077; tar -C "$1" -xf - --no-same-permissions' copy "$2"
 }
 
-# Whether root alone may write to a folder and to all that it lies in: else somebody puts a link in its place. What is not there yet
-# is made by root.
+# Whether only root may write to a folder and its parents. Otherwise somebody could replace it with a link. Root creates missing folders.
 root_alone() {
     folder=$1
     while [ "$folder" != / ]; do
@@ -62,7 +61,7 @@ root_alone() {
     done
 }
 
-# BASE, root's. In older releases it was the node's user's; nobody else can put another one in its place.
+# Makes root the owner of BASE. In older releases the node's user owned it. Nobody else can replace it.
 own() {
     root_alone "$(dirname "$1")"
     [ ! -L "$1" ] || fail "$1 is a link, want a folder"
@@ -121,7 +120,7 @@ random_password() {
     od -An -tx1 -N24 /dev/urandom | tr -d ' \n'
 }
 
-# The password that a new H2 database is made with, for who has not chosen one. With CIPHER=AES there are two: that of the files first.
+# The password that a new H2 database is made with, if none is set. With CIPHER=AES there are two: that of the files first.
 new_database_password() {
     url=$(setting PARLEY_DB_URL)
     file=${url#jdbc:h2:file:}
@@ -159,7 +158,7 @@ common() {
         fail "USER: there is no $user. Make it: useradd --system --home-dir $base --shell /usr/sbin/nologin $user"
     [ "$(id -u "$user")" != 0 ] || fail "USER: got root, want one who may do nothing else"
     group=$(id -gn "$user")
-    # What it names is run and read by root.
+    # Root runs and reads the files that it names.
     [ -z "$(find "$settings" \( ! -user root -o -perm /go=w -o -perm /o=rwx \))" ] ||
         fail "SETTINGS: others than root may write $settings, or read it: chown root:$group $settings; chmod 640 $settings"
     root_alone "$(dirname "$settings")"
@@ -241,7 +240,7 @@ keep_password() {
     fi
 }
 
-# Puts the new folder in the place of the old one.
+# Puts the new folder in place of the old one.
 replace() {
     rm -rf "$base/server.old"
     [ ! -e "$base/server" ] || mv -T "$base/server" "$base/server.old"

@@ -17,7 +17,7 @@ x-node: &node
   image: parley:postgresql
   restart: unless-stopped
   stop_grace_period: 1m
-  # What a container prints is kept for ever, unless somebody says otherwise.
+  # By default a container's output is kept forever.
   logging: &logging
     driver: json-file
     options: {max-size: 16m, max-file: "5"}
@@ -30,7 +30,7 @@ x-environment: &environment
   PARLEY_CLUSTER_SECRET: ${CLUSTER_SECRET:?see the first lines of compose.yml}
   ADMIN_PASSWORD: ${ADMIN_PASSWORD:?see the first lines of compose.yml}
   PARLEY_DB_PASSWORD: ${DATABASE_PASSWORD:?see the first lines of compose.yml}
-  # Each is looked up again until it is there.
+  # Each name is looked up again until it resolves.
   PARLEY_HAZELCAST_MEMBERS: dns:n1,dns:n2,dns:n3
 
 x-database: &database

@@ -1,5 +1,5 @@
 #!/bin/sh
-# A step of both images: installs a node as on any machine, and leaves open what a container is told when it starts.
+# A step of both images: installs a node as on any machine, and leaves some settings to the container's start.
 #
 #   install.sh SERVER HOME DATABASE
 #
@@ -15,7 +15,7 @@ case $database in
     *) echo "DATABASE: got $database, want h2 or postgresql" >&2 && exit 1 ;;
 esac
 
-# What the build's own nodes have left in it.
+# Files that the build's own nodes left behind.
 rm -rf "$home"/glassfish/domains/parley* "$home"/parley-watched "$home"/standalone/configuration/parley*
 chmod -R go-w "$home"
 
@@ -23,7 +23,7 @@ chmod -R go-w "$home"
 cp "$here"/console.cli "$here/../wildfly/dedicated/90-console.cli"
 cp "$here"/console.asadmin "$here/../payara/dedicated/90-console.asadmin"
 
-# start.sh puts another certificate in the place of this one.
+# start.sh puts another certificate in place of this one.
 mkdir -m 700 /etc/parley
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=parley \
     -keyout /etc/parley/https.key -out /etc/parley/https.pem 2> /dev/null

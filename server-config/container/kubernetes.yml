@@ -120,7 +120,7 @@ spec:
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}
-          # Longer than this takes only the migration of a large database: raise it for that start.
+          # Only the migration of a large database takes longer. Raise this limit for that start.
           startupProbe:
             exec: {command: [/parley/health.sh, started]}
             periodSeconds: 5

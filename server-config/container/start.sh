@@ -54,10 +54,10 @@ key_store() {
     KEY_STORE_PASSWORD=$2 openssl pkcs12 -export -name parley -in "$certificate" -inkey "$key" -passout env:KEY_STORE_PASSWORD -out "$1"
 }
 
-# Runs the server. One without the application, because its database was not there, would go on for ever: it is ended, and whoever
-# runs this container starts it again.
+# Runs the server. If the database was unavailable, the server would run forever without the application. So this stops it, and
+# the container runtime restarts it.
 run() {
-    # Of the last run: another process may have that number by now.
+    # Left from the last run. Another process may have that process id by now.
     rm -f "$server/config/pid"
     "$@" &
     process=$!
@@ -65,7 +65,7 @@ run() {
     left=${START:-300}
     while kill -0 "$process" 2> /dev/null && ! /parley/health.sh started; do
         left=$((left - 5))
-        # WildFly names a deployment that has failed; nothing but a new start mends that.
+        # WildFly names a deployment that has failed; only a restart fixes that.
         ! curl -s -m 5 http://127.0.0.1:9990/health/ready | grep -q FAILED || left=0
         if [ "$left" -le 0 ]; then
             echo "Parley has not started within ${START:-300} s, or its deployment has failed: see above." >&2

@@ -3,11 +3,11 @@
 #
 #   install.sh HOME WAR LIBRARIES SETTINGS [BASE [USER]]
 #
-#   HOME       the unpacked Payara Server, for example /opt/payara6; root's, nobody else writes there
+#   HOME       the unpacked Payara Server, for example /opt/payara6; only root may write there
 #   WAR        parley.war
 #   LIBRARIES  the build's target/server; Hibernate and PostgreSQL's driver are taken from there
 #   SETTINGS   a copy of ../parley.env, readable by root and the node's group alone
-#   BASE       the node's own folder, default /var/lib/parley: server (the domain, made anew), data and log (kept)
+#   BASE       the node's own folder, default /var/lib/parley: server (the domain, rebuilt), data and log (kept)
 #   USER       who the node runs as, default parley; useradd --system --home-dir BASE --shell /usr/sbin/nologin parley
 #
 # The domain is made from the server's own domain1, which must be as it was unpacked. It is started to be configured, with the
@@ -15,7 +15,7 @@
 # each time: BASE/server/admin-password is a file for asadmin --passwordfile.
 #
 # Run it again for a new WAR, a new Payara, new scripts or other addresses: it never touches the database. When it fails,
-# what was installed is as it was.
+# the existing installation is unchanged.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 server=payara
@@ -46,7 +46,7 @@ if [ $database = postgresql ]; then
 fi
 as_user rm -rf "$new/docroot" "$new/osgi-cache" "$new/logs"
 as_user mkdir "$new/docroot" "$new/logs"
-# Whoever states the indicator administers without a password, and it is the same in all servers as they come.
+# Anyone who sends the indicator can administer without a password, and it is the same in all unmodified servers.
 # The new one is on no command line, where every user of this machine would see it.
 # The server's data grid and its message broker listen everywhere, so they are off before the scripts say so.
 quiet='<hazelcast-config-specific-configuration enabled="false"/><jms-service type="DISABLED" default-jms-host="default_JMS_host">'
@@ -64,7 +64,7 @@ as_user grep -q "address=\"127.0.0.1\" port=\"$admin_port\"" "$new/config/domain
 as_user grep -qF "$quiet" "$new/config/domain.xml" ||
     fail "HOME: domain1 of $home is not as it was unpacked: its data grid is configured"
 
-# Who may administer: whoever can read this file, and has come to 127.0.0.1.
+# An administrator must be able to read this file and connect to 127.0.0.1.
 password=$(random_password)
 install -o "$user" -g "$group" -m 600 /dev/null "$work/change"
 echo "AS_ADMIN_PASSWORD=$password" | put "$new/admin-password"
@@ -92,13 +92,13 @@ pool=resources.jdbc-connection-pool.parley.property
 {
     cat "$here"/needed/*.asadmin "$here"/dedicated/*.asadmin
     # A server looks at the database when it is given the WAR, so it is shown an empty one. Disabled: it is loaded when the server
-    # starts the next time, and then has its settings; a start that fails is so tried again by the next one.
+    # starts the next time, and then has its settings; a start that fails is therefore retried at the next start.
     echo "set $pool.URL=jdbc:h2:mem:install"
     echo "deploy --name parley --enabled=false $work/parley.war"
     if [ $database = postgresql ]; then
         cat "$here"/postgresql/*.asadmin
     fi
-    # The database is told to the node by its environment, and so its password stands in no file of the server's.
+    # The node reads the database settings from its environment, so no server file holds the password.
     echo "set $pool.URL=\${ENV=PARLEY_DB_URL}"
     echo "set $pool.user=\${ENV=PARLEY_DB_USER}"
     echo "set $pool.password=\${ENV=PARLEY_DB_PASSWORD}"
@@ -109,15 +109,15 @@ pool=resources.jdbc-connection-pool.parley.property
         # The same bounds as without TLS.
         sed -n 's/protocol\.http-listener-1\.http\./protocol.https.http./p' "$here"/dedicated/4?-http*.asadmin
     fi
-    # As much from the start as it may become: what a node needs is known, and a heap that grows only finds late that it cannot.
+    # The heap starts at its maximum. A node's needs are known, and a growing heap finds out too late that memory is short.
     echo "delete-jvm-options -Xmx512m"
     echo "create-jvm-options -Xmx$heap"
     echo "create-jvm-options -Xms$heap"
     # A JVM that ran out of memory is in no known state. It ends, and is started again; every answered write is in the database.
-    # The dump says what filled the heap; it holds data, and is as great as the heap. The first one is not overwritten.
+    # The dump says what filled the heap; it holds data, and is as large as the heap. The first one is not overwritten.
     printf 'create-jvm-options "-XX\\:%s"\n' +ExitOnOutOfMemoryError +HeapDumpOnOutOfMemoryError \
         "HeapDumpPath=$base/log/heap.hprof" "ErrorFile=$base/log/jvm-crash-%p.log"
-    # The log is beside the domain, which this script makes anew.
+    # The log is beside the domain, which this script rebuilds.
     echo "set-log-attributes com.sun.enterprise.server.logging.GFFileHandler.file=$base/log/server.log"
 } > "$work/all.asadmin"
 install -o "$user" -g "$group" -m 600 "$war" "$work/parley.war"

@@ -3,15 +3,15 @@
 #
 #   install.sh HOME WAR LIBRARIES SETTINGS [BASE [USER]]
 #
-#   HOME       the unpacked WildFly, for example /opt/wildfly-39.0.1.Final; root's, nobody else writes there
+#   HOME       the unpacked WildFly, for example /opt/wildfly-39.0.1.Final; only root may write there
 #   WAR        parley.war
 #   LIBRARIES  the build's target/server; newer libraries and PostgreSQL's driver are taken from there
 #   SETTINGS   a copy of ../parley.env, readable by root and the node's group alone
-#   BASE       the node's own folder, default /var/lib/parley: server (made anew; root's, the node only reads it), data and log (kept)
+#   BASE       the node's own folder, default /var/lib/parley: server (rebuilt; root's, the node only reads it), data and log (kept)
 #   USER       who the node runs as, default parley; useradd --system --home-dir BASE --shell /usr/sbin/nologin parley
 #
 # Run it again for a new WAR, a new WildFly, new scripts or other addresses: it never touches the database. When it fails,
-# what was installed is as it was.
+# the existing installation is unchanged.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 server=wildfly
@@ -21,7 +21,7 @@ common "$@"
 [ -f "$home/jboss-modules.jar" ] || fail "HOME: got $home, want an unpacked WildFly: there is no jboss-modules.jar"
 new=$base/server.new
 
-# Whoever takes the node over changes neither what it runs nor how: the server's folder is root's.
+# Root owns the server's folder, so an attacker who takes over the node cannot change its code or configuration.
 as_owner() {
     (cd / && env "HOME=$work" "JAVA_HOME=$java_home" "$@")
 }
@@ -77,8 +77,8 @@ if [ $database = postgresql ]; then
     install -m 644 "$here/postgresql/module.xml" "$libraries/postgresql-lib/$driver" "$module"
 fi
 
-# Newer libraries before the server's own, which have known holes, see security.md: what lies in the modules folder itself goes first.
-# One of another line of releases is for another server.
+# Newer libraries override the server's vulnerable ones, see security.md. Modules directly in the modules folder take precedence.
+# A library of another release line is for another server.
 [ -d "$libraries/wildfly-lib" ] || fail "LIBRARIES: no wildfly-lib in $libraries"
 for newer in "$libraries"/wildfly-lib/*.Final.jar; do
     newer=${newer##*/}

@@ -5,7 +5,7 @@ info:
   description: |
     One shared, convergent state for a group of Jakarta EE servers. Paths are under the application, at /parley.
 
-    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: conditions on one are passed over. Every call shows who makes it: `parley-reader` may make every GET but that of users and the audit; `parley-monitor` GET /metrics and /status alone; `parley-writer` what a reader may, and write to the log, counters and registers, and submit states; `parley-admin` everything.
+    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users and the audit; `parley-monitor` GET /metrics and /status alone; `parley-writer` what a reader may, and write to the log, counters and registers, and submit states; `parley-admin` everything.
 
     Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds.
 
@@ -47,7 +47,7 @@ paths:
       operationId: index
       tags:
       - operations
-      summary: Where things are
+      summary: List the paths of the API
       responses:
         '200':
           description: The paths of this API
@@ -83,8 +83,7 @@ paths:
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/nodes'
       requestBody:
-        description: 'Any body becomes one entry with its media type (left out: application/octet-stream). What
-          says that it is JSON must be JSON, in UTF-8 whatever a charset says. With application/x-ndjson each line, ended by LF or CR LF, becomes
+        description: 'Any body becomes one entry with its media type (default: application/octet-stream). A body declared as JSON must be valid JSON, in UTF-8 whatever a charset says. With application/x-ndjson each line, ended by LF or CR LF, becomes
           one application/json entry, all or none; an empty line is an error.'
         required: false
         content:
@@ -143,8 +142,8 @@ paths:
       operationId: listEntries
       tags:
       - log
-      summary: A page of the log in its one order, for looking
-      description: 'What arrives late may sort before a page already read: consumers use the feed.'
+      summary: A page of the log in its one order, for browsing
+      description: 'A late entry may sort before a page already read: consumers use the feed.'
       parameters:
       - name: origin
         in: query
@@ -242,7 +241,7 @@ paths:
               schema:
                 type: string
         '304':
-          description: It is the one that was named
+          description: The entry has the given stamp
           headers:
             ETag:
               description: The stamp of the write, in double quotes
@@ -292,7 +291,7 @@ paths:
       responses:
         '200':
           description: 'A page. `next` is always there: a consumer keeps it and asks again, on any node; `more`
-            says whether something waits already.'
+            says whether more entries are available.'
           content:
             application/json:
               schema:
@@ -321,19 +320,18 @@ paths:
       tags:
       - watch
       summary: Counters and registers as they are, and as they change, as server-sent events
-      description: 'Name what you want to see, up to 64 names and prefixes in all. First comes each that is there, then each that has changed,
-        as it is by then: what changes often is not sent each time, but its last change always is.'
+      description: 'Name what you want to see, up to 64 names and prefixes in all. The stream sends the current values first and then the changes. It may skip intermediate values but always sends the last one.'
       parameters:
       - name: counter
         in: query
-        description: A counter; may be given again and again, as may be the others
+        description: A counter. You can repeat this parameter and the others
         schema:
           type: array
           items:
             type: string
       - name: counters
         in: query
-        description: 'All counters whose names begin so; empty: all'
+        description: 'All counters whose names have this prefix; empty: all'
         schema:
           type: array
           items:
@@ -347,7 +345,7 @@ paths:
             type: string
       - name: registers
         in: query
-        description: 'All registers whose names begin so; empty: all'
+        description: 'All registers whose names have this prefix; empty: all'
         schema:
           type: array
           items:
@@ -355,7 +353,7 @@ paths:
       - $ref: '#/components/parameters/after'
       - name: Last-Event-ID
         in: header
-        description: The last id that was received, from any node; wins over `after`. Without one, begin anew.
+        description: The last id that was received, from any node; wins over `after`. Without one, start from the beginning.
         schema:
           type: string
       responses:
@@ -429,7 +427,7 @@ paths:
       operationId: listLatestEntries
       tags:
       - log
-      summary: The end of the log, the newest entry first, for looking
+      summary: The end of the log, the newest entry first, for browsing
       parameters:
       - $ref: '#/components/parameters/limit'
       responses:
@@ -466,7 +464,7 @@ paths:
       parameters:
       - $ref: '#/components/parameters/nodes'
       requestBody:
-        description: None; an empty object is none.
+        description: None; an empty object counts as no body.
         required: false
         content:
           application/json:
@@ -475,7 +473,7 @@ paths:
               additionalProperties: false
       responses:
         '200':
-          description: The activity counter after it, here
+          description: The activity counter at this node after the change
           content:
             application/json:
               schema:
@@ -513,7 +511,7 @@ paths:
       parameters:
       - name: prefix
         in: query
-        description: What the names begin with
+        description: The prefix of the names
         schema:
           type: string
           maxLength: 200
@@ -562,7 +560,7 @@ paths:
           maxLength: 200
       responses:
         '200':
-          description: The counter as it is here
+          description: The counter at this node
           content:
             application/json:
               schema:
@@ -604,7 +602,7 @@ paths:
           maxLength: 200
       - $ref: '#/components/parameters/nodes'
       requestBody:
-        description: 'Left out: 1.'
+        description: 'Default: 1.'
         required: false
         content:
           application/json:
@@ -612,7 +610,7 @@ paths:
               $ref: '#/components/schemas/By'
       responses:
         '200':
-          description: The counter after it, here
+          description: The counter at this node after the change
           content:
             application/json:
               schema:
@@ -648,7 +646,7 @@ paths:
       operationId: decrement
       tags:
       - counters
-      summary: Take away from a counter
+      summary: Subtract from a counter
       parameters:
       - name: name
         in: path
@@ -660,7 +658,7 @@ paths:
           maxLength: 200
       - $ref: '#/components/parameters/nodes'
       requestBody:
-        description: 'Left out: 1.'
+        description: 'Default: 1.'
         required: false
         content:
           application/json:
@@ -668,7 +666,7 @@ paths:
               $ref: '#/components/schemas/By'
       responses:
         '200':
-          description: The counter after it, here
+          description: The counter at this node after the change
           content:
             application/json:
               schema:
@@ -705,8 +703,8 @@ paths:
       tags:
       - batch
       summary: Write many things in one request
-      description: 'Each line is one write. It is answered as the same write alone would be, in the same order. If a line is no write, the whole
-        request is refused and nothing is written. With an Idempotency-Key the lines are appends alone, all are written or none, and once.'
+      description: 'Each line is one write. It is answered as the same write alone would be, in the same order. If a line is not a write, the whole
+        request is refused and nothing is written. With an Idempotency-Key all lines must be appends. The node writes all of them once or writes none.'
       parameters:
       - $ref: '#/components/parameters/idempotencyKey'
       - name: atomic
@@ -734,7 +732,7 @@ paths:
                   {"op":"delete","name":"old"}
       responses:
         '200':
-          description: What became of each line
+          description: The result of each line
           content:
             application/json:
               schema:
@@ -776,7 +774,7 @@ paths:
       parameters:
       - name: prefix
         in: query
-        description: What the names begin with
+        description: The prefix of the names
         schema:
           type: string
           maxLength: 200
@@ -824,7 +822,7 @@ paths:
           maxLength: 200
       responses:
         '200':
-          description: The maximum as it is here
+          description: The maximum at this node
           content:
             application/json:
               schema:
@@ -872,7 +870,7 @@ paths:
               $ref: '#/components/schemas/Raise'
       responses:
         '200':
-          description: The maximum after it, here
+          description: The maximum at this node after the change
           content:
             application/json:
               schema:
@@ -910,7 +908,7 @@ paths:
       parameters:
       - name: prefix
         in: query
-        description: What the names begin with
+        description: The prefix of the names
         schema:
           type: string
           maxLength: 200
@@ -999,7 +997,7 @@ paths:
               schema:
                 type: string
         '304':
-          description: It still has the stamp that was named
+          description: The register still has the given stamp
           headers:
             ETag:
               description: The stamp of the write, in double quotes
@@ -1061,7 +1059,7 @@ paths:
           type: string
       - $ref: '#/components/parameters/nodes'
       requestBody:
-        description: 'Any bytes, with their media type (left out: application/octet-stream).'
+        description: 'Any bytes, with their media type (default: application/octet-stream).'
         required: false
         content:
           '*/*':
@@ -1193,8 +1191,7 @@ paths:
       tags:
       - checkpoints
       summary: Open a checkpoint
-      description: The other nodes learn of it by gossip. Nobody coordinates it; each node may die at any moment. With
-        1,000 that callers opened, collecting or kept, there is room for no other until some are ended or removed (507, `limit-reached`).
+      description: The other nodes learn of it by gossip. Nobody coordinates it; each node may die at any moment. Callers can have 1,000 checkpoints, collecting or kept. Further ones are refused until some are ended or removed (507, `limit-reached`).
       requestBody:
         required: false
         content:
@@ -1203,7 +1200,7 @@ paths:
               $ref: '#/components/schemas/CheckpointOpening'
       responses:
         '200':
-          description: One of this id is open with the same contents; how it stands
+          description: A checkpoint with this id and the same contents is already open. The body shows its status
           content:
             application/json:
               schema:
@@ -1260,7 +1257,7 @@ paths:
       parameters:
       - name: status
         in: query
-        description: Only those that stand so
+        description: Only checkpoints with this status
         schema:
           $ref: '#/components/schemas/CheckpointStatus'
       - $ref: '#/components/parameters/limit'
@@ -1298,7 +1295,7 @@ paths:
       summary: The checkpoint that became complete last
       responses:
         '200':
-          description: As it is here
+          description: The checkpoint at this node
           content:
             application/json:
               schema:
@@ -1328,10 +1325,10 @@ paths:
       operationId: getCheckpointPolicy
       tags:
       - checkpoints
-      summary: When checkpoints are opened by themselves, and how long they are kept
+      summary: When checkpoints are opened automatically, and how long they are kept
       responses:
         '200':
-          description: What is in force
+          description: The current policy
           content:
             application/json:
               schema:
@@ -1370,7 +1367,7 @@ paths:
               $ref: '#/components/schemas/CheckpointPolicyChange'
       responses:
         '200':
-          description: What is in force after it, here
+          description: The current policy at this node after the change
           content:
             application/json:
               schema:
@@ -1409,7 +1406,7 @@ paths:
           $ref: '#/components/schemas/CheckpointId'
       responses:
         '200':
-          description: As it is here
+          description: The checkpoint at this node
           content:
             application/json:
               schema:
@@ -1486,7 +1483,7 @@ paths:
         schema:
           $ref: '#/components/schemas/CheckpointId'
       requestBody:
-        description: None; an empty object is none.
+        description: None; an empty object counts as no body.
         required: false
         content:
           application/json:
@@ -1495,7 +1492,7 @@ paths:
               additionalProperties: false
       responses:
         '200':
-          description: What it has shown
+          description: The result of the verification
           content:
             application/json:
               schema:
@@ -1530,7 +1527,7 @@ paths:
       tags:
       - checkpoints
       summary: Submit the state of an expected node
-      description: 'To any node. The same once more is answered as the first time; another state of that node
+      description: 'Send the state to any node. Repeating the request gives the same answer; another state of that node
         is a conflict.'
       parameters:
       - name: id
@@ -1632,7 +1629,7 @@ paths:
         example: bytes=0-65535
       - name: If-Range
         in: header
-        description: 'The root in double quotes: if the state has another one, Range is passed over'
+        description: 'The root in double quotes: if the state has another one, Range is ignored'
         schema:
           type: string
       - name: If-Match
@@ -1664,7 +1661,7 @@ paths:
                 enum:
                 - bytes
             Parley-Origin:
-              description: The node that took it in
+              description: The node that accepted the state
               schema:
                 $ref: '#/components/schemas/Origin'
             Parley-Timestamp:
@@ -1703,7 +1700,7 @@ paths:
                 enum:
                 - bytes
             Parley-Origin:
-              description: The node that took it in
+              description: The node that accepted the state
               schema:
                 $ref: '#/components/schemas/Origin'
             Parley-Timestamp:
@@ -1721,7 +1718,7 @@ paths:
                 enum:
                 - sandbox
         '304':
-          description: It still has the root that was named
+          description: The state still has the given root
           headers:
             ETag:
               description: The root of the state, in double quotes
@@ -1733,7 +1730,7 @@ paths:
                 enum:
                 - bytes
             Parley-Origin:
-              description: The node that took it in
+              description: The node that accepted the state
               schema:
                 $ref: '#/components/schemas/Origin'
             Parley-Timestamp:
@@ -1860,7 +1857,7 @@ paths:
       summary: Read the whole store again and compare it with the roots
       description: Waits up to ten minutes; a second call joins the first.
       requestBody:
-        description: None; an empty object is none.
+        description: None; an empty object counts as no body.
         required: false
         content:
           application/json:
@@ -1869,7 +1866,7 @@ paths:
               additionalProperties: false
       responses:
         '200':
-          description: What it has shown
+          description: The result of the verification
           content:
             application/json:
               schema:
@@ -1903,10 +1900,10 @@ paths:
       description: >-
         For a node whose clock was wrong while nobody could tell, and is right again. Versions,
         sequences and values stay. Each peer is asked what it has, and this node sends nothing
-        meanwhile, 10 s at the most. Refused unless each is live and answers, or is removed, and has
+        meanwhile, 10 s at the most. The call is refused unless each peer is live and answers, or is removed, and has
         none of these cells. Reads all of this node's own log; writes wait meanwhile.
       requestBody:
-        description: None; an empty object is none.
+        description: None; an empty object counts as no body.
         required: false
         content:
           application/json:
@@ -1956,7 +1953,7 @@ paths:
       operationId: status
       tags:
       - operations
-      summary: How this node is, and why it is not ready
+      summary: The status of this node, and why it is not ready
       responses:
         '200':
           description: Its status
@@ -1990,7 +1987,7 @@ paths:
       summary: All nodes as this one sees them, and what each has
       responses:
         '200':
-          description: One look
+          description: The current view of the cluster
           content:
             application/json:
               schema:
@@ -2022,7 +2019,7 @@ paths:
       parameters:
       - name: after
         in: query
-        description: The next of an earlier answer, for what came since
+        description: The next of an earlier answer, to get only newer values
         schema:
           type: string
           pattern: '^[0-9]{1,18}$'
@@ -2162,8 +2159,8 @@ paths:
       operationId: putUser
       tags:
       - users
-      summary: Make a user, or change one
-      description: A new user needs both fields; of an existing one what is left out stays.
+      summary: Create a user, or change one
+      description: A new user needs both fields. An existing user keeps the fields that you omit.
       parameters:
       - name: name
         in: path
@@ -2217,7 +2214,7 @@ paths:
       operationId: removeUser
       tags:
       - users
-      summary: Remove a user; it is out at once
+      summary: Remove a user; access ends at once
       parameters:
       - name: name
         in: path
@@ -2370,7 +2367,7 @@ paths:
         schema:
           $ref: '#/components/schemas/NodeId'
       requestBody:
-        description: None; an empty object is none.
+        description: None; an empty object counts as no body.
         required: false
         content:
           application/json:
@@ -2453,7 +2450,7 @@ paths:
       summary: Settings and statistics
       responses:
         '200':
-          description: As of now
+          description: The current values
           content:
             application/json:
               schema:
@@ -2480,7 +2477,7 @@ paths:
       operationId: changeGossip
       tags:
       - gossip
-      summary: Change settings, at once and for good
+      summary: Change settings, immediately and permanently
       requestBody:
         required: true
         content:
@@ -2492,7 +2489,7 @@ paths:
               $ref: '#/components/schemas/GossipChange'
       responses:
         '200':
-          description: As of now
+          description: The current values
           content:
             application/json:
               schema:
@@ -2524,7 +2521,7 @@ paths:
       - gossip
       summary: Run one round now, also when paused
       requestBody:
-        description: None; an empty object is none.
+        description: None; an empty object counts as no body.
         required: false
         content:
           application/json:
@@ -2533,7 +2530,7 @@ paths:
               additionalProperties: false
       responses:
         '200':
-          description: After it was begun
+          description: The round has started
           content:
             application/json:
               schema:
@@ -2566,7 +2563,7 @@ paths:
       summary: The figures of this node at a glance
       responses:
         '200':
-          description: As of now
+          description: The current values
           content:
             application/json:
               schema:
@@ -2630,7 +2627,7 @@ components:
           $ref: '#/components/schemas/NodeId'
         origin:
           type: string
-          description: Under which it writes
+          description: The origin under which this node writes
         ready:
           type: boolean
           description: What /health/ready says
@@ -2666,7 +2663,7 @@ components:
           description: 'When something was last heard from it; absent: never'
         ready:
           type: boolean
-          description: 'What it said itself; absent, as all that follows down to stateDigest: nothing yet'
+          description: 'Whether the node reports that it is ready. This field and the following ones down to stateDigest are absent until it reports'
         problem:
           type: string
           description: Why it is not ready; the first reason
@@ -2678,7 +2675,7 @@ components:
         writes:
           type: integer
           format: int64
-          description: Writes that it took lately, each second
+          description: Recent writes per second
         queued:
           type: integer
           format: int64
@@ -2688,10 +2685,10 @@ components:
         lacks:
           type: integer
           format: int64
-          description: Versions that were here and that it did not have when it last said so; of the node that answers, those that a live peer has. 0 if it is not live
+          description: How many versions of the answering node this node lacked at its last report. For the answering node itself, how many versions of a live peer it lacks. 0 if it is not live
         behind:
           type: string
-          description: For how long at most it had lacked them, an ISO 8601 duration
+          description: The longest time that it had lacked these versions, an ISO 8601 duration
         versions:
           type: array
           description: What it has of each of the origins, in their order
@@ -2706,7 +2703,7 @@ components:
           $ref: '#/components/schemas/NodeId'
         warnings:
           type: array
-          description: What is to be looked at though the node that answers is ready, a sentence each; as in /status
+          description: What needs attention although the node that answers is ready, a sentence each; as in /status
           items:
             type: string
         nodes:
@@ -2715,7 +2712,7 @@ components:
             $ref: '#/components/schemas/ClusterNode'
         origins:
           type: array
-          description: Those that were written to last
+          description: The most recently written origins
           items:
             type: object
             required: [origin, node, version]
@@ -2727,10 +2724,10 @@ components:
               version:
                 type: integer
                 format: int64
-                description: What is here
+                description: The version at this node
         otherOrigins:
           type: integer
-          description: How many more there are
+          description: How many origins are not listed
     History:
       type: object
       required: [step, time, writes, answerMedian, answerP99, commitMedian, commitP99, convergenceMedian, convergenceP99, sent, sentBytes, received, receivedBytes, refused]
@@ -2749,7 +2746,7 @@ components:
           description: 'Pass it as after; absent: there is nothing new yet'
         writes:
           type: array
-          description: Local writes, each second. Of those of one batch to one name, one counts.
+          description: Local writes per second. Writes to the same name in one batch count once.
           items:
             type: number
             nullable: true
@@ -2791,7 +2788,7 @@ components:
             nullable: true
         sent:
           type: array
-          description: Messages sent, each second
+          description: Messages sent per second
           items:
             type: number
             nullable: true
@@ -2803,7 +2800,7 @@ components:
             nullable: true
         received:
           type: array
-          description: Messages received, each second
+          description: Messages received per second
           items:
             type: number
             nullable: true
@@ -2815,7 +2812,7 @@ components:
             nullable: true
         refused:
           type: array
-          description: Messages refused or dropped, each second
+          description: Messages refused or dropped per second
           items:
             type: number
             nullable: true
@@ -2892,14 +2889,14 @@ components:
           description: 'Absent: nobody knows'
         from:
           type: string
-          description: The address; behind a proxy of ours that which it names
+          description: The address; behind a trusted proxy it is the forwarded address
         method:
           type: string
         path:
           type: string
         status:
           type: integer
-          description: Of the answer
+          description: The HTTP status of the answer
         times:
           type: integer
           format: int64
@@ -3115,10 +3112,10 @@ components:
             $ref: '#/components/schemas/Entry'
         next:
           type: string
-          description: The cursor behind the last item
+          description: The cursor after the last item
         more:
           type: boolean
-          description: Whether this node has more behind `next` now
+          description: Whether this node has more entries after `next` now
       required:
       - items
       - next
@@ -3196,7 +3193,7 @@ components:
           type: string
           minLength: 1
           maxLength: 200
-          description: Of all but `append`
+          description: For all operations except `append`
         json: {}
         text:
           type: string
@@ -3205,12 +3202,12 @@ components:
           format: byte
         mediaType:
           type: string
-          description: 'Left out: application/json, text/plain;charset=utf-8 or application/octet-stream'
+          description: 'Default: application/json, text/plain;charset=utf-8 or application/octet-stream'
         key:
           type: string
           minLength: 1
           maxLength: 255
-          description: Of `append`, as the header Idempotency-Key
+          description: For `append`, as the header Idempotency-Key
         by:
           type: integer
           format: int64
@@ -3219,13 +3216,13 @@ components:
         value:
           type: integer
           format: int64
-          description: Of `raise`
+          description: For `raise`
         ifMatch:
           type: string
-          description: Of `put` and `delete`, a stamp or `*`
+          description: For `put` and `delete`, a stamp or `*`
         ifNoneMatch:
           type: string
-          description: Of `put` and `delete`, a stamp or `*`
+          description: For `put` and `delete`, a stamp or `*`
       required: [op]
     BatchAnswers:
       type: object
@@ -3237,7 +3234,7 @@ components:
             properties:
               status:
                 type: integer
-                description: That of the same write alone
+                description: The status that this write would get as a single request
               body:
                 type: object
                 description: Its answer, or its problem. Of a counter only `name` and `value`
@@ -3319,7 +3316,7 @@ components:
     CheckpointStatus:
       type: string
       description: |
-        `collecting`: some nodes are missing, and there is time. `complete`: all are in. `expired`: the deadline has passed and some are missing; one that was in in time may still become known. `aborted`: given up. `conflicted`: what two sides accepted contradicts, as `conflicts` says. All nodes that have heard the same say the same.
+        `collecting`: some nodes are missing, and there is time. `complete`: all nodes have submitted. `expired`: the deadline has passed and some are missing; a state that was submitted in time may still arrive. `aborted`: given up. `conflicted`: two sides accepted contradicting values, as `conflicts` says. All nodes that have the same information report the same status.
       enum:
       - collecting
       - complete
@@ -3330,12 +3327,12 @@ components:
       type: object
       properties:
         id:
-          description: 'Left out: a fresh one'
+          description: 'Default: a fresh one'
           allOf:
           - $ref: '#/components/schemas/CheckpointId'
         expectedNodes:
           type: array
-          description: 'Who must submit. Left out: this node, and its peers that are not removed and have ever said something'
+          description: 'Who must submit. Default: this node, and its peers that are not removed and have sent at least one message'
           minItems: 1
           maxItems: 1024
           uniqueItems: true
@@ -3343,7 +3340,7 @@ components:
             $ref: '#/components/schemas/NodeId'
         timeout:
           type: string
-          description: 'How long states are taken in: ISO 8601 duration, PT0.1S to PT168H. Left out: that of the policy'
+          description: 'How long states are accepted: ISO 8601 duration, PT0.1S to PT168H. Default: that of the policy'
           format: duration
         automatic:
           type: boolean
@@ -3364,7 +3361,7 @@ components:
         deadline:
           $ref: '#/components/schemas/Time'
         completed:
-          description: Of a complete one
+          description: Only for a complete checkpoint
           allOf:
           - $ref: '#/components/schemas/Time'
         expectedNodes:
@@ -3377,7 +3374,7 @@ components:
             $ref: '#/components/schemas/NodeId'
         nodes:
           type: object
-          description: What each node that is in has submitted
+          description: What each node has submitted so far
           additionalProperties:
             type: object
             properties:
@@ -3392,7 +3389,7 @@ components:
               submitted:
                 $ref: '#/components/schemas/Time'
               by:
-                description: The node that took it in
+                description: The node that accepted the state
                 allOf:
                 - $ref: '#/components/schemas/Origin'
             required:
@@ -3402,20 +3399,20 @@ components:
             - submitted
             - by
         combinedRoot:
-          description: Of a complete one
+          description: Only for a complete checkpoint
           allOf:
           - $ref: '#/components/schemas/Hash'
         minLogicalTime:
-          description: Of a complete one
+          description: Only for a complete checkpoint
           allOf:
           - $ref: '#/components/schemas/Exact'
         maxLogicalTime:
-          description: Of a complete one
+          description: Only for a complete checkpoint
           allOf:
           - $ref: '#/components/schemas/Exact'
         conflicts:
           type: array
-          description: Of a conflicted one, each with both sides
+          description: The conflicts of a conflicted checkpoint, each with both sides
           items:
             type: string
       required:
@@ -3462,7 +3459,7 @@ components:
           description: Chunks that were read
         mismatches:
           type: array
-          description: What does not match, each with what was got and what is wanted
+          description: What does not match, each with the actual and the expected value
           items:
             type: string
       required:
@@ -3485,7 +3482,7 @@ components:
           type: integer
           minimum: 1
           maximum: 100
-      description: What is left out stays; at least one is given
+      description: Omitted fields keep their values. Give at least one field
       additionalProperties: false
     CheckpointPolicy:
       type: object
@@ -3497,7 +3494,7 @@ components:
           nullable: true
         timeout:
           type: string
-          description: How long states are taken in, where an opening does not say it
+          description: How long states are accepted, where an opening does not say it
           format: duration
         retain:
           type: integer
@@ -3740,7 +3737,7 @@ components:
           example: 3
         duplicate:
           type: boolean
-          description: 'Several members bear its id; absent: one does'
+          description: 'Several members use its id; absent: one does'
         forks:
           type: array
           description: 'Forks, where the peer has another history than this node; absent: none'
@@ -3764,7 +3761,7 @@ components:
                 description: The hash at the peer
         clock:
           type: object
-          description: How its clock stands to the time that this node goes by
+          description: How the clock of the peer compares with the time that this node uses
           properties:
             agrees:
               type: boolean
@@ -3779,7 +3776,7 @@ components:
             refusedAhead:
               type: string
               description: >-
-                How far ahead the timestamps are of what it wrote and this node leaves out. Absent:
+                How far ahead the peer stamped the writes that this node leaves out. Absent:
                 nothing is left out
           required:
           - agrees
@@ -3820,10 +3817,10 @@ components:
           type: boolean
         splitFrom:
           type: array
-          description: Nodes from which this one takes nothing, as if the network were split; for trying. It ends after ten minutes, and with a restart
+          description: Nodes that this node ignores, as if the network were split; for testing. It ends after ten minutes, and with a restart
           items:
             $ref: '#/components/schemas/NodeId'
-      description: What is left out stays; at least one is given
+      description: Omitted fields keep their values. Give at least one field
       additionalProperties: false
     Gossip:
       type: object
@@ -3872,7 +3869,7 @@ components:
             held:
               type: integer
               format: int64
-              description: Pushes that wait for what they build on
+              description: Pushes that wait for their causes
             refused:
               type: object
               description: Messages that the protocol refused, by reason
@@ -3959,7 +3956,7 @@ components:
             completed:
               type: integer
               format: int64
-              description: All that ever became complete
+              description: How many checkpoints have ever completed
             failedVerifications:
               type: integer
               format: int64
@@ -3969,7 +3966,7 @@ components:
             averageStateBytes:
               type: integer
               format: int64
-              description: Over the states of all that ever became complete
+              description: The average state size over all checkpoints that have ever completed
           required:
           - completed
           - failedVerifications
@@ -3988,10 +3985,10 @@ components:
       type: http
       scheme: bearer
       bearerFormat: JWT
-      description: A token of the issuer that this node is told to believe
+      description: A token of the issuer that this node is configured to trust
   responses:
     Unauthenticated:
-      description: '`unauthenticated`: there are no credentials, or they are not right. WWW-Authenticate says what is taken.'
+      description: '`unauthenticated`: there are no credentials, or they are not right. WWW-Authenticate lists the accepted schemes.'
       headers:
         WWW-Authenticate:
           schema:
@@ -4001,21 +3998,21 @@ components:
           schema:
             $ref: '#/components/schemas/Problem'
     Forbidden:
-      description: '`forbidden`: no role of the caller allows this call; the one that does is named. `tls-required`: the connection
+      description: '`forbidden`: no role of the caller allows this call. The answer names the required role. `tls-required`: the connection
         is neither encrypted nor of this machine or a proxy.'
       content:
         application/problem+json:
           schema:
             $ref: '#/components/schemas/Problem'
     Misdirected:
-      description: '`misdirected`: Host is none of this server''s names.'
+      description: '`misdirected`: Host is not one of this server''s names.'
       content:
         application/problem+json:
           schema:
             $ref: '#/components/schemas/Problem'
     TooManyRequests:
       description: '`too-many-requests`: too many passwords were wrong before, and this one was not checked; or the caller has
-        more calls open, or has made more in a second, than one may. Retry-After says when to try again.'
+        more calls open, or has made more in a second, than the limit allows. Retry-After says when to try again.'
       headers:
         Retry-After:
           description: Seconds
@@ -4026,8 +4023,7 @@ components:
           schema:
             $ref: '#/components/schemas/Problem'
     LimitReached:
-      description: '`limit-reached`: as much is stored as may be; the limit, what there is, and the setting are named. What exists
-        can still be replaced and deleted, and what other nodes accept comes in all the same.'
+      description: '`limit-reached`: a storage limit is reached. The answer names the limit, the current use and the setting. You can still replace and delete existing data, and writes from other nodes still arrive.'
       content:
         application/problem+json:
           schema:
@@ -4041,7 +4037,7 @@ components:
             $ref: '#/components/schemas/Problem'
     NotFound:
       description: '`unknown-name`: nothing of this name is known at this node. `node-not-registered`: the node
-        is not a peer here, not one that the checkpoint expects, or not in yet. `no-such-path`.'
+        is not a peer here, not one that the checkpoint expects, or has not submitted yet. `no-such-path`.'
       content:
         application/problem+json:
           schema:
@@ -4054,7 +4050,7 @@ components:
             $ref: '#/components/schemas/Problem'
     Conflict:
       description: '`merge-conflict`: the Idempotency-Key was used for another request, a sum would leave its range,
-        Parley keeps this counter or register itself, or the checkpoint or state of this name is another one already.
+        Parley keeps this counter or register itself, or a different checkpoint or state already has this name.
         `stale-state`: the checkpoint is not open any more, or not complete yet, or the logical time is behind that
         of the node''s last complete one.'
       content:
@@ -4131,7 +4127,7 @@ components:
     limit:
       name: limit
       in: query
-      description: At most so many items; fewer where they are large
+      description: The maximum number of items; fewer where they are large
       schema:
         type: integer
         minimum: 1
@@ -4140,14 +4136,14 @@ components:
     after:
       name: after
       in: query
-      description: '`next` of the answer before; left out: from the beginning'
+      description: '`next` of the answer before; default: from the beginning'
       schema:
         type: string
     nodes:
       name: Parley-Nodes
       in: header
-      description: 'On how many nodes the write is to be before it is answered: a number, `majority` or `all`. After 10 s, or as long as `Prefer: wait=` says, up to 25,
-        the answer is 202, and this header of it names the nodes that have it'
+      description: 'How many nodes must have the write before it is answered: a number, `majority` or `all`. After 10 s, or as long as `Prefer: wait=` says, up to 25,
+        the answer is 202, and the same header in the answer names the nodes that have it'
       schema:
         type: string
         pattern: ^([1-9][0-9]{0,3}|majority|all)$
