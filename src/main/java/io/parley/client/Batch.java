@@ -8,7 +8,8 @@ import java.util.Optional;
 /**
  * Writes that go to a node in one request.
  *
- * @param key the idempotency key of the whole batch; if empty, each line decides whether it may be retried
+ * @param key the idempotency key of the whole batch; if empty, each line decides whether it may be
+ *     retried
  */
 record Batch(List<Line> lines, Optional<String> key) {
   boolean isEmpty() {

@@ -51,7 +51,9 @@ public final class Counter {
   }
 
   /**
-   * Reports the current value, if the counter exists, and then its changes. It may skip changes, but never the latest. Callbacks of one {@link Parley} run one at a time, so they must not block. After a node fails, the value may briefly be an older one.
+   * Reports the current value, if the counter exists, and then its changes. It may skip changes,
+   * but never the latest. Callbacks of one {@link Parley} run one at a time, so they must not
+   * block. After a node fails, the value may briefly be an older one.
    */
   public Watch watch(Consumer<BigInteger> listener) {
     return nodes

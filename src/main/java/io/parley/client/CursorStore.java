@@ -3,7 +3,9 @@ package io.parley.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores a consumer's position. If the store shares a transaction with the application's work, each entry takes effect exactly once, even after a crash. {@link DatabaseCursors} does this for applications on a server.
+ * Stores a consumer's position. If the store shares a transaction with the application's work, each
+ * entry takes effect exactly once, even after a crash. {@link DatabaseCursors} does this for
+ * applications on a server.
  */
 public interface CursorStore {
   /** The cursor that was stored last; empty at first. */
@@ -13,7 +15,8 @@ public interface CursorStore {
    * Does the work and stores the cursor atomically. Exceptions from the work propagate.
    *
    * @param cursor up to a few thousand characters if very many nodes have written
-   * @throws OvertakenException if another consumer has advanced the cursor; the caller then loads the cursor again
+   * @throws OvertakenException if another consumer has advanced the cursor; the caller then loads
+   *     the cursor again
    */
   void advance(String cursor, Runnable work);
 

@@ -24,11 +24,14 @@ import org.jspecify.annotations.Nullable;
  *   consumer VARCHAR(200) PRIMARY KEY, changes BIGINT NOT NULL, reached TEXT NOT NULL)
  * }</pre>
  *
- * <p>If an application runs on several servers, each may have a consumer of the same name. When several are at the same position, one does the work and the others continue after it. Each instance serves one consumer at a time.
+ * <p>If an application runs on several servers, each may have a consumer of the same name. When
+ * several are at the same position, one does the work and the others continue after it. Each
+ * instance serves one consumer at a time.
  */
 public final class DatabaseCursors implements CursorStore {
   /**
-   * Prefixes of the SQL states that mean another transaction came first: it inserted the same row, changed it, or locked it for too long.
+   * Prefixes of the SQL states that mean another transaction came first: it inserted the same row,
+   * changed it, or locked it for too long.
    */
   private static final List<String> OTHER_FIRST = List.of("23505", "23000", "40", "55P03", "HYT00");
 

@@ -6,7 +6,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the data of server-sent events, one event at a time. It requests the next line only after the last event was handled.
+ * Reads the data of server-sent events, one event at a time. It requests the next line only after
+ * the last event was handled.
  *
  * @see <a href="https://html.spec.whatwg.org/multipage/server-sent-events.html">the format</a>
  */

@@ -28,7 +28,9 @@ public final class EventLog {
   }
 
   /**
-   * Appends with the application's own idempotency key, 1 to 200 printable ASCII characters. For a day, the same node gives the first answer to any append with this key, even after this process has ended. Other nodes do not know the key.
+   * Appends with the application's own idempotency key, 1 to 200 printable ASCII characters. For a
+   * day, the same node gives the first answer to any append with this key, even after this process
+   * has ended. Other nodes do not know the key.
    */
   public <T> CompletableFuture<Appended> appendAsync(T value, Codec<? super T> codec, String key) {
     return append(value, codec, ",\"key\":" + Json.quoted(key), Line.Repetition.OWN_KEY);
@@ -57,7 +59,8 @@ public final class EventLog {
   }
 
   /**
-   * Reads a page of one node's feed. Each entry comes once, after all entries that its writer had seen.
+   * Reads a page of one node's feed. Each entry comes once, after all entries that its writer had
+   * seen.
    *
    * @param cursor {@link Page#next} of the page before, from any node; empty: the beginning
    * @param max entries, 1 to 1,000

@@ -8,7 +8,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks whether a node takes new calls. A node is down once it fails or stays silent during a call. It is then probed, with pauses, until it reports that it is ready. Thread-safe.
+ * Tracks whether a node takes new calls. A node is down once it fails or stays silent during a
+ * call. It is then probed, with pauses, until it reports that it is ready. Thread-safe.
  */
 final class Health {
   /** Returned instead of a generation when no request may start. */

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Parses the answers of nodes one level at a time (RFC 8259). Nested values stay as raw text. Nodes send well-formed JSON; other input may cause any unchecked exception.
+ * Parses the answers of nodes one level at a time (RFC 8259). Nested values stay as raw text. Nodes
+ * send well-formed JSON; other input may cause any unchecked exception.
  */
 final class Json {
   private static final String ESCAPED = "\"\\/bfnrt";

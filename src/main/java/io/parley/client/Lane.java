@@ -16,7 +16,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends writes to one node. Writes that arrive during open requests wait for the next request. If the node fails, writes that it cannot have taken go to other nodes. Writes that it may have taken wait here, because only this node knows their outcome. Thread-safe.
+ * Sends writes to one node. Writes that arrive during open requests wait for the next request. If
+ * the node fails, writes that it cannot have taken go to other nodes. Writes that it may have taken
+ * wait here, because only this node knows their outcome. Thread-safe.
  */
 final class Lane {
   /** The node itself gives up on its database after 30 s, and says so. */
@@ -143,7 +145,8 @@ final class Lane {
   }
 
   /**
-   * Whether to wait for more writes from callers that just got their answers. One request costs the node as much as many writes within it.
+   * Whether to wait for more writes from callers that just got their answers. One request costs the
+   * node as much as many writes within it.
    */
   private boolean lingers() {
     if (queue.repeats()

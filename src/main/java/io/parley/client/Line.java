@@ -8,7 +8,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pending write: one line of a batch. It completes once, with the node's answer or a failure. Thread-safe.
+ * A pending write: one line of a batch. It completes once, with the node's answer or a failure.
+ * Thread-safe.
  */
 final class Line {
   /** How a node recognizes a retried write. */
@@ -105,7 +106,8 @@ final class Line {
   }
 
   /**
-   * Assigns the write to a node. Returns false if it has ended: a write reported as not taken must never be sent.
+   * Assigns the write to a node. Returns false if it has ended: a write reported as not taken must
+   * never be sent.
    */
   boolean sentTo(URI address) {
     node = address;

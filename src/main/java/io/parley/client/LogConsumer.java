@@ -5,7 +5,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Gives an application all entries of the log. Each entry comes after all entries that its writer had seen. If a node is down, the consumer continues at another. Only one thread may call {@link #run}.
+ * Gives an application all entries of the log. Each entry comes after all entries that its writer
+ * had seen. If a node is down, the consumer continues at another. Only one thread may call {@link
+ * #run}.
  */
 public final class LogConsumer implements Runnable, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(LogConsumer.class.getName());
@@ -32,7 +34,10 @@ public final class LogConsumer implements Runnable, AutoCloseable {
   }
 
   /**
-   * Consumes until it or its {@link Parley} is closed, or its thread is interrupted. It also ends if the handler or the store throws, or if a node refuses it, for example for an outdated password. The cursor is then before the entries that were not handled, and the consumer can run again.
+   * Consumes until it or its {@link Parley} is closed, or its thread is interrupted. It also ends
+   * if the handler or the store throws, or if a node refuses it, for example for an outdated
+   * password. The cursor is then before the entries that were not handled, and the consumer can run
+   * again.
    */
   @Override
   public void run() {

@@ -41,7 +41,8 @@ final class Members {
   }
 
   /**
-   * The bytes that a node shows as {@code json}, {@code text} or {@code base64}. They are as written, except that line breaks between JSON values become spaces.
+   * The bytes that a node shows as {@code json}, {@code text} or {@code base64}. They are as
+   * written, except that line breaks between JSON values become spaces.
    */
   byte[] payload() {
     if (has("base64")) {

@@ -8,7 +8,9 @@ import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 
 /**
- * Makes appends part of an application's transaction. Each append stays in a table of the application's database until a node has taken it. It reaches the log once, even if processes are killed. The application creates the table, using its database's type for large binary values:
+ * Makes appends part of an application's transaction. Each append stays in a table of the
+ * application's database until a node has taken it. It reaches the log once, even if processes are
+ * killed. The application creates the table, using its database's type for large binary values:
  *
  * <pre>{@code
  * CREATE TABLE parley_outbox (
@@ -17,8 +19,8 @@ import javax.sql.DataSource;
  * CREATE INDEX parley_outbox_node ON parley_outbox (node, written);
  * }</pre>
  *
- * <p>Any thread may call {@link #append}. One thread calls {@link #run}, and {@link #close} stops it. Each
- * server of the application may run its own outbox on the same table.
+ * <p>Any thread may call {@link #append}. One thread calls {@link #run}, and {@link #close} stops
+ * it. Each server of the application may run its own outbox on the same table.
  */
 public final class Outbox implements Runnable, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(Outbox.class.getName());
@@ -38,7 +40,8 @@ public final class Outbox implements Runnable, AutoCloseable {
   }
 
   /**
-   * Appends a value only if the calling thread's transaction commits. Without a transaction, appends at once.
+   * Appends a value only if the calling thread's transaction commits. Without a transaction,
+   * appends at once.
    *
    * @throws IllegalStateException if the database does not take it
    */
@@ -51,7 +54,10 @@ public final class Outbox implements Runnable, AutoCloseable {
   }
 
   /**
-   * Sends committed rows, roughly in write order. Runs until the outbox or its {@link Parley} is closed, or the thread is interrupted. Do not call it within a transaction. While a node is down, rows that it may have taken wait for it, and the rest go to the next node. A row that is too large for the nodes stays, with the reason in {@code refused}.
+   * Sends committed rows, roughly in write order. Runs until the outbox or its {@link Parley} is
+   * closed, or the thread is interrupted. Do not call it within a transaction. While a node is
+   * down, rows that it may have taken wait for it, and the rest go to the next node. A row that is
+   * too large for the nodes stays, with the reason in {@code refused}.
    */
   @Override
   public void run() {

@@ -122,7 +122,8 @@ final class OutboxSender {
   }
 
   /**
-   * Records each row's node before sending. After a crash, only that node knows whether it took the row.
+   * Records each row's node before sending. After a crash, only that node knows whether it took the
+   * row.
    */
   private boolean claim() throws SQLException {
     List<String> free = table.free(PAGE);

@@ -4,7 +4,8 @@ import java.net.URI;
 import java.util.List;
 
 /**
- * A client for a group of Parley nodes. It uses the first node listed, and the next while that one is down. Thread-safe; an application needs only one.
+ * A client for a group of Parley nodes. It uses the first node listed, and the next while that one
+ * is down. Thread-safe; an application needs only one.
  *
  * <pre>{@code
  * Parley parley = Parley.at(URI.create("https://n1:8443"), URI.create("https://n2:8443"))
@@ -14,7 +15,8 @@ import java.util.List;
  * parley.counter("visits").add(1);
  * }</pre>
  *
- * <p>Blocking methods have non-blocking forms whose names end in {@code Async}. Both fail with a {@link ParleyException} no later than {@link Connection#timeout}:
+ * <p>Blocking methods have non-blocking forms whose names end in {@code Async}. Both fail with a
+ * {@link ParleyException} no later than {@link Connection#timeout}:
  *
  * <ul>
  *   <li>{@link RefusedException}: the node refused the call; nothing has changed.
@@ -22,7 +24,9 @@ import java.util.List;
  *   <li>{@link UnconfirmedException}: a node got the write but did not confirm it.
  * </ul>
  *
- * <p>The client retries an append until its node answers. The entry is still stored only once, because it carries a key that the node remembers for a day. Other writes are retried only if the node certainly did not take them.
+ * <p>The client retries an append until its node answers. The entry is still stored only once,
+ * because it carries a key that the node remembers for a day. Other writes are retried only if the
+ * node certainly did not take them.
  */
 public final class Parley implements AutoCloseable {
   private final Nodes nodes;
@@ -32,7 +36,8 @@ public final class Parley implements AutoCloseable {
   }
 
   /**
-   * Starts building a client from node addresses such as {@code https://n1:8443}. List the nearest node first. The others are for failover.
+   * Starts building a client from node addresses such as {@code https://n1:8443}. List the nearest
+   * node first. The others are for failover.
    */
   public static Connection at(URI nearest, URI... others) {
     return new Connection(nearest, List.of(others));

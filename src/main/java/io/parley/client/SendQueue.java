@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The writes that wait for one node. Appends go in separate requests, so that one key covers a whole request. The node then looks up and stores one key instead of hundreds. Not thread-safe.
+ * The writes that wait for one node. Appends go in separate requests, so that one key covers a
+ * whole request. The node then looks up and stores one key instead of hundreds. Not thread-safe.
  */
 final class SendQueue {
   /** Beyond either limit, writes wait for the next request. */

@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Tracks the versions that answers have shown, so that later reads at other nodes show nothing older. Thread-safe.
+ * Tracks the versions that answers have shown, so that later reads at other nodes show nothing
+ * older. Thread-safe.
  */
 final class SessionCursor {
   static final String HEADER = "Parley-Cursor";

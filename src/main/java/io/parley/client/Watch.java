@@ -3,7 +3,8 @@ package io.parley.client;
 import java.util.function.Consumer;
 
 /**
- * Watches one value until closed. Closing returns at once. A running callback finishes, and no new one starts.
+ * Watches one value until closed. Closing returns at once. A running callback finishes, and no new
+ * one starts.
  */
 public final class Watch implements AutoCloseable {
   private final Watches all;

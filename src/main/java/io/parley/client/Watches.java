@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves all of an application's watches from one stream of one node. If the stream ends or goes silent, it starts over at another node. Unchanged values are not reported again. Thread-safe.
+ * Serves all of an application's watches from one stream of one node. If the stream ends or goes
+ * silent, it starts over at another node. Unchanged values are not reported again. Thread-safe.
  */
 final class Watches {
   private static final System.Logger LOG = System.getLogger(Watches.class.getName());

@@ -38,7 +38,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Converts {@code parley.proto} messages to core messages. A missing or out-of-bounds value throws {@link IllegalArgumentException}. A value that overflows a long throws {@link ArithmeticException}.
+ * Converts {@code parley.proto} messages to core messages. A missing or out-of-bounds value throws
+ * {@link IllegalArgumentException}. A value that overflows a long throws {@link
+ * ArithmeticException}.
  */
 final class Decoding {
   /** Leaves room for the cells of any honest sender, even one with different settings. */

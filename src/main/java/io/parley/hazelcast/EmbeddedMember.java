@@ -76,7 +76,8 @@ final class EmbeddedMember implements AutoCloseable {
   }
 
   /**
-   * Starts a member, or replaces one that has ended. Returns once it has joined the others or runs alone.
+   * Starts a member, or replaces one that has ended. Returns once it has joined the others or runs
+   * alone.
    *
    * @throws IllegalStateException if the port is taken, or the address is not this machine's
    */

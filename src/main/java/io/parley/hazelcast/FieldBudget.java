@@ -11,7 +11,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts a message's fields without keeping them. Two bytes can become a fifty-byte object, so a length limit does not bound the memory for parsing.
+ * Counts a message's fields without keeping them. Two bytes can become a fifty-byte object, so a
+ * length limit does not bound the memory for parsing.
  */
 final class FieldBudget {
   /** The most fields, including nested ones, in a cell, a summary or a delta without its cells. */

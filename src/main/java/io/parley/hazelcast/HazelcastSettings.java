@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The settings of a node's Hazelcast member. The cluster name and the message size limit must be the same on all nodes.
+ * The settings of a node's Hazelcast member. The cluster name and the message size limit must be
+ * the same on all nodes.
  *
  * @param nodeId this node's id; members tell it to one another
  * @param clusterName only members of one name find each other
- * @param bindAddress an IP address (or a host's name) of this machine; the member listens only there
+ * @param bindAddress an IP address (or a host's name) of this machine; the member listens only
+ *     there
  * @param port 1 to 65535
  * @param advertised host:port at which others reach this member, where that differs from the bind
  *     address (address translation, containers); empty: the same

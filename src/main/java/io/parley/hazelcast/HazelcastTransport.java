@@ -25,11 +25,13 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries messages over topics of an embedded Hazelcast member. Pushes use a shared topic. Other messages use one topic per node.
+ * Carries messages over topics of an embedded Hazelcast member. Pushes use a shared topic. Other
+ * messages use one topic per node.
  *
  * <p>Sending never blocks and never throws; one task at a time encodes and publishes what gossip
- * sends, and another what transfers send. Each received message is decoded, checked and put in the inbox of
- * its kind, for {@link #drain} and {@link #drainTransfers}. All queues are bounded; drops are counted by {@link DropReason}. Thread-safe.
+ * sends, and another what transfers send. Each received message is decoded, checked and put in the
+ * inbox of its kind, for {@link #drain} and {@link #drainTransfers}. All queues are bounded; drops
+ * are counted by {@link DropReason}. Thread-safe.
  */
 public final class HazelcastTransport implements Transport, TransferTransport, AutoCloseable {
   private static final Logger LOG = System.getLogger(HazelcastTransport.class.getName());
@@ -55,8 +57,8 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   /**
    * Creates the transport without starting it.
    *
-   * @param identity this node's credentials and trust; if null, anyone may connect and
-   *     nothing is encrypted
+   * @param identity this node's credentials and trust; if null, anyone may connect and nothing is
+   *     encrypted
    * @param executor runs the sending, two tasks at a time; not in the caller's thread
    * @param observer told of other nodes
    * @param wakeUp called, by a thread of Hazelcast, after a message was put in the inbox of gossip;
@@ -103,7 +105,9 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   }
 
   /**
-   * Starts the member. Returns once it has joined the others or runs alone. This takes seconds, or a minute if others accept connections but do not answer. Nothing is received before {@link #listen}.
+   * Starts the member. Returns once it has joined the others or runs alone. This takes seconds, or
+   * a minute if others accept connections but do not answer. Nothing is received before {@link
+   * #listen}.
    *
    * @throws IllegalStateException if the port is taken, the address is not this machine's, or the
    *     transport was started before; then nothing runs
@@ -206,7 +210,8 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   }
 
   /**
-   * The highest version that all other members speak, ignoring members that share none with this node.
+   * The highest version that all other members speak, ignoring members that share none with this
+   * node.
    */
   public int versionForAll() {
     return members.others().stream()
@@ -321,7 +326,8 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   }
 
   /**
-   * Takes the oldest received messages, up to {@code max} and a total weight of {@code bytes}. Always takes the first, whatever its weight.
+   * Takes the oldest received messages, up to {@code max} and a total weight of {@code bytes}.
+   * Always takes the first, whatever its weight.
    */
   public List<Message> drain(int max, long bytes) {
     return inbox.drain(max, bytes);
@@ -333,7 +339,8 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   }
 
   /**
-   * Starts the member again if it has ended without {@link #close}. Hazelcast ends a member that runs out of memory, or on another member's request. Returns at once. Call it periodically.
+   * Starts the member again if it has ended without {@link #close}. Hazelcast ends a member that
+   * runs out of memory, or on another member's request. Returns at once. Call it periodically.
    */
   public void revive() {
     keeper.revive();

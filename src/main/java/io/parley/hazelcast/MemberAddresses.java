@@ -14,7 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Gives Hazelcast the addresses of the other members. A name stands for all its addresses; Hazelcast itself would use only one. Names are resolved whenever Hazelcast looks for members: at the start, then every few seconds. Thread-safe.
+ * Gives Hazelcast the addresses of the other members. A name stands for all its addresses;
+ * Hazelcast itself would use only one. Names are resolved whenever Hazelcast looks for members: at
+ * the start, then every few seconds. Thread-safe.
  */
 final class MemberAddresses extends TcpIpConfig {
   private static final Logger LOG = System.getLogger(MemberAddresses.class.getName());

@@ -23,7 +23,8 @@ final class MemberConfig {
   static final String NODE_TOPIC = TOPICS + "node.";
 
   /**
-   * The heartbeat timeout. It outlasts the thread starvation of a starting server, yet keeps the queue for a frozen member small.
+   * The heartbeat timeout. It outlasts the thread starvation of a starting server, yet keeps the
+   * queue for a frozen member small.
    */
   static final Duration MAX_NO_HEARTBEAT = Duration.ofSeconds(20);
 
@@ -49,7 +50,8 @@ final class MemberConfig {
   private static final int EVENTS = 8192;
 
   /**
-   * Hazelcast waits up to this long for an answer to every 100,000th message. A frozen member must not delay messages to the others.
+   * Hazelcast waits up to this long for an answer to every 100,000th message. A frozen member must
+   * not delay messages to the others.
    */
   private static final Duration SYNC = Duration.ofMillis(250);
 

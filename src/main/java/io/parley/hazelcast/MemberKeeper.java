@@ -20,7 +20,8 @@ final class MemberKeeper implements AutoCloseable {
   private static final Logger LOG = System.getLogger(MemberKeeper.class.getName());
 
   /**
-   * How long closing waits for a restarting member, whose port another application may need. A start takes less if the other members answer.
+   * How long closing waits for a restarting member, whose port another application may need. A
+   * start takes less if the other members answer.
    */
   private static final Duration LATE_START = Duration.ofSeconds(10);
 

@@ -4,7 +4,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * Starts or stops a member in a short-lived thread. Hazelcast leaves a reference to the member in calling threads. A server thread would keep that reference after undeployment.
+ * Starts or stops a member in a short-lived thread. Hazelcast leaves a reference to the member in
+ * calling threads. A server thread would keep that reference after undeployment.
  */
 final class MemberThread {
   private MemberThread() {}

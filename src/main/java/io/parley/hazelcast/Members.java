@@ -14,7 +14,9 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Tracks which nodes are members and reports changes to an observer. It compares the whole membership each time. So it stays correct if events are reordered or missing, as when clusters merge. Thread-safe.
+ * Tracks which nodes are members and reports changes to an observer. It compares the whole
+ * membership each time. So it stays correct if events are reordered or missing, as when clusters
+ * merge. Thread-safe.
  */
 final class Members {
   /** The member's attribute that holds its node id. */

@@ -3,7 +3,8 @@ package io.parley.hazelcast;
 /**
  * Learns which nodes are members when the transport starts, and of every later change.
  *
- * <p>Called by one thread at a time, in the order of the changes. The thread is Hazelcast's or the one that starts the transport. Must not block. Exceptions are only logged.
+ * <p>Called by one thread at a time, in the order of the changes. The thread is Hazelcast's or the
+ * one that starts the transport. Must not block. Exceptions are only logged.
  */
 public interface MembershipObserver {
   /**

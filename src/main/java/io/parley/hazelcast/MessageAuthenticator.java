@@ -22,7 +22,8 @@ import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates the sender and the receiver of a message. Hazelcast lets any member publish under any name and replay messages. Only the two ends of a connection know its key. Thread-safe.
+ * Authenticates the sender and the receiver of a message. Hazelcast lets any member publish under
+ * any name and replay messages. Only the two ends of a connection know its key. Thread-safe.
  */
 final class MessageAuthenticator {
   private static final int TAG_BYTES = 16;
@@ -64,7 +65,9 @@ final class MessageAuthenticator {
   record Opened(String sender, byte[] envelope) {}
 
   /**
-   * Seals an envelope for these nodes. A node that is not connected gets no seal and drops the message. Each of a few connections to a node gets a seal, because two members may share an id by mistake and the older one must keep working.
+   * Seals an envelope for these nodes. A node that is not connected gets no seal and drops the
+   * message. Each of a few connections to a node gets a seal, because two members may share an id
+   * by mistake and the older one must keep working.
    */
   byte[] seal(Collection<String> receivers, byte[] envelope) {
     long number = numbers.incrementAndGet();
@@ -87,7 +90,8 @@ final class MessageAuthenticator {
   }
 
   /**
-   * Opens a received message. Returns null for a replay, or if it does not prove who sent it to this node.
+   * Opens a received message. Returns null for a replay, or if it does not prove who sent it to
+   * this node.
    *
    * @throws InvalidProtocolBufferException if it is not sealed at all
    */

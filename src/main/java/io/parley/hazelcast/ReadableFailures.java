@@ -4,7 +4,9 @@ import com.hazelcast.config.ClassFilter;
 import com.hazelcast.config.JavaSerializationFilterConfig;
 
 /**
- * The allowlist for Java deserialization: only the exceptions that members answer with. A caller waits in vain for an unreadable answer, so the list covers every failure of membership and topics.
+ * The allowlist for Java deserialization: only the exceptions that members answer with. A caller
+ * waits in vain for an unreadable answer, so the list covers every failure of membership and
+ * topics.
  */
 final class ReadableFailures {
   private ReadableFailures() {}

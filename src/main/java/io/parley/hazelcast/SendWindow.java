@@ -5,8 +5,8 @@ import java.util.Map;
 
 /**
  * How much was pushed to each member, or sent to it for a transfer, since it was last heard from.
- * Hazelcast's queue for a member is unbounded, and it detects a frozen member only
- * after {@link MemberConfig#MAX_NO_HEARTBEAT}. Thread-safe.
+ * Hazelcast's queue for a member is unbounded, and it detects a frozen member only after {@link
+ * MemberConfig#MAX_NO_HEARTBEAT}. Thread-safe.
  */
 final class SendWindow {
   /**

@@ -17,8 +17,8 @@ import java.io.IOException;
  * several threads.
  *
  * <p>Decoding trusts nothing: the length is checked first, then the version, then the number of
- * parts, and only then is memory spent on the message. Memory use is bounded by a small multiple
- * of the size limit.
+ * parts, and only then is memory spent on the message. Memory use is bounded by a small multiple of
+ * the size limit.
  */
 public final class WireCodec {
   /** Deeper than {@code parley.proto} nests; protects the stack. */
@@ -53,7 +53,8 @@ public final class WireCodec {
   }
 
   /**
-   * Encodes a message in at most {@link Message#weight} plus {@link Message#ENVELOPE_BYTES} bytes. Does not check the size limit.
+   * Encodes a message in at most {@link Message#weight} plus {@link Message#ENVELOPE_BYTES} bytes.
+   * Does not check the size limit.
    *
    * @param version a version that the receivers speak
    */

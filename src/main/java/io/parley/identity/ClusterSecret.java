@@ -8,7 +8,8 @@ import org.bouncycastle.crypto.params.HKDFParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secret that a cluster's nodes share. Anyone who connects can test guesses offline, so it must be long and random. Immutable, and never reveals its value.
+ * The secret that a cluster's nodes share. Anyone who connects can test guesses offline, so it must
+ * be long and random. Immutable, and never reveals its value.
  */
 public final class ClusterSecret {
   /** Fewer characters than this can be guessed. */

@@ -27,8 +27,8 @@ import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x500.style.IETFUtils;
 
 /**
- * This node's identity and trust on the member port. Uses TLS 1.3 (RFC 8446) with a certificate
- * on both sides, whose common name is the node's id. Thread-safe.
+ * This node's identity and trust on the member port. Uses TLS 1.3 (RFC 8446) with a certificate on
+ * both sides, whose common name is the node's id. Thread-safe.
  */
 public final class MemberIdentity {
   private static final Logger LOG = System.getLogger(MemberIdentity.class.getName());
@@ -108,7 +108,8 @@ public final class MemberIdentity {
   }
 
   /**
-   * Loads a changed secret, changed files or a renewed certificate. If that fails, logs the error and keeps the old credentials.
+   * Loads a changed secret, changed files or a renewed certificate. If that fails, logs the error
+   * and keeps the old credentials.
    *
    * @return whether the credentials changed
    */

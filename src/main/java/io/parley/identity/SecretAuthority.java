@@ -34,11 +34,13 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * The certificate authority that each node derives from the cluster's secret. All nodes get the same P-256 key, so signing a certificate proves knowledge of the secret.
+ * The certificate authority that each node derives from the cluster's secret. All nodes get the
+ * same P-256 key, so signing a certificate proves knowledge of the secret.
  */
 final class SecretAuthority {
   /**
-   * How long a certificate is valid before and after its creation. Finite, but longer than accidental clock skew between nodes.
+   * How long a certificate is valid before and after its creation. Finite, but longer than
+   * accidental clock skew between nodes.
    */
   static final Duration VALID = Duration.ofDays(7);
 

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A file with the cluster's secret on one line. During rotation it has two lines. The first secret signs this node's certificate, and both are trusted.
+ * A file with the cluster's secret on one line. During rotation it has two lines. The first secret
+ * signs this node's certificate, and both are trusted.
  */
 public final class SecretFile implements Supplier<List<ClusterSecret>> {
   /** While a secret is changed: the new one and the old one. */

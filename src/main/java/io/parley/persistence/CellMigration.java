@@ -33,7 +33,8 @@ import org.flywaydb.core.api.migration.JavaMigration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves entries and other cells into tables with one key, and recomputes all hashes, because the hashed form of a cell changed too. Every node computes the same hashes independently.
+ * Moves entries and other cells into tables with one key, and recomputes all hashes, because the
+ * hashed form of a cell changed too. Every node computes the same hashes independently.
  *
  * <p>It can run again after any failure. It commits by itself, because on a database whose DDL has
  * no transactions Flyway records success before it commits.

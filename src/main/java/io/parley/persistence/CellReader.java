@@ -58,7 +58,8 @@ final class CellReader {
   }
 
   /**
-   * A reader for later versions. All cells found may have been replaced since their sizes were read.
+   * A reader for later versions. All cells found may have been replaced since their sizes were
+   * read.
    */
   private CellReader behind(long version) {
     return new CellReader(em, origins, origin, number, version);

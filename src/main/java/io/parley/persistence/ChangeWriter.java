@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The statements of one transaction, and the state after its commit. Reads nothing to write
- * a row: all cells are new, and what they replace is removed.
+ * The statements of one transaction, and the state after its commit. Reads nothing to write a row:
+ * all cells are new, and what they replace is removed.
  */
 final class ChangeWriter {
   /** Keys in one statement: a list that databases and providers take without complaint. */

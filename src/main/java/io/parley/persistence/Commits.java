@@ -103,7 +103,8 @@ final class Commits {
   }
 
   /**
-   * Keeps the redo log short, and fails if the database lacks a commit. Call it every second, from any thread.
+   * Keeps the redo log short, and fails if the database lacks a commit. Call it every second, from
+   * any thread.
    */
   void relieve() {
     if (redo != null) {

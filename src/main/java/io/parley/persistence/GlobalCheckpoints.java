@@ -42,7 +42,8 @@ public final class GlobalCheckpoints {
   }
 
   /**
-   * Totals over all checkpoints ever completed here. A rewritten checkpoint counts once, with its latest values. It counts twice if it was removed in between.
+   * Totals over all checkpoints ever completed here. A rewritten checkpoint counts once, with its
+   * latest values. It counts twice if it was removed in between.
    */
   public CheckpointTotals totals() {
     return reads.read("the totals of checkpoints", GlobalCheckpoints::totals);

@@ -33,7 +33,8 @@ public final class IdempotentAnswers {
   }
 
   /**
-   * Deletes answers older than {@code createdMicros}, the oldest first. Only the writer may call it.
+   * Deletes answers older than {@code createdMicros}, the oldest first. Only the writer may call
+   * it.
    *
    * @param max the maximum count, to bound the transaction
    * @return how many; {@code max} means that there may be more

@@ -86,7 +86,8 @@ public final class JpaStore implements Store {
   /**
    * {@inheritDoc}
    *
-   * <p>Waits for transactions that still write what it reads. A commit whose answer was lost may still be running. Reading before it ends would cause a duplicate write.
+   * <p>Waits for transactions that still write what it reads. A commit whose answer was lost may
+   * still be running. Reading before it ends would cause a duplicate write.
    */
   @Override
   public Contents load() {

@@ -13,7 +13,8 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the entries of a page using only positions and sizes. It merges the origins' logs, which are each in order.
+ * Selects the entries of a page using only positions and sizes. It merges the origins' logs, which
+ * are each in order.
  */
 final class LogScan {
   /** Rows in an origin's first query. Small, because most origins have no more. */

@@ -31,7 +31,8 @@ final class LogSearch {
   }
 
   /**
-   * The first sequence with this timestamp or a later one; {@code size} if there is none. Searches from the end, where most readers are.
+   * The first sequence with this timestamp or a later one; {@code size} if there is none. Searches
+   * from the end, where most readers are.
    */
   long fromTimestamp(long timestamp, long size) {
     return first(sequence -> value(sequence, TIMESTAMP) >= timestamp, size - 1, size);
@@ -47,7 +48,8 @@ final class LogSearch {
   }
 
   /**
-   * The least number below {@code end} from which on {@code wanted} holds, else {@code end}. Uses exponential search from the guess, then binary search.
+   * The least number below {@code end} from which on {@code wanted} holds, else {@code end}. Uses
+   * exponential search from the guess, then binary search.
    */
   static long first(LongPredicate wanted, long guess, long end) {
     long low = 0;

@@ -25,7 +25,8 @@ public final class Migration {
   static final String TABLE = "parley_schema_history";
 
   /**
-   * The scripts, listed by name. Listing a folder through a class loader differs between servers, but lookup by name does not.
+   * The scripts, listed by name. Listing a folder through a class loader differs between servers,
+   * but lookup by name does not.
    */
   static final List<String> SCRIPTS =
       List.of(
@@ -71,7 +72,8 @@ public final class Migration {
   }
 
   /**
-   * Deletes a failed migration's record so that it runs again. Without transactional DDL, the failure would be permanent.
+   * Deletes a failed migration's record so that it runs again. Without transactional DDL, the
+   * failure would be permanent.
    */
   private static void forget(DataSource dataSource, MigrationInfo failed) {
     try (Connection connection = dataSource.getConnection();

@@ -6,7 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds names by prefix. H2, and PostgreSQL with the C locale, sort names by code units or bytes. Names with one prefix are then adjacent, so a range scan finds them. Any other collation needs a full scan. Thread-safe.
+ * Finds names by prefix. H2, and PostgreSQL with the C locale, sort names by code units or bytes.
+ * Names with one prefix are then adjacent, so a range scan finds them. Any other collation needs a
+ * full scan. Thread-safe.
  */
 final class NameOrder {
   /** The greatest unit of UTF-16, and the greatest character. */

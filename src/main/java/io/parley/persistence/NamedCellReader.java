@@ -22,7 +22,8 @@ import java.util.Optional;
  * Reads counters and registers for people. Safe for any thread; every method throws {@link
  * io.parley.replica.StoreException} when the database is unavailable or fails.
  *
- * <p>Names come in the database's own order, which its collation decides. So paging must continue on the same node. Results may include commits newer than the given state.
+ * <p>Names come in the database's own order, which its collation decides. So paging must continue
+ * on the same node. Results may include commits newer than the given state.
  */
 public final class NamedCellReader {
   /** The two counters that the log keeps itself; they come before all others. */
@@ -37,7 +38,8 @@ public final class NamedCellReader {
   private static final int MAX_DELETED = 2 * CHUNK;
 
   /**
-   * Selects only the content before the value: the name, the media type and some headers. Each UTF-16 unit takes at most 3 bytes. Native SQL, because JPQL has no substring for bytes.
+   * Selects only the content before the value: the name, the media type and some headers. Each
+   * UTF-16 unit takes at most 3 bytes. Native SQL, because JPQL has no substring for bytes.
    */
   private static final String REGISTERS =
       "select c.id, c.name, c.stamp, substring(c.content from 1 for "

@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The small numbers that stand for origins in the rows. Committed numbers are cached, because they never change. Safe for any thread.
+ * The small numbers that stand for origins in the rows. Committed numbers are cached, because they
+ * never change. Safe for any thread.
  */
 final class Origins {
   private final Map<Origin, Integer> numbers = new ConcurrentHashMap<>();
@@ -30,7 +31,8 @@ final class Origins {
   }
 
   /**
-   * The sequence of an origin's first entry after a version; beyond its log if there is none. Sequential paging takes two lookups per page.
+   * The sequence of an origin's first entry after a version; beyond its log if there is none.
+   * Sequential paging takes two lookups per page.
    */
   long sequenceAfter(EntityManager em, int number, long version) {
     long before = others.getOrDefault(number, 0L);

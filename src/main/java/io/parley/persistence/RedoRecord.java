@@ -22,7 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The bytes of a {@link Commit} in the {@code RedoLog}. It omits data that the database still has: unchanged hashes, and everything but the stamp of a removed cell.
+ * The bytes of a {@link Commit} in the {@code RedoLog}. It omits data that the database still has:
+ * unchanged hashes, and everything but the stamp of a removed cell.
  */
 final class RedoRecord {
   /**
@@ -62,7 +63,8 @@ final class RedoRecord {
   }
 
   /**
-   * Parses a record. Throws {@link IllegalStateException} if it is malformed or from a later release.
+   * Parses a record. Throws {@link IllegalStateException} if it is malformed or from a later
+   * release.
    */
   static Commit read(byte[] record, Stored stored) {
     try {

@@ -9,7 +9,8 @@ import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts and stops with the web application, because the server's JNDI names are available only then. Servers find this listener in every application with this jar, even one without beans.
+ * Starts and stops with the web application, because the server's JNDI names are available only
+ * then. Servers find this listener in every application with this jar, even one without beans.
  */
 @WebListener
 public class ApplicationListener implements ServletContextListener {

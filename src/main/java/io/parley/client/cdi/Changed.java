@@ -9,7 +9,9 @@ import java.util.Optional;
  * void offered(@ObservesAsync @Key("shop.offer") Changed<String> offer)
  * }</pre>
  *
- * <p>Observers get the value at application start, and then its changes. They may miss changes, but never the latest. A {@code Changed<BigInteger>} observes a counter. Any other type observes a register.
+ * <p>Observers get the value at application start, and then its changes. They may miss changes, but
+ * never the latest. A {@code Changed<BigInteger>} observes a counter. Any other type observes a
+ * register.
  *
  * @param name its name
  * @param value empty: the register was deleted

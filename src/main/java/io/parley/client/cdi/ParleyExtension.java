@@ -40,10 +40,11 @@ import javax.naming.NamingException;
 
 /**
  * Gives beans what they ask for: a {@link Parley}, an {@link EventLog}, and by {@link Named} each
- * {@link Counter} and {@link Register}. Notifies observers of {@link Changed} values and runs {@link Consumes} methods. Containers find this extension automatically.
+ * {@link Counter} and {@link Register}. Notifies observers of {@link Changed} values and runs
+ * {@link Consumes} methods. Containers find this extension automatically.
  *
- * <p>The application has one {@link Parley}. Either one of its producer methods makes it, or it
- * is built from MicroProfile Config: {@code parley.client.nodes} (addresses, the nearest first,
+ * <p>The application has one {@link Parley}. Either one of its producer methods makes it, or it is
+ * built from MicroProfile Config: {@code parley.client.nodes} (addresses, the nearest first,
  * separated by commas), {@code parley.client.user}, and {@code parley.client.password} or {@code
  * parley.client.password-file}.
  */

@@ -23,7 +23,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The types that this member deserializes: only those for membership and topics. It refuses maps, executors, queries, jobs, cluster states and other members' classes.
+ * The types that this member deserializes: only those for membership and topics. It refuses maps,
+ * executors, queries, jobs, cluster states and other members' classes.
  */
 final class AllowedTypes {
   private static final Set<Integer> CONSTANTS =

@@ -8,7 +8,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Limits the heap that partly received packets hold. Hazelcast allocates a whole packet when its first bytes arrive. Over the limit, this class closes the longest-waiting connection of the host with the most such packets. Thread-safe.
+ * Limits the heap that partly received packets hold. Hazelcast allocates a whole packet when its
+ * first bytes arrive. Over the limit, this class closes the longest-waiting connection of the host
+ * with the most such packets. Thread-safe.
  *
  * @param <C> a connection
  */

@@ -15,7 +15,8 @@ import java.lang.System.Logger.Level;
 import java.util.function.Consumer;
 
 /**
- * Refuses an oversized packet before allocating memory for it. Drops packets that have a forbidden type or exceed the budget.
+ * Refuses an oversized packet before allocating memory for it. Drops packets that have a forbidden
+ * type or exceed the budget.
  */
 final class BoundedPacketDecoder extends PacketDecoder {
   private static final Logger LOG = System.getLogger(BoundedPacketDecoder.class.getName());

@@ -8,7 +8,8 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /**
- * Rate-limits logging of closed connections, because an attacker can cause any number of them. A failed handshake gets one line. Thread-safe.
+ * Rate-limits logging of closed connections, because an attacker can cause any number of them. A
+ * failed handshake gets one line. Thread-safe.
  */
 final class ConnectionLog implements Filter {
   private static final int MAX_A_MINUTE = 20;

@@ -31,13 +31,15 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
 /**
- * Tracks one member's connections. It limits the number and age of unauthenticated connections. It knows the node behind each other connection, and closes those no longer trusted. Thread-safe.
+ * Tracks one member's connections. It limits the number and age of unauthenticated connections. It
+ * knows the node behind each other connection, and closes those no longer trusted. Thread-safe.
  */
 public final class Connections implements AutoCloseable, TlsSession.Observer {
   private static final Logger LOG = System.getLogger(Connections.class.getName());
 
   /**
-   * The limit on unauthenticated incoming connections. Beyond it, the host with the most loses its oldest.
+   * The limit on unauthenticated incoming connections. Beyond it, the host with the most loses its
+   * oldest.
    */
   static final int MAX_WITHOUT_PROOF = 64;
 
@@ -56,12 +58,15 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
   };
 
   /**
-   * The most keys used per node. A node has one connection, or two while one closes. If two nodes share an id, the first has the oldest connection. Thousands of connections make no message longer or slower to verify.
+   * The most keys used per node. A node has one connection, or two while one closes. If two nodes
+   * share an id, the first has the oldest connection. Thousands of connections make no message
+   * longer or slower to verify.
    */
   private static final int KEYS = 3;
 
   /**
-   * The connection limit per node, with room for closing connections. Beyond it, the second oldest is closed. The oldest may belong to a node whose id another uses by mistake.
+   * The connection limit per node, with room for closing connections. Beyond it, the second oldest
+   * is closed. The oldest may belong to a node whose id another uses by mistake.
    */
   public static final int MAX_OF_NODE = 8;
 
@@ -249,7 +254,8 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
   }
 
   /**
-   * HMAC-SHA256 with the keys that this node sent to another on connecting. Covers the oldest and the newest connections, {@link #KEYS} at most.
+   * HMAC-SHA256 with the keys that this node sent to another on connecting. Covers the oldest and
+   * the newest connections, {@link #KEYS} at most.
    */
   public List<Mac> keysTo(String node) {
     return keysTo.getOrDefault(node, List.of());

@@ -13,7 +13,9 @@ import java.io.ObjectStreamClass;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deserializes the exceptions that members answer with, using Java serialization. Hazelcast checks only class names, so this class also limits sizes. A list that claims 2,000 million elements would take eight gigabytes before its first element is read.
+ * Deserializes the exceptions that members answer with, using Java serialization. Hazelcast checks
+ * only class names, so this class also limits sizes. A list that claims 2,000 million elements
+ * would take eight gigabytes before its first element is read.
  */
 final class FailureReader {
   /** A stack trace has 1,024 lines at most. */

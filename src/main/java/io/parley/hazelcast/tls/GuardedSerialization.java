@@ -10,7 +10,8 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds Hazelcast's serialization with checks on every object, including nested ones. {@link AllowedTypes} checks before deserialization, and {@link StatedTopics} after.
+ * Builds Hazelcast's serialization with checks on every object, including nested ones. {@link
+ * AllowedTypes} checks before deserialization, and {@link StatedTopics} after.
  */
 @SuppressWarnings("unchecked") // Its base implements build() so.
 final class GuardedSerialization extends DefaultSerializationServiceBuilder {

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps Hazelcast's serialization and checks each object against {@link AllowedTypes} before it is
- * built, and against {@link StatedTopics} before it is used. Its inputs must also read nested objects through this service.
+ * built, and against {@link StatedTopics} before it is used. Its inputs must also read nested
+ * objects through this service.
  */
 // The signatures are Hazelcast's.
 @SuppressWarnings({"rawtypes", "unchecked", "TypeParameterUnusedInFormals"})

@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the heap that unread events hold. Hazelcast limits their number but not their bytes. One connection may use half the budget. Thread-safe.
+ * Limits the heap that unread events hold. Hazelcast limits their number but not their bytes. One
+ * connection may use half the budget. Thread-safe.
  */
 final class PacketBudget {
   /** Even a full Hazelcast queue of packets this small takes little memory. */

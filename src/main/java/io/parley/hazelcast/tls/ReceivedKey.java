@@ -4,7 +4,8 @@ import java.util.BitSet;
 import javax.crypto.Mac;
 
 /**
- * The key that authenticates the other side's messages, with a replay window. Each message number is accepted once (RFC 4303, section 3.4.3). Thread-safe.
+ * The key that authenticates the other side's messages, with a replay window. Each message number
+ * is accepted once (RFC 4303, section 3.4.3). Thread-safe.
  */
 public final class ReceivedKey {
   /** Two threads send, so one message may overtake some others. */

@@ -23,7 +23,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the topics and listeners that members announce to what nodes need. Hazelcast keeps an object for each name and listener, without a limit. A member could otherwise fill the others' memory.
+ * Limits the topics and listeners that members announce to what nodes need. Hazelcast keeps an
+ * object for each name and listener, without a limit. A member could otherwise fill the others'
+ * memory.
  */
 final class StatedTopics {
   /** Two listeners for each possible node, doubled. */
@@ -94,7 +96,8 @@ final class StatedTopics {
   }
 
   /**
-   * Whether to accept a listener. A member may always register its own, even if others filled its quota.
+   * Whether to accept a listener. A member may always register its own, even if others filled its
+   * quota.
    */
   private boolean takes(Registration one, @Nullable Address sender) {
     Address member = one.getSubscriber();

@@ -188,7 +188,8 @@ public final class TlsMember {
     }
 
     /**
-     * Refuses a cluster that is not active. The first member sets the cluster state. Most states block joins, even long after that member has left.
+     * Refuses a cluster that is not active. The first member sets the cluster state. Most states
+     * block joins, even long after that member has left.
      */
     @Override
     public void onInitialClusterState(ClusterState state) {

@@ -23,7 +23,8 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The TLS session of one connection. One Hazelcast thread decrypts and another encrypts. A third thread computes the handshake.
+ * The TLS session of one connection. One Hazelcast thread decrypts and another encrypts. A third
+ * thread computes the handshake.
  */
 final class TlsSession {
   /** The most that an unauthenticated peer may send. A handshake needs less. */

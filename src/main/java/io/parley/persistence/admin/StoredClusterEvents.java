@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * What happened in the cluster as this node saw it, bounded. For any thread, but only one at a time
- * may write. Every method throws {@link io.parley.replica.StoreException} when the database is unavailable or fails.
+ * may write. Every method throws {@link io.parley.replica.StoreException} when the database is
+ * unavailable or fails.
  */
 public final class StoredClusterEvents {
   private final Transactions transactions;

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The current and the removed peers; they survive a restart. For any thread,
- * but only one at a time may write. Every method throws {@link io.parley.replica.StoreException}
- * when the database is unavailable or fails.
+ * The current and the removed peers; they survive a restart. For any thread, but only one at a time
+ * may write. Every method throws {@link io.parley.replica.StoreException} when the database is
+ * unavailable or fails.
  */
 public final class StoredPeers {
   private final Transactions transactions;

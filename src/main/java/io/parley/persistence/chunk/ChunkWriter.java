@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The statements of one transaction on chunks and states. Two invariants hold between transactions. Every chunk belongs to some state. A state lists each chunk that is not stored as missing, once, at its first index.
+ * The statements of one transaction on chunks and states. Two invariants hold between transactions.
+ * Every chunk belongs to some state. A state lists each chunk that is not stored as missing, once,
+ * at its first index.
  *
  * <p>Removals come before inserts, because they may make the provider scan pending inserts.
  */
@@ -30,7 +32,8 @@ final class ChunkWriter {
   }
 
   /**
-   * Stores new chunks, replaces corrupt ones and returns the bytes written. Without the replacement, a state could use a corrupt chunk although the right bytes were given.
+   * Stores new chunks, replaces corrupt ones and returns the bytes written. Without the
+   * replacement, a state could use a corrupt chunk although the right bytes were given.
    */
   long store(List<Chunk> chunks) {
     Map<String, Chunk> fresh = byName(chunks);

@@ -25,10 +25,13 @@ import java.util.stream.Collectors;
  * The chunks of states in a relational database.
  *
  * <p>Any thread may call it; no other process, and no other instance of this class, changes the
- * same tables. Changes run one at a time, so none removes a chunk that another has just found. Reads never wait. For a state being written, only its number and progress are in memory. States that an earlier process left unfinished are orphans, and {@link #sweep} removes them.
+ * same tables. Changes run one at a time, so none removes a chunk that another has just found.
+ * Reads never wait. For a state being written, only its number and progress are in memory. States
+ * that an earlier process left unfinished are orphans, and {@link #sweep} removes them.
  *
- * <p>When a change fails, even with {@link io.parley.replica.InDoubtException}, it can be retried. It takes effect once, whether or not the first attempt committed. The memory
- * that it takes does not depend on the size of states.
+ * <p>When a change fails, even with {@link io.parley.replica.InDoubtException}, it can be retried.
+ * It takes effect once, whether or not the first attempt committed. The memory that it takes does
+ * not depend on the size of states.
  */
 public final class JpaChunkStore implements ChunkStore {
   /** Chunks in one call. */
@@ -98,7 +101,8 @@ public final class JpaChunkStore implements ChunkStore {
   /**
    * {@inheritDoc}
    *
-   * @throws IllegalArgumentException if this process does not write such a state, or its size differs
+   * @throws IllegalArgumentException if this process does not write such a state, or its size
+   *     differs
    */
   @Override
   public void finish(long number, StateHead head) {
@@ -273,7 +277,8 @@ public final class JpaChunkStore implements ChunkStore {
   /**
    * {@inheritDoc} Removes the oldest states first.
    *
-   * <p>Roots that became known after {@code keep} was made are not in it. The caller must ensure that no such root is needed.
+   * <p>Roots that became known after {@code keep} was made are not in it. The caller must ensure
+   * that no such root is needed.
    *
    * @param max 64 or fewer is best: H2 holds what a transaction removes in memory, several times
    * @throws IllegalArgumentException if {@code max} is less than 1

@@ -5,7 +5,8 @@ import io.parley.checkpoint.StateHead;
 import java.util.List;
 
 /**
- * The committed progress of a state that this process is writing. A failed append may have left rows after the committed ones. The next write removes them first.
+ * The committed progress of a state that this process is writing. A failed append may have left
+ * rows after the committed ones. The next write removes them first.
  */
 final class PendingState {
   private int chunks;

@@ -19,7 +19,8 @@ import java.util.function.LongSupplier;
  */
 public final class H2Transactions implements Transactions {
   /**
-   * The free disk space that a write requires. H2 closes itself when it cannot store, and loses data that was only in memory.
+   * The free disk space that a write requires. H2 closes itself when it cannot store, and loses
+   * data that was only in memory.
    */
   static final long RESERVED_BYTES = 64 << 20;
 
@@ -33,8 +34,7 @@ public final class H2Transactions implements Transactions {
 
   /**
    * @param transactions all writes to the database except its migration
-   * @param forced whether a transaction is on disk when it returns, so that it survives a power
-   *     cut
+   * @param forced whether a transaction is on disk when it returns, so that it survives a power cut
    */
   public H2Transactions(Transactions transactions, EmbeddedDatabase database, boolean forced) {
     this(transactions, database, forced, database.file().toFile()::getUsableSpace);
@@ -97,7 +97,8 @@ public final class H2Transactions implements Transactions {
   }
 
   /**
-   * Makes H2 store in the writing thread instead of its own threads. Call it again whenever the database may have been reopened, outside any transaction.
+   * Makes H2 store in the writing thread instead of its own threads. Call it again whenever the
+   * database may have been reopened, outside any transaction.
    */
   void storeInWriter() {
     database.endThreads();

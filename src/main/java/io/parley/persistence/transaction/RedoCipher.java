@@ -11,8 +11,8 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Encrypts the records of one {@link RedoFile} (AES-GCM, NIST SP 800-38D). The secret is stored in the database. So if H2 encrypts the database, the records are protected too.
- * Not thread-safe.
+ * Encrypts the records of one {@link RedoFile} (AES-GCM, NIST SP 800-38D). The secret is stored in
+ * the database. So if H2 encrypts the database, the records are protected too. Not thread-safe.
  */
 final class RedoCipher {
   static final int SALT_BYTES = 16;

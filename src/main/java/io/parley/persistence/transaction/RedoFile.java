@@ -20,7 +20,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Numbered records of one database in a file, each encrypted. A checksum detects a record that a crash truncated. {@code append} and {@code bytes} are for one thread at a time.
+ * Numbered records of one database in a file, each encrypted. A checksum detects a record that a
+ * crash truncated. {@code append} and {@code bytes} are for one thread at a time.
  */
 final class RedoFile implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(RedoFile.class.getName());

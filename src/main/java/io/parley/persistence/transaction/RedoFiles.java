@@ -11,7 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The current {@link RedoFile}, plus an older one until the database has stored its commits. Thread-safe.
+ * The current {@link RedoFile}, plus an older one until the database has stored its commits.
+ * Thread-safe.
  */
 public final class RedoFiles {
   private static final System.Logger LOG = System.getLogger(RedoFiles.class.getName());
@@ -86,7 +87,8 @@ public final class RedoFiles {
   }
 
   /**
-   * Forces earlier appends to disk. Other appends may continue meanwhile. A failure closes the file, because the system reports it only once and a retry would seem to succeed.
+   * Forces earlier appends to disk. Other appends may continue meanwhile. A failure closes the
+   * file, because the system reports it only once and a retry would seem to succeed.
    */
   void force() throws IOException {
     synchronized (forcing) {

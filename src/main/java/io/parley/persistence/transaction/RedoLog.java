@@ -19,8 +19,10 @@ import org.jspecify.annotations.Nullable;
  * Keeps the writer's commits until an H2 database has them in its file, and replays them after a
  * crash.
  *
- * <p>H2 writes some 20 KB for a commit that has to be in its file at once. So H2 delays its writes, and this log holds the commits meanwhile, at little more than their own size. The database holds
- * the number of its last commit. That number shows which commits it lacks after a crash, or after it closed itself and was reopened.
+ * <p>H2 writes some 20 KB for a commit that has to be in its file at once. So H2 delays its writes,
+ * and this log holds the commits meanwhile, at little more than their own size. The database holds
+ * the number of its last commit. That number shows which commits it lacks after a crash, or after
+ * it closed itself and was reopened.
  *
  * <p>Only the writer may call it, except {@link #relieve} and {@link #read}.
  */
@@ -37,8 +39,8 @@ public final class RedoLog {
   /**
    * The position stored in the database.
    *
-   * @param secret in hexadecimal digits; generated once, so that no other database's commits are replayed
-   *     here
+   * @param secret in hexadecimal digits; generated once, so that no other database's commits are
+   *     replayed here
    * @param number how many commits it has had
    */
   record Position(String secret, long number) {
@@ -211,7 +213,8 @@ public final class RedoLog {
   }
 
   /**
-   * Forces the log to disk and periodically makes the database write its file. This keeps the log and crash recovery short. Call it every second, from any thread.
+   * Forces the log to disk and periodically makes the database write its file. This keeps the log
+   * and crash recovery short. Call it every second, from any thread.
    *
    * @throws StoreException if something could not be written, or if the database lacks commits
    */

@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes an H2 database write its file in the calling thread instead of background threads.
  *
- * <p>With background threads, H2 starts a new store before the previous one ends. It may then reuse pages that the newer state still needs. A process that is killed at that moment
- * leaves a file with missing pages ("Chunk … not found"). This affects all releases from 2.2
- * to 2.5. No setting makes H2 keep commits in memory without these threads, so they are ended here.
+ * <p>With background threads, H2 starts a new store before the previous one ends. It may then reuse
+ * pages that the newer state still needs. A process that is killed at that moment leaves a file
+ * with missing pages ("Chunk … not found"). This affects all releases from 2.2 to 2.5. No setting
+ * makes H2 keep commits in memory without these threads, so they are ended here.
  */
 final class SynchronousStores {
   private static final System.Logger LOG = System.getLogger(SynchronousStores.class.getName());

@@ -8,7 +8,10 @@ import java.util.function.Consumer;
 @FunctionalInterface
 public interface Transactions {
   /**
-   * The transaction timeout. A transaction normally takes milliseconds: it has at most 512 writes, 4 MiB, or 64 chunks of a state. One that takes this long is hung and is rolled back. The timeout expires before a stopping node gives up on its writer, before a client's write is reported as unconfirmed (30 s), and before health reports a stuck writer (60 s).
+   * The transaction timeout. A transaction normally takes milliseconds: it has at most 512 writes,
+   * 4 MiB, or 64 chunks of a state. One that takes this long is hung and is rolled back. The
+   * timeout expires before a stopping node gives up on its writer, before a client's write is
+   * reported as unconfirmed (30 s), and before health reports a stuck writer (60 s).
    */
   Duration TIMEOUT = Duration.ofSeconds(15);
 
@@ -16,7 +19,8 @@ public interface Transactions {
    * Runs {@code work} with a fresh entity manager in a new transaction, and commits it. Any thread
    * without a transaction of its own may call it.
    *
-   * <p>When it returns, the transaction is committed. When it throws, it was rolled back, or its outcome is unknown: a commit whose answer was lost may have happened.
+   * <p>When it returns, the transaction is committed. When it throws, it was rolled back, or its
+   * outcome is unknown: a commit whose answer was lost may have happened.
    *
    * @throws RuntimeException what {@code work} threw, or why it could not be committed
    */
