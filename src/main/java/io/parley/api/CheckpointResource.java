@@ -1,10 +1,12 @@
 package io.parley.api;
 
+import io.parley.api.guard.PageBudget;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.Paging;
 import io.parley.api.http.Paths;
 import io.parley.api.http.RequestBody;
 import io.parley.api.problem.RequestException;
+import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.checkpoint.Checkpoint;
 import io.parley.crdt.Origin;
@@ -15,6 +17,7 @@ import io.parley.node.error.UnknownNameException;
 import io.parley.replica.BarrierCell;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -48,6 +51,8 @@ public class CheckpointResource {
   private static final Duration VERIFICATION_WAIT = Duration.ofMinutes(10);
 
   @Inject private Node node;
+
+  @Inject private PageBudget budget;
 
   @Inject private AsyncResponses responses;
 
@@ -94,13 +99,17 @@ public class CheckpointResource {
   public Response list(
       @QueryParam("status") String status,
       @QueryParam("limit") String limit,
-      @QueryParam("after") String after) {
-    return Responses.json(
-        CheckpointPage.of(
-            node.checkpoints().all(),
-            CheckpointPage.status(status),
-            Paging.limit(limit),
-            CheckpointPage.place(after)));
+      @QueryParam("after") String after,
+      @Context HttpServletRequest request) {
+    return budget.page(
+        request,
+        () ->
+            Json.bytes(
+                CheckpointPage.of(
+                    node.checkpoints().all(),
+                    CheckpointPage.status(status),
+                    Paging.limit(limit),
+                    CheckpointPage.place(after))));
   }
 
   /** The most recently completed checkpoint. */

@@ -1,11 +1,13 @@
 package io.parley.api;
 
+import io.parley.api.guard.PageBudget;
 import io.parley.api.http.Names;
 import io.parley.api.http.RequestBody;
 import io.parley.crdt.PnCounter;
 import io.parley.node.Node;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -30,6 +32,8 @@ public class CounterResource {
 
   @Inject private Node node;
 
+  @Inject private PageBudget budget;
+
   @Inject private AsyncResponses responses;
 
   /** Names and values. */
@@ -37,10 +41,13 @@ public class CounterResource {
   public Response list(
       @QueryParam("prefix") String prefix,
       @QueryParam("limit") String limit,
-      @QueryParam("after") String after) {
+      @QueryParam("after") String after,
+      @Context HttpServletRequest request) {
     NamedList list = NamedList.of(LIST, prefix, limit, after);
     return list.answer(
-        node.stateReader().counters(node.state(), list.prefix(), list.after(), list.limit()),
+        budget,
+        request,
+        () -> node.stateReader().counters(node.state(), list.prefix(), list.after(), list.limit()),
         one -> CounterJson.brief(one.name(), one.counter()));
   }
 

@@ -1,5 +1,6 @@
 package io.parley.api;
 
+import io.parley.api.guard.PageBudget;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.Names;
 import io.parley.api.http.RequestBody;
@@ -11,6 +12,7 @@ import io.parley.replica.WriteBatch;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -34,6 +36,8 @@ public class MaximumResource {
 
   @Inject private Node node;
 
+  @Inject private PageBudget budget;
+
   @Inject private AsyncResponses responses;
 
   /** Names and values. */
@@ -41,10 +45,13 @@ public class MaximumResource {
   public Response list(
       @QueryParam("prefix") String prefix,
       @QueryParam("limit") String limit,
-      @QueryParam("after") String after) {
+      @QueryParam("after") String after,
+      @Context HttpServletRequest request) {
     NamedList list = NamedList.of(LIST, prefix, limit, after);
     return list.answer(
-        node.stateReader().named(MaxCell.KIND, list.prefix(), list.after(), list.limit()),
+        budget,
+        request,
+        () -> node.stateReader().named(MaxCell.KIND, list.prefix(), list.after(), list.limit()),
         MaximumResource::json);
   }
 

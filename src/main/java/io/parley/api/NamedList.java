@@ -1,14 +1,18 @@
 package io.parley.api;
 
+import io.parley.api.guard.PageBudget;
 import io.parley.api.http.Cursor;
 import io.parley.api.http.Names;
 import io.parley.api.http.Paging;
+import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.node.error.UnknownNameException;
 import io.parley.persistence.NamedPage;
 import jakarta.json.JsonObjectBuilder;
+import jakarta.servlet.ServletRequest;
 import jakarta.ws.rs.core.Response;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 record NamedList(char letter, String prefix, int limit, String after) {
 
+  /** About the longest name with the longest media type. */
+  private static final long ITEM_BYTES = 1024;
+
   /** Reads the query parameters. */
   static NamedList of(
       char letter, @Nullable String prefix, @Nullable String limit, @Nullable String after) {
@@ -30,10 +37,21 @@ record NamedList(char letter, String prefix, int limit, String after) {
         after == null ? "" : Cursor.decode(letter, after));
   }
 
-  /** Builds the response for a page. */
-  <T> Response answer(NamedPage<T> page, Function<T, JsonObjectBuilder> json) {
-    return Responses.json(
-        Paging.page(page.items(), page.next().map(name -> Cursor.encode(letter, name)), json));
+  /** Reads a page and answers with it, within the budget that all readers share. */
+  <T> Response answer(
+      PageBudget budget,
+      ServletRequest request,
+      Supplier<NamedPage<T>> read,
+      Function<T, JsonObjectBuilder> json) {
+    return budget.page(
+        request,
+        limit * ITEM_BYTES,
+        () -> {
+          NamedPage<T> page = read.get();
+          return Json.bytes(
+              Paging.page(
+                  page.items(), page.next().map(name -> Cursor.encode(letter, name)), json));
+        });
   }
 
   /** The error for an unknown name. */

@@ -1,5 +1,6 @@
 package io.parley.api;
 
+import io.parley.api.guard.PageBudget;
 import io.parley.api.http.EntityTags;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Names;
@@ -41,6 +42,8 @@ public class RegisterResource {
 
   @Inject private Node node;
 
+  @Inject private PageBudget budget;
+
   @Inject private AsyncResponses responses;
 
   /** Names, stamps, sizes. */
@@ -49,10 +52,13 @@ public class RegisterResource {
   public Response list(
       @QueryParam("prefix") String prefix,
       @QueryParam("limit") String limit,
-      @QueryParam("after") String after) {
+      @QueryParam("after") String after,
+      @Context HttpServletRequest request) {
     NamedList list = NamedList.of(LIST, prefix, limit, after);
     return list.answer(
-        node.stateReader().registers(list.prefix(), list.after(), list.limit()),
+        budget,
+        request,
+        () -> node.stateReader().registers(list.prefix(), list.after(), list.limit()),
         RegisterResource::head);
   }
 

@@ -1,6 +1,7 @@
 package io.parley.api.guard;
 
 import io.parley.node.error.ReplicationException;
+import io.parley.node.state.EventLog;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.servlet.ServletRequest;
 import jakarta.ws.rs.core.MediaType;
@@ -15,7 +16,7 @@ import java.util.function.Supplier;
 @ApplicationScoped
 public class PageBudget {
   /** A page ends with the entry that brings its payloads to this size. */
-  public static final long PAGE_BYTES = 1L << 20;
+  public static final long PAGE_BYTES = EventLog.PAGE_BYTES;
 
   /**
    * The memory factor while a page is built: payload, text and response, plus one entry over the
@@ -32,13 +33,29 @@ public class PageBudget {
 
   private static final String HELD = PageBudget.class.getName() + ".held";
 
-  private final int making = (int) (COST * PAGE_BYTES / KIB);
+  private final Semaphore kibibytes;
 
-  private final Semaphore kibibytes =
-      new Semaphore((int) Math.max(making, Runtime.getRuntime().maxMemory() / SHARE / KIB));
+  /** A budget for this JVM's heap. */
+  public PageBudget() {
+    this(Runtime.getRuntime().maxMemory());
+  }
+
+  PageBudget(long heapBytes) {
+    kibibytes = new Semaphore((int) (Math.max(COST * PAGE_BYTES, heapBytes / SHARE) / KIB));
+  }
 
   /** Builds the response for a page. Its budget is released once the call is answered. */
   public Response page(ServletRequest request, Supplier<byte[]> page) {
+    return page(request, PAGE_BYTES, page);
+  }
+
+  /**
+   * Like {@link #page(ServletRequest, Supplier)}, for a page that is known to be smaller.
+   *
+   * @param bytes the most that its items weigh, up to {@link #PAGE_BYTES}
+   */
+  public Response page(ServletRequest request, long bytes, Supplier<byte[]> page) {
+    int making = (int) (COST * bytes / KIB);
     if (!kibibytes.tryAcquire(making)) {
       throw new ReplicationException(
           "pages: those that are being read fill an eighth of the heap; try again in a moment");

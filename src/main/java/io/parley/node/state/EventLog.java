@@ -30,7 +30,7 @@ public final class EventLog {
   public static final Duration REMEMBERED = Duration.ofDays(1);
 
   /** Payload bytes that one page of the feed reads into memory. */
-  private static final long FEED_PAGE_BYTES = 1L << 20;
+  public static final long PAGE_BYTES = 1L << 20;
 
   private final Writer writer;
   private final NodeStore store;
@@ -137,6 +137,6 @@ public final class EventLog {
    * @param max the maximum number of entries, from 1
    */
   public Feed feed(VersionVector after, int max) {
-    return Feed.read(store, writer.state(), after, max, FEED_PAGE_BYTES);
+    return Feed.read(store, writer.state(), after, max, PAGE_BYTES);
   }
 }
