@@ -1,6 +1,8 @@
 package io.parley.gossip;
 
 import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.Limits;
 import io.parley.replica.ReplicaState;
 import java.util.List;
 import java.util.Map;
@@ -45,5 +47,20 @@ public record GossipStatus(
             known ->
                 known.getKey().node().equals(self)
                     && here.version(known.getKey()) < known.getValue());
+  }
+
+  /**
+   * Whether most live nodes hold {@link Limits#MAX_ORIGINS} other origins, and so refuse this one
+   * for good. This node counts as one that has room, so a single peer cannot stop its writes (I12).
+   */
+  public boolean hasNoRoomFor(Origin own) {
+    int margin = -1;
+    for (Peer peer : peers) {
+      if (peer.state() == Peer.State.LIVE) {
+        VersionVector known = peer.known();
+        margin += known.asMap().size() >= Limits.MAX_ORIGINS && known.get(own) == 0 ? 1 : -1;
+      }
+    }
+    return margin > 0;
   }
 }

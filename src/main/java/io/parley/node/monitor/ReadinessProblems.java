@@ -28,6 +28,9 @@ public final class ReadinessProblems {
     } else if (!status.writable()) {
       problems.add(Writer.notJoined(status.incompatible()));
     }
+    if (status.hasNoRoomFor(writer.state().current())) {
+      problems.add(Writer.NO_ROOM);
+    }
     if (transport.deafness() != null) {
       problems.add(
           "hazelcast: messages cannot be read, deploy the application again: "

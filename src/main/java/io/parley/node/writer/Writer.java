@@ -8,6 +8,7 @@ import io.parley.gossip.GossipStatus;
 import io.parley.gossip.Incompatible;
 import io.parley.gossip.Message;
 import io.parley.node.config.WriterSettings;
+import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.error.UnconfirmedException;
 import io.parley.replica.Changes;
@@ -42,6 +43,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Writer {
   private static final System.Logger LOG = System.getLogger(Writer.class.getName());
+
+  /** Why a node takes no writes that its peers would refuse. */
+  public static final String NO_ROOM =
+      "origins: got this node's beside "
+          + Limits.MAX_ORIGINS
+          + " that its peers hold, want no more; write to a node with an older database";
 
   /** A task yields its thread after this many turns, so that a busy writer does not look hung. */
   private static final int TURNS = 256;
@@ -393,6 +400,9 @@ public final class Writer {
             : Optional.of(notJoined(gossip.incompatible()));
     if (unable.isPresent()) {
       return write.failing(new ReplicationException(unable.get()));
+    }
+    if (status.hasNoRoomFor(batch.current())) {
+      return write.failing(new LimitReachedException(NO_ROOM));
     }
     try {
       return write.stage(batch);

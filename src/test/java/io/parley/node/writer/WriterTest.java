@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.crdt.Origin;
 import io.parley.gossip.Committer;
+import io.parley.gossip.DigestMessage;
 import io.parley.gossip.Gossip;
 import io.parley.gossip.GossipSettings;
 import io.parley.gossip.Message;
@@ -15,13 +17,18 @@ import io.parley.gossip.ProtocolVersions;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.Transport;
 import io.parley.local.MemoryStore;
+import io.parley.merkle.Hash;
 import io.parley.node.config.WriterSettings;
+import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.error.UnconfirmedException;
 import io.parley.replica.Changes;
+import io.parley.replica.Digest;
 import io.parley.replica.Entry;
 import io.parley.replica.InDoubtException;
+import io.parley.replica.Limits;
+import io.parley.replica.LogHead;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.StoreException;
@@ -35,6 +42,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -46,6 +54,7 @@ import org.junit.jupiter.api.Test;
 class WriterTest {
   private final MemoryStore store = new MemoryStore();
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+  private final ArrayDeque<Message> inbox = new ArrayDeque<>();
   private final List<PushMessage> pushed = new ArrayList<>();
   private final List<Changes> committed = new ArrayList<>();
   private final AtomicLong wall = new AtomicLong(1_700_000_000_000_000L);
@@ -102,7 +111,7 @@ class WriterTest {
     return new Writer(
         gossip,
         new Committer(replica, gossip),
-        (max, bytes) -> List.of(),
+        (max, bytes) -> inbox.isEmpty() ? List.of() : List.of(inbox.remove()),
         settings,
         new NodeClock(wall::get, elapsed::get),
         tasks::add,
@@ -488,5 +497,40 @@ class WriterTest {
     assertInstanceOf(ReplicationException.class, failure(waiting));
     assertInstanceOf(ReplicationException.class, failure(append("late")));
     assertTrue(writer.failure().contains("stopped"));
+  }
+
+  @Test
+  void writesThatMostNodesHaveNoRoomForAreRefused() {
+    hearFullPeer("n2");
+    CompletableFuture<Entry> besideOne = append("one peer may lie");
+    runTasks();
+    assertEquals(0, besideOne.join().sequence());
+
+    hearFullPeer("n3");
+    CompletableFuture<Entry> besideTwo = append("no peer would take it");
+    runTasks();
+    assertInstanceOf(LimitReachedException.class, failure(besideTwo));
+    assertEquals(1, writer.state().entries());
+  }
+
+  private void hearFullPeer(String peer) {
+    Hash any = Hash.sha256(new byte[1]);
+    TreeMap<Origin, Digest.Summary> origins = new TreeMap<>();
+    for (int i = 0; i < Limits.MAX_ORIGINS; i++) {
+      origins.put(new Origin("earlier", i), new Digest.Summary(1, new LogHead(1, any), any));
+    }
+    writer.tell(gossip -> gossip.peerUp(peer, "there"));
+    inbox.add(
+        new DigestMessage(
+            new Origin(peer, 1),
+            1,
+            wall.get(),
+            new Digest(origins),
+            DigestMessage.Want.NOTHING,
+            DigestMessage.Answer.NEVER));
+    writer.mail();
+    runTasks();
+    writer.roundDue();
+    runTasks();
   }
 }
