@@ -47,6 +47,12 @@ public final class Cluster {
       shared.put(
           "parley.cluster.secret-file", Secrets.file(directory.resolve("secret")).toString());
     }
+    Path databasePassword = directory.resolve("database-password");
+    // H2 fixes the password when it creates a database, so an existing one keeps its own.
+    if (!shared.containsKey("parley.db.password")
+        && (Files.exists(databasePassword) || Files.notExists(directory.resolve("n1")))) {
+      shared.put("parley.db.password", Files.readString(Secrets.file(databasePassword)).strip());
+    }
     if (settings.demo()) {
       shared.putIfAbsent(
           "parley.http.playground",
@@ -282,7 +288,7 @@ public final class Cluster {
   private synchronized void stop() {
     stopping = true;
     List<Process> alive =
-        nodes.stream().map(NodeProcess::process).filter(p -> p != null && p.isAlive()).toList();
+        nodes.stream().filter(NodeProcess::isAlive).map(NodeProcess::process).toList();
     if (alive.isEmpty()) {
       return;
     }

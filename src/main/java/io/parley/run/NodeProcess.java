@@ -29,7 +29,7 @@ final class NodeProcess {
     READY
   }
 
-  /** Answers 200 as soon as the node takes requests. */
+  /** Answers as soon as the node takes requests. */
   static final String READY_PATH = "/parley/api/v1/replica";
 
   /**
@@ -67,6 +67,10 @@ final class NodeProcess {
     return "http://127.0.0.1:" + spec.http().number() + "/parley/";
   }
 
+  boolean isAlive() {
+    return process != null && process.isAlive();
+  }
+
   Path log() {
     return spec.log();
   }
@@ -100,7 +104,7 @@ final class NodeProcess {
    * #PROBE_TIMEOUT_MILLIS} ms.
    */
   State state() {
-    if (process == null || !process.isAlive()) {
+    if (!isAlive()) {
       return State.ENDED;
     }
     if (Files.exists(product.refusal(spec))) {

@@ -29,8 +29,9 @@ final class WildFlyCommand {
   /** As in standalone.conf, which says why. */
   private static final List<String> DEDICATED =
       List.of(
-          "-Djdk.serialFilter=maxdepth=32;maxrefs=20000;maxarray=1048576;java.base/*;"
-              + "com.hazelcast.**;!*",
+          "-Djdk.serialFilter=maxdepth=32;maxrefs=20000;maxarray=1048576;"
+              + "java.lang.*;java.io.*;java.util.ArrayList;java.util.Collections*;java.util.UUID;"
+              + "com.hazelcast.core.*;com.hazelcast.spi.exception.*;!*",
           // Keep no idle server threads, which would retain an application; see 70-threads.cli.
           "-Dorg.jboss.as.server-service.core.threads=0");
 

@@ -136,7 +136,6 @@ class ApiUsageLimitsIT extends ApiTest {
 
   /** Half of them have said who they are. */
   @Test
-  @Tag(PayaraSuite.WILDFLY_ALONE)
   void thousandsOfUploadsThatStandStillHoldUpNobody() throws Exception {
     String call =
         """

@@ -2,6 +2,7 @@ package io.parley.it;
 
 import static io.parley.it.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,10 +18,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.CertificateException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -130,6 +134,21 @@ class SecretIT extends ClusterTest {
           server + " has read an object");
     }
     cluster.awaitEqual();
+  }
+
+  @Test
+  void olderVersionsOfTlsAreRefusedBeforeACertificateIsShown() throws Exception {
+    for (int i = 0; i < 3; i++) {
+      try (SSLSocket socket =
+          (SSLSocket)
+              SSLSocketFactory.getDefault()
+                  .createSocket(InetAddress.getLoopbackAddress(), memberPort(i))) {
+        socket.setSoTimeout((int) Eventually.DEADLINE.toMillis());
+        socket.setEnabledProtocols(new String[] {"TLSv1.2"});
+        IOException refused = assertThrows(IOException.class, socket::startHandshake);
+        assertFalse(refused.getCause() instanceof CertificateException, refused::toString);
+      }
+    }
   }
 
   private static double refused(Server server) {

@@ -2,15 +2,26 @@ package io.parley.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.hazelcast.core.HazelcastException;
+import com.hazelcast.query.Predicates;
 import io.parley.access.Role;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InvalidClassException;
+import java.io.ObjectInputFilter;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -69,5 +80,30 @@ class TracesIT extends ApiTest {
   void h2StoresInNoThreadOfItsOwn() throws Exception {
     assertFalse(server.process().jcmd("Thread.print").contains("\"H2-"), "threads of H2");
     assertFalse(server.log().contains("This release of H2 is not known"), "the server's log");
+  }
+
+  @Test
+  void theWholeProcessDeserialisesOnlyFailuresOfHazelcast() throws Exception {
+    Properties properties = new Properties();
+    properties.load(new StringReader(server.process().jcmd("VM.system_properties")));
+    ObjectInputFilter filter =
+        ObjectInputFilter.Config.createFilter(properties.getProperty("jdk.serialFilter"));
+
+    assertEquals(
+        "failed", ((Exception) copy(new HazelcastException("failed"), filter)).getMessage());
+    assertThrows(InvalidClassException.class, () -> copy(Predicates.equal("class", "any"), filter));
+    assertThrows(InvalidClassException.class, () -> copy(new byte[2 << 20], filter));
+  }
+
+  private static Object copy(Object object, ObjectInputFilter filter) throws Exception {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
+      out.writeObject(object);
+    }
+    try (ObjectInputStream in =
+        new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
+      in.setObjectInputFilter(filter);
+      return in.readObject();
+    }
   }
 }

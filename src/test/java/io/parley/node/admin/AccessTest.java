@@ -10,6 +10,7 @@ import io.parley.access.PasswordHash;
 import io.parley.access.Role;
 import io.parley.access.User;
 import io.parley.node.config.Settings;
+import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
 import io.parley.persistence.Database;
 import io.parley.persistence.LocalTransactions;
@@ -126,6 +127,24 @@ class AccessTest {
       assertEquals(
           "users: they come from the file of parley.users-file, want them changed there",
           assertThrows(MergeConflictException.class, access::accounts).getMessage());
+    }
+  }
+
+  @Test
+  void aUserBeyondTheLimitIsRefusedUntilAnotherIsRemoved() throws Exception {
+    try (Database database = Database.h2(folder)) {
+      Map<String, String> given = file("parley.admin-password-file", PASSWORD);
+      User admin = start(database, given).users().find("admin").orElseThrow();
+      StoredUsers stored =
+          new StoredUsers(database.factory(), new LocalTransactions(database.factory()));
+      for (int i = 1; i < User.MAX; i++) {
+        stored.put(new User("user" + i, Set.of(Role.READER), admin.password()));
+      }
+      Accounts accounts = start(database, given).accounts();
+      assertThrows(
+          LimitReachedException.class, () -> accounts.put("ann", PASSWORD, Set.of(Role.READER)));
+      accounts.remove("user1");
+      assertTrue(accounts.put("ann", PASSWORD, Set.of(Role.READER)));
     }
   }
 }
