@@ -57,7 +57,7 @@ public class CheckpointPolicyResource {
   /**
    * The changed fields as register values. An interval of {@code null} or zero means no interval.
    */
-  private static Map<Field, String> change(JsonFields fields) {
+  static Map<Field, String> change(JsonFields fields) {
     Map<Field, String> change = new EnumMap<>(Field.class);
     if (fields.isNull("interval")) {
       change.put(Field.INTERVAL, "");

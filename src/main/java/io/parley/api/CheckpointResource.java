@@ -75,7 +75,7 @@ public class CheckpointResource {
                 .build());
   }
 
-  private static CheckpointService.OpeningRequest opening(JsonFields fields) {
+  static CheckpointService.OpeningRequest opening(JsonFields fields) {
     return new CheckpointService.OpeningRequest(
         fields.text("id", "a checkpoint id in a string").map(BarrierCell::requireId).orElse(null),
         fields.texts("expectedNodes", "node ids").map(CheckpointResource::expected).orElse(null),

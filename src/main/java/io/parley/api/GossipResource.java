@@ -56,14 +56,16 @@ public class GossipResource {
     if (fields.isEmpty()) {
       throw RequestException.invalid("body: got no field, want one or more of " + FIELDS);
     }
-    GossipChange change =
-        new GossipChange(
-            fields.number("fanout").map(Settings.FANOUT::value).orElse(null),
-            fields.duration("interval").orElse(null),
-            fields.number("staleRounds").map(Settings.STALE_ROUNDS::value).orElse(null),
-            fields.flag("paused").orElse(null),
-            fields.texts("splitFrom", "node ids").map(GossipResource::others).orElse(null));
-    responses.when(node.administration().change(change), uri, GossipResource::answer);
+    responses.when(node.administration().change(change(fields)), uri, GossipResource::answer);
+  }
+
+  static GossipChange change(JsonFields fields) {
+    return new GossipChange(
+        fields.number("fanout").map(Settings.FANOUT::value).orElse(null),
+        fields.duration("interval").orElse(null),
+        fields.number("staleRounds").map(Settings.STALE_ROUNDS::value).orElse(null),
+        fields.flag("paused").orElse(null),
+        fields.texts("splitFrom", "node ids").map(GossipResource::others).orElse(null));
   }
 
   private static Set<String> others(List<String> nodes) {

@@ -93,7 +93,7 @@ public class UserResource {
     return Responses.jsonBuilder(status, UserJson.of(find(name))).build();
   }
 
-  private static Set<Role> roles(List<String> labels) {
+  static Set<Role> roles(List<String> labels) {
     Set<Role> roles = EnumSet.noneOf(Role.class);
     for (String label : labels) {
       roles.add(

@@ -62,7 +62,7 @@ public final class JsonFields {
   }
 
   /** Reads a body; an empty one is an object without fields. */
-  static JsonFields parse(byte[] body, List<String> known) {
+  public static JsonFields parse(byte[] body, List<String> known) {
     if (body.length == 0) {
       return new JsonFields(Map.of());
     }

@@ -1,0 +1,37 @@
+package io.parley.api;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.parley.api.http.JsonFields;
+import io.parley.api.problem.Problems;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Any body of a call that takes a JSON object is understood, or refused as the caller's fault. */
+class BodiesFuzzTest {
+  private static final List<String> FIELDS =
+      List.of(
+          "id expectedNodes timeout automatic interval retain fanout staleRounds paused splitFrom password roles value"
+              .split(" "));
+
+  private static final List<Consumer<JsonFields>> CALLS =
+      List.of(
+          CheckpointResource::opening,
+          CheckpointPolicyResource::change,
+          GossipResource::change,
+          MaximumResource::value,
+          fields -> fields.secret("password"),
+          fields -> fields.texts("roles", "roles").ifPresent(UserResource::roles));
+
+  @FuzzTest
+  void eachBodyIsReadOrRefused(byte[] body) {
+    for (Consumer<JsonFields> call : CALLS) {
+      try {
+        call.accept(JsonFields.parse(body, FIELDS));
+      } catch (RuntimeException e) {
+        assertEquals(400, Problems.of(e).status(), e::toString);
+      }
+    }
+  }
+}
