@@ -2,6 +2,7 @@ package io.parley.api.stream;
 
 import io.parley.access.Caller;
 import io.parley.api.guard.ServerCalls;
+import io.parley.concurrent.SerialTask;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.sse.OutboundSseEvent;
 import jakarta.ws.rs.sse.Sse;
@@ -10,10 +11,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
@@ -27,24 +26,20 @@ final class EventStream {
   /** How long a client waits before it reconnects. */
   private static final Duration RECONNECT = Duration.ofSeconds(1);
 
-  private enum State {
-    IDLE,
-    RUNNING,
-    /** Running, and something has happened meanwhile. */
-    AGAIN,
-    CLOSED
-  }
-
   private final SseEventSink sink;
   private final Sse sse;
   private final EventSource source;
   private final Caller caller;
-  private final Executor executor;
+  private final SerialTask task;
   private final Executor ends;
   private final Consumer<EventStream> onClose;
-  private final AtomicReference<State> state = new AtomicReference<>(State.IDLE);
+  private final AtomicBoolean closed = new AtomicBoolean();
+  private final AtomicBoolean pageDue = new AtomicBoolean();
   private final AtomicBoolean beatDue = new AtomicBoolean();
+
+  /** When the page that is under way was begun; 0 if there is none. */
   private volatile long sendingSince;
+
   private final AtomicInteger beats = new AtomicInteger();
   private final boolean calm;
 
@@ -67,7 +62,7 @@ final class EventStream {
     this.source = source;
     this.calm = calm;
     this.caller = caller;
-    this.executor = executor;
+    this.task = new SerialTask(executor, this::sendPage, failure -> close());
     this.ends = ends;
     this.onClose = onClose;
   }
@@ -83,17 +78,8 @@ final class EventStream {
 
   /** Signals that there may be new events to send. */
   void wake() {
-    State before =
-        state.getAndUpdate(
-            s ->
-                switch (s) {
-                  case IDLE -> State.RUNNING;
-                  case RUNNING, AGAIN -> State.AGAIN;
-                  case CLOSED -> State.CLOSED;
-                });
-    if (before == State.IDLE) {
-      run();
-    }
+    pageDue.set(true);
+    task.ask();
   }
 
   /** Sends events or at least a comment, to detect a client that has gone. */
@@ -121,7 +107,7 @@ final class EventStream {
 
   /** Ends the stream; returns at once. */
   void close() {
-    if (state.getAndSet(State.CLOSED) != State.CLOSED) {
+    if (!closed.getAndSet(true)) {
       onClose.accept(this);
       ends.execute(this::closeSink);
     }
@@ -138,46 +124,32 @@ final class EventStream {
     }
   }
 
-  private void run() {
-    try {
-      executor.execute(this::sendPage);
-    } catch (RejectedExecutionException e) {
-      close();
-    }
-  }
-
   private void sendPage() {
-    if (state.get() == State.CLOSED || sink.isClosed() || !caller.isCurrent()) {
+    if (sendingSince != 0 || !pageDue.getAndSet(false)) {
+      return;
+    }
+    if (closed.get() || sink.isClosed() || !caller.isCurrent()) {
       close();
       return;
     }
-    state.compareAndSet(State.AGAIN, State.RUNNING);
-    try {
-      EventSource.Page page = source.next();
-      sendingSince = System.nanoTime();
-      boolean beat = beatDue.getAndSet(false);
-      send(page, beat)
-          .whenComplete(
-              (sent, failure) -> {
-                sendingSince = 0;
-                if (failure != null) {
-                  close();
-                } else {
-                  if (beat) {
-                    beats.incrementAndGet();
-                  }
-                  goOn(page.more());
-                }
-              });
-    } catch (RuntimeException e) {
-      close();
-    }
-  }
-
-  private void goOn(boolean more) {
-    if (more || !state.compareAndSet(State.RUNNING, State.IDLE)) {
-      run();
-    }
+    EventSource.Page page = source.next();
+    sendingSince = System.nanoTime();
+    boolean beat = beatDue.getAndSet(false);
+    send(page, beat)
+        .whenComplete(
+            (sent, failure) -> {
+              if (failure != null) {
+                close();
+                return;
+              }
+              if (beat) {
+                beats.incrementAndGet();
+              }
+              sendingSince = 0;
+              if (page.more() || pageDue.get()) {
+                wake();
+              }
+            });
   }
 
   private CompletionStage<?> send(EventSource.Page page, boolean beat) {

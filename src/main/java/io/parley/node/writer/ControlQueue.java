@@ -1,12 +1,11 @@
 package io.parley.node.writer;
 
+import io.parley.concurrent.BoundedQueue;
+import io.parley.concurrent.QueueBounds;
 import io.parley.gossip.Gossip;
 import io.parley.node.error.ReplicationException;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -20,8 +19,10 @@ final class ControlQueue {
   private final Gossip gossip;
   private final Executor answers;
   private final Runnable served;
-  private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
-  private final AtomicInteger asked = new AtomicInteger();
+
+  /** Only requests have weight. The node's own changes, such as of membership, must not be lost. */
+  private final BoundedQueue<Runnable> waiting =
+      new BoundedQueue<>(new QueueBounds(Integer.MAX_VALUE, MAX));
 
   /**
    * @param served runs after each request and before its answer, so the next caller sees its effect
@@ -34,50 +35,45 @@ final class ControlQueue {
 
   <T> CompletableFuture<T> ask(Function<Gossip, T> action) {
     CompletableFuture<T> answer = new CompletableFuture<>();
-    if (asked.get() >= MAX) {
+    if (!waiting.offer(() -> serve(action, answer), 1)) {
       answer.completeExceptionally(
           new ReplicationException(
               "writer: " + MAX + " requests are waiting already; try again later"));
-      return answer;
     }
-    asked.incrementAndGet();
-    waiting.add(
-        () -> {
-          asked.decrementAndGet();
-          try {
-            T result = action.apply(gossip);
-            served.run();
-            answers.execute(() -> answer.complete(result));
-          } catch (RuntimeException e) {
-            answers.execute(() -> answer.completeExceptionally(e));
-          }
-        });
     return answer;
   }
 
+  private <T> void serve(Function<Gossip, T> action, CompletableFuture<T> answer) {
+    try {
+      T result = action.apply(gossip);
+      served.run();
+      answers.execute(() -> answer.complete(result));
+    } catch (RuntimeException e) {
+      answers.execute(() -> answer.completeExceptionally(e));
+    }
+  }
+
   void tell(Consumer<Gossip> change) {
-    waiting.add(
+    waiting.offer(
         () -> {
           try {
             change.accept(gossip);
           } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "Not done: " + e.getMessage(), e);
           }
-        });
+        },
+        0);
   }
 
   boolean isEmpty() {
-    return waiting.isEmpty();
+    return waiting.size() == 0;
   }
 
   /** Runs up to {@code max} of the oldest requests, on the writer's thread. */
   void run(int max) {
-    for (int i = 0; i < max; i++) {
-      Runnable next = waiting.poll();
-      if (next == null) {
-        return;
-      }
-      next.run();
+    // One at a time, so that an action that throws an error takes no other with it.
+    for (int i = 0; i < max && !isEmpty(); i++) {
+      waiting.drain(1, MAX).get(0).run();
     }
   }
 }
