@@ -51,7 +51,7 @@ function table(items, kind) {
 }
 
 /** A form with a name and a number; a counter goes down by a negative one. */
-function change(view, list, verb, key, address, field, preset) {
+function change(view, list, verb, key, address, field, initial) {
   const write = async event => {
     const form = new FormData(event.currentTarget);
     const name = form.get('name');
@@ -72,7 +72,7 @@ function change(view, list, verb, key, address, field, preset) {
     'form',
     {class: 'line', 'data-key': key, onsubmit: view.action(write)},
     el('label', {}, 'Name ', el('input', {name: 'name', required: true})),
-    el('label', {}, field === 'by' ? 'by ' : 'to ', el('input', {name: 'amount', value: preset, inputmode: 'numeric', required: true, size: 8})),
+    el('label', {}, field === 'by' ? 'by ' : 'to ', el('input', {name: 'amount', value: initial, inputmode: 'numeric', required: true, size: 8})),
     el('button', {}, verb),
   );
 }

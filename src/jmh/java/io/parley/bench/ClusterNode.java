@@ -32,7 +32,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -88,7 +87,7 @@ final class ClusterNode implements AutoCloseable {
     database = Database.ours(folder);
     Replica replica =
         Replica.open(node, database.store(), 1, Duration.ofSeconds(60), new SplittableRandom(1));
-    AtomicReference<Writer> late = new AtomicReference<>();
+
     transport =
         new HazelcastTransport(
             new HazelcastSettings(
@@ -104,8 +103,8 @@ final class ClusterNode implements AutoCloseable {
                 new QueueBounds(4096, QUEUE_BYTES)),
             proved ? identity(node) : null,
             executor,
-            new Membership(late),
-            () -> late.get().mail(),
+            new Membership(this),
+            this::mail,
             () -> {});
     Gossip gossip = new Gossip(replica, transport, new Random(port), GossipSettings.DEFAULT);
     writer =
@@ -119,14 +118,18 @@ final class ClusterNode implements AutoCloseable {
             executor,
             new WriteFailure(),
             new Observer(committed));
-    late.set(writer);
+
     transport.start();
     transport.listen();
     var unused =
         timer.scheduleAtFixedRate(writer::roundDue, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private record Membership(AtomicReference<Writer> writer) implements MembershipObserver {
+  private void mail() {
+    writer.mail();
+  }
+
+  private record Membership(ClusterNode owner) implements MembershipObserver {
     @Override
     public void nodeUp(String node, String address) {
       tell(
@@ -151,7 +154,7 @@ final class ClusterNode implements AutoCloseable {
     }
 
     private void tell(Function<Gossip, Boolean> change) {
-      CompletableFuture<Boolean> unused = writer.get().control(change);
+      CompletableFuture<Boolean> unused = owner.writer.control(change);
     }
   }
 

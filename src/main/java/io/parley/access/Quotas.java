@@ -17,7 +17,7 @@ public final class Quotas {
   /** Full buckets are evicted at this number of callers, and again whenever the number doubles. */
   private static final int FEW = 1024;
 
-  private static final class Caller {
+  private static final class Allowance {
     private int calls;
     private long full;
   }
@@ -25,7 +25,7 @@ public final class Quotas {
   private final int atOnce;
   private final long interval;
   private final long burst;
-  private final Map<String, Caller> callers = new HashMap<>();
+  private final Map<String, Allowance> callers = new HashMap<>();
   private int many = FEW;
 
   /**
@@ -52,10 +52,10 @@ public final class Quotas {
    * @return how long to wait if the call is refused; empty if it is admitted
    */
   public synchronized Optional<Duration> entered(String name, long nanos) {
-    Caller caller = callers.get(name);
+    Allowance caller = callers.get(name);
     if (caller == null) {
       forgetSome(nanos);
-      caller = new Caller();
+      caller = new Allowance();
       caller.full = nanos;
       callers.put(name, caller);
     }
@@ -73,7 +73,7 @@ public final class Quotas {
 
   /** Records the end of a call. */
   public synchronized void left(String name, long nanos) {
-    Caller caller = Objects.requireNonNull(callers.get(name), name);
+    Allowance caller = Objects.requireNonNull(callers.get(name), name);
     caller.calls--;
     if (caller.calls == 0 && caller.full - nanos <= 0) {
       callers.remove(name);

@@ -38,7 +38,7 @@ public class CheckpointPolicyResource {
   /** Returns the current policy. */
   @GET
   public Response policy() {
-    return Responses.json(CheckpointJson.policy(node.checkpoints().policy()));
+    return Responses.json(CheckpointJson.policy(node.checkpoints().service().policy()));
   }
 
   /** Changes the given fields. */
@@ -49,7 +49,7 @@ public class CheckpointPolicyResource {
       throw RequestException.invalid("body: got no field, want one or more of " + FIELDS);
     }
     responses.when(
-        node.checkpoints().change(change(fields)),
+        node.checkpoints().service().change(change(fields)),
         uri,
         policy -> Responses.json(CheckpointJson.policy(policy)));
   }

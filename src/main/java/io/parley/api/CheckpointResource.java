@@ -66,7 +66,7 @@ public class CheckpointResource {
     // Read this outside the callback: injected objects work only on the request thread.
     URI base = uri.getBaseUri();
     responses.when(
-        node.checkpoints().open(opening),
+        node.checkpoints().service().open(opening),
         uri,
         view ->
             Responses.jsonBuilder(
@@ -106,7 +106,7 @@ public class CheckpointResource {
         () ->
             Json.bytes(
                 CheckpointPage.of(
-                    node.checkpoints().all(),
+                    node.checkpoints().service().all(),
                     CheckpointPage.status(status),
                     Paging.limit(limit),
                     CheckpointPage.place(after))));
@@ -119,6 +119,7 @@ public class CheckpointResource {
     return Responses.json(
         CheckpointJson.of(
             node.checkpoints()
+                .service()
                 .latest()
                 .orElseThrow(
                     () ->
@@ -130,7 +131,7 @@ public class CheckpointResource {
   @GET
   @Path("{id}")
   public Response checkpoint(@PathParam("id") String id) {
-    CheckpointView view = node.checkpoints().find(BarrierCell.requireId(id));
+    CheckpointView view = node.checkpoints().service().find(BarrierCell.requireId(id));
     return Responses.json(CheckpointJson.of(view));
   }
 
@@ -145,7 +146,7 @@ public class CheckpointResource {
     BarrierCell.requireId(id);
     RequestBody.none(body, headers);
     responses.when(
-        node.verifyCheckpoint(id),
+        node.checkpoints().verify(id),
         uri,
         VERIFICATION_WAIT,
         report -> Responses.json(CheckpointJson.report(report)));
@@ -157,6 +158,8 @@ public class CheckpointResource {
   public void end(@PathParam("id") String id, @Context UriInfo uri) {
     BarrierCell.requireId(id);
     responses.when(
-        node.checkpoints().end(id), uri, ended -> Responses.json(CheckpointJson.ended(id, ended)));
+        node.checkpoints().service().end(id),
+        uri,
+        ended -> Responses.json(CheckpointJson.ended(id, ended)));
   }
 }

@@ -18,6 +18,7 @@ import io.parley.node.config.Settings;
 import io.parley.node.error.UnknownNameException;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.Value;
+import io.parley.persistence.IdempotentAnswer;
 import io.parley.persistence.LogPage;
 import io.parley.persistence.LogPosition;
 import io.parley.replica.Counters;
@@ -42,6 +43,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The log: appending, reading, and recording removals. */
@@ -49,6 +51,9 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class LogResource {
   private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+
+  private static final Pattern KEY =
+      Pattern.compile("[!-~]{1," + IdempotentAnswer.MAX_KEY_CHARS + "}");
 
   private static final String SEQUENCE = "0|[1-9][0-9]{0,17}";
 
@@ -137,10 +142,10 @@ public class LogResource {
   }
 
   static String requireKey(String key) {
-    if (!key.matches("[!-~]{1,255}")) {
+    if (!KEY.matcher(key).matches()) {
       throw RequestException.invalid(
-          "%s: got %s, want one key of 1 to 255 printable ASCII characters without spaces"
-              .formatted(IDEMPOTENCY_KEY, Quoted.of(key)));
+          "%s: got %s, want one key of 1 to %d printable ASCII characters without spaces"
+              .formatted(IDEMPOTENCY_KEY, Quoted.of(key), IdempotentAnswer.MAX_KEY_CHARS));
     }
     return key;
   }

@@ -68,7 +68,8 @@ public class StateResource {
         RequestBody.limited(
             body, headers, node.settings().get(Settings.MAX_STATE), Settings.MAX_STATE.name());
     responses.when(
-        node.uploads()
+        node.checkpoints()
+            .uploads()
             .submit(
                 AccessControl.callerOf(request).name(), id, owner, logicalTime, stated, limited),
         uri,
@@ -79,7 +80,7 @@ public class StateResource {
     return Responses.jsonBuilder(
             submitted.completed() ? Response.Status.CREATED : Response.Status.OK,
             CheckpointJson.submitted(
-                submitted.header(), node.checkpoints().find(submitted.header().id())))
+                submitted.header(), node.checkpoints().service().find(submitted.header().id())))
         .build();
   }
 
@@ -154,6 +155,7 @@ public class StateResource {
       @PathParam("chunk") String chunk) {
     check(id, owner);
     int index = (int) whole("chunk", chunk, StateHead.MAX_CHUNKS - 1);
-    return Response.ok(ProofJson.write(node.states().prove(id, owner, index))).build();
+    return Response.ok(ProofJson.write(node.checkpoints().states().prove(id, owner, index)))
+        .build();
   }
 }

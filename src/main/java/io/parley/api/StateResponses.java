@@ -56,7 +56,7 @@ public class StateResponses {
 
   /** Returns 304 without reading the state if the client already has it. */
   private Optional<Response> unchanged(String id, String owner, HttpHeaders headers) {
-    try (StoredState state = node.states().open(id, owner)) {
+    try (StoredState state = node.checkpoints().states().open(id, owner)) {
       return unchanged(headers, state.header())
           ? Optional.of(described(Response.notModified(), state.header()).build())
           : Optional.empty();
@@ -66,7 +66,7 @@ public class StateResponses {
   private StateStream open(String user, String id, String owner) {
     Bulkhead.Place place = places.take(user);
     try {
-      return new StateStream(node.states().open(id, owner), place::close);
+      return new StateStream(node.checkpoints().states().open(id, owner), place::close);
     } catch (RuntimeException e) {
       place.close();
       throw e;
@@ -102,7 +102,7 @@ public class StateResponses {
 
   /** Returns only the headers, without reading the bytes. */
   Response head(String id, String owner, HttpHeaders headers) {
-    try (StoredState state = node.states().open(id, owner)) {
+    try (StoredState state = node.checkpoints().states().open(id, owner)) {
       HeaderCell header = state.header();
       Response.ResponseBuilder response =
           unchanged(headers, header)

@@ -70,12 +70,13 @@ public class StatsResource {
   }
 
   private JsonObjectBuilder checkpoints() {
-    CheckpointTotals totals = node.completedCheckpoints();
+    CheckpointTotals totals = node.checkpoints().totals();
     JsonObjectBuilder json =
         Json.object()
             .add("completed", totals.completed())
-            .add("failedVerifications", node.checkpointCounts().failedVerifications());
+            .add("failedVerifications", node.checkpoints().counts().failedVerifications());
     node.checkpoints()
+        .service()
         .latest()
         .ifPresentOrElse(
             latest -> json.add("latest", latest.checkpoint().id()), () -> json.addNull("latest"));

@@ -23,7 +23,7 @@ record Answered(String body, @Nullable RefusedException refusal) {
   }
 
   private static Answered of(String item) {
-    Members members = Json.members(item);
+    JsonObject members = Json.members(item);
     int status = Integer.parseInt(members.json("status"));
     String body = members.json("body");
     return new Answered(body, status < FIRST_REFUSAL ? null : Calls.refusal(status, body));

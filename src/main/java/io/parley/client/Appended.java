@@ -10,7 +10,7 @@ import java.time.Instant;
  * @param timestamp when it was written, in the order of the log
  */
 public record Appended(String origin, long sequence, Instant timestamp) {
-  static Appended of(Members entry) {
+  static Appended of(JsonObject entry) {
     return new Appended(
         entry.text("origin"),
         Long.parseLong(entry.json("sequence")),

@@ -155,7 +155,7 @@ final class Calls {
   }
 
   static RefusedException refusal(int status, String problem) {
-    Members members = Json.members(problem);
+    JsonObject members = Json.members(problem);
     String why = members.has("detail") ? "detail" : "title";
     return new RefusedException(
         status,

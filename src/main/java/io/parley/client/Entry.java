@@ -10,7 +10,7 @@ package io.parley.client;
 @SuppressWarnings("ArrayRecordComponent")
 public record Entry(Appended id, String mediaType, byte[] bytes) {
   static Entry of(String json) {
-    Members entry = Json.members(json);
+    JsonObject entry = Json.members(json);
     return new Entry(Appended.of(entry), entry.text("mediaType"), entry.payload());
   }
 

@@ -52,7 +52,7 @@ public final class EventLog {
   private static String payload(byte[] bytes, String mediaType) {
     String text = new String(bytes, StandardCharsets.UTF_8);
     // The node writes text in the charset that the media type names.
-    return Members.charset(mediaType).equals(StandardCharsets.UTF_8.name())
+    return JsonObject.charset(mediaType).equals(StandardCharsets.UTF_8.name())
             && Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)
         ? "\"text\":" + Json.quoted(text)
         : "\"base64\":\"" + Base64.getEncoder().encodeToString(bytes) + "\"";
@@ -70,7 +70,7 @@ public final class EventLog {
       throw new IllegalArgumentException("max: got " + max + ", want 1 to " + MAX_PAGE);
     }
     String after = cursor.isEmpty() ? "" : "&after=" + Nodes.segment(cursor);
-    Members page =
+    JsonObject page =
         Json.members(Calls.json(Outcome.of(nodes.read("log/feed?limit=" + max + after))));
     List<Entry> entries = Json.items(page.json("items")).stream().map(Entry::of).toList();
     return new Page(entries, page.text("next"), Boolean.parseBoolean(page.json("more")));

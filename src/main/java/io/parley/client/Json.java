@@ -16,7 +16,7 @@ final class Json {
   private Json() {}
 
   /** The members of an object, each value as it is written. */
-  static Members members(String object) {
+  static JsonObject members(String object) {
     Map<String, String> members = new LinkedHashMap<>();
     int at = space(object, 1);
     while (object.charAt(at) != '}') {
@@ -27,7 +27,7 @@ final class Json {
       members.put(name, object.substring(at, end));
       at = next(object, end);
     }
-    return new Members(members);
+    return new JsonObject(members);
   }
 
   /** The items of an array, each as it is written. */

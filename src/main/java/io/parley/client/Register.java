@@ -97,7 +97,7 @@ public final class Register<T> {
     return nodes.watches().add("register", name, "stamp", event -> listener.accept(shown(event)));
   }
 
-  private Optional<Stored<T>> shown(Members event) {
+  private Optional<Stored<T>> shown(JsonObject event) {
     return event.has("deleted")
         ? Optional.empty()
         : Optional.of(

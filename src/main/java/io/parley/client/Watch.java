@@ -11,7 +11,7 @@ public final class Watch implements AutoCloseable {
   private final String kind;
   private final String name;
   private final String identity;
-  private final Consumer<Members> listener;
+  private final Consumer<JsonObject> listener;
   private String last = "";
   private long stream;
   private volatile boolean closed;
@@ -20,7 +20,7 @@ public final class Watch implements AutoCloseable {
    * @param kind the parameter that names the value, and the member that its events have
    * @param identity the member that differs after each change
    */
-  Watch(Watches all, String kind, String name, String identity, Consumer<Members> listener) {
+  Watch(Watches all, String kind, String name, String identity, Consumer<JsonObject> listener) {
     this.all = all;
     this.kind = kind;
     this.name = name;
@@ -37,7 +37,7 @@ public final class Watch implements AutoCloseable {
    *
    * @param number the stream's number; an abandoned stream may deliver late
    */
-  void accept(long number, Members event) {
+  void accept(long number, JsonObject event) {
     if (closed || !event.has(kind) || !event.text(kind).equals(name) || number < stream) {
       return;
     }

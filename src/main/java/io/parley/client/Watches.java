@@ -67,7 +67,7 @@ final class Watches {
   }
 
   /** Adds a {@link Watch} that reports one value to {@code listener}. */
-  synchronized Watch add(String kind, String name, String identity, Consumer<Members> listener) {
+  synchronized Watch add(String kind, String name, String identity, Consumer<JsonObject> listener) {
     requireName(name);
     Watch watch = new Watch(this, kind, name, identity, listener);
     watches.add(watch);
@@ -191,7 +191,7 @@ final class Watches {
       failures = 0;
       told = List.copyOf(watches);
     }
-    Members members = Json.members(event.strip());
+    JsonObject members = Json.members(event.strip());
     synchronized (telling) {
       for (Watch watch : told) {
         try {

@@ -18,7 +18,8 @@ public record Origin(String node, long incarnation) implements Comparable<Origin
   /** The longest node id. People type it, and it appears in every cell, URL and index entry. */
   public static final int MAX_NODE_ID_LENGTH = 64;
 
-  private static final Pattern NODE_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+  private static final Pattern NODE_ID =
+      Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0," + (MAX_NODE_ID_LENGTH - 1) + "}");
   private static final Pattern INCARNATION = Pattern.compile("[0-9a-f]{16}");
 
   public Origin {
@@ -35,8 +36,8 @@ public record Origin(String node, long incarnation) implements Comparable<Origin
     Objects.requireNonNull(node, "node");
     if (!NODE_ID.matcher(node).matches()) {
       throw new IllegalArgumentException(
-          "node id: got %s, want 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit"
-              .formatted(quoted(node)));
+          "node id: got %s, want 1 to %d letters, digits, '.', '_' or '-', beginning with a letter or digit"
+              .formatted(quoted(node), MAX_NODE_ID_LENGTH));
     }
     return node;
   }

@@ -36,7 +36,7 @@ public final class Gossip {
   private final Group group;
   private final Peers peers;
   private final Faults faults;
-  private final CommitHooks afterCommit = new CommitHooks();
+  private final CommitHooks hooks = new CommitHooks();
   private final LossRecovery recovery;
   private final Clocks clocks;
   private final Incarnations incarnations;
@@ -65,8 +65,7 @@ public final class Gossip {
     this.recovery = group.recovery;
     this.outgoing =
         new Outgoing(replica, transport, random, faults, sendPause, settings.maxMessageBytes());
-    this.incoming =
-        new Incoming(replica, group, joining, incarnations, sendPause, outgoing, afterCommit);
+    this.incoming = new Incoming(replica, group, joining, incarnations, sendPause, outgoing, hooks);
   }
 
   /** Whether this node may take writes: it has joined (I7). */
@@ -271,14 +270,14 @@ public final class Gossip {
   void committed(ReplicaState before, WriteBatch batch) {
     if (!batch.isEmpty() && !settings.paused()) {
       recovery.committed(before, now.elapsed());
-      afterCommit.first(() -> outgoing.push(batch));
+      hooks.first(() -> outgoing.push(batch));
     }
-    afterCommit.run();
+    hooks.run();
   }
 
   /** The batch that was begun will not be committed. */
   void abandoned() {
-    afterCommit.clear();
+    hooks.clear();
   }
 
   /** Runs one round for the timer. Call between turns. */
@@ -366,7 +365,7 @@ public final class Gossip {
         incoming.received(),
         incoming.syncs(),
         incarnations.started(),
-        afterCommit.failed(),
+        hooks.failed(),
         incoming.held(),
         incoming.refused());
   }

@@ -32,7 +32,7 @@ final class Incoming {
   private final LossRecovery recovery;
   private final HoldbackQueue holdback;
   private final Outgoing outgoing;
-  private final CommitHooks afterCommit;
+  private final CommitHooks hooks;
   private final Map<Refusal, Long> refused = new EnumMap<>(Refusal.class);
   private ClockReading now = ClockReading.NONE;
   private long round;
@@ -46,7 +46,7 @@ final class Incoming {
       Incarnations incarnations,
       SendPause sendPause,
       Outgoing outgoing,
-      CommitHooks afterCommit) {
+      CommitHooks hooks) {
     this.replica = replica;
     this.peers = group.peers;
     this.faults = group.faults;
@@ -58,7 +58,7 @@ final class Incoming {
     this.recovery = group.recovery;
     this.holdback = group.recovery.holdback();
     this.outgoing = outgoing;
-    this.afterCommit = afterCommit;
+    this.hooks = hooks;
   }
 
   /** A turn of the writer begins. */
@@ -148,7 +148,7 @@ final class Incoming {
 
   private void found(String peer, Fork fork) {
     if (faults.fork(peer, fork)) {
-      afterCommit.add(() -> outgoing.fork(peer, fork));
+      hooks.add(() -> outgoing.fork(peer, fork));
     }
   }
 
@@ -167,7 +167,7 @@ final class Incoming {
     }
     clocks.heard(from, message.wall(), now, round);
     Want want = message.want() == Want.ALL ? Want.ALL : recovery.want(from, now.elapsed());
-    afterCommit.add(() -> outgoing.digest(from, message.exchange(), now, want, Answer.IF_BEHIND));
+    hooks.add(() -> outgoing.digest(from, message.exchange(), now, want, Answer.IF_BEHIND));
   }
 
   /**
@@ -185,22 +185,22 @@ final class Incoming {
     peers.states(message.sender(), theirs.get(message.sender()));
     hasOfThisNode(from, theirs.get(batch.current()), batch);
     compare(from, message.digest());
-    faults.some(from, round).forEach(f -> afterCommit.add(() -> outgoing.fork(from, f)));
+    faults.some(from, round).forEach(f -> hooks.add(() -> outgoing.fork(from, f)));
     // Wait for the commit, so that any new incarnation has begun by then.
-    afterCommit.add(() -> joining.answered(from, message.exchange(), peers.members()));
-    afterCommit.add(() -> sendPause.answered(from, message.exchange()));
+    hooks.add(() -> joining.answered(from, message.exchange(), peers.members()));
+    hooks.add(() -> sendPause.answered(from, message.exchange()));
     if (message.answer() == Answer.ALWAYS) {
       // The peer has just started, perhaps from an older disk, or is about to restamp. It may no
       // longer have the cells that it pushed, and would issue their versions again.
       holdback.take(push -> push.sender().node().equals(from));
     }
-    afterCommit.add(() -> feed(from, theirs, message.want()));
+    hooks.add(() -> feed(from, theirs, message.want()));
     if (message.answer() == Answer.ALWAYS) {
-      afterCommit.add(() -> outgoing.digest(from, message.exchange(), now, Want.ALL, Answer.NEVER));
+      hooks.add(() -> outgoing.digest(from, message.exchange(), now, Want.ALL, Answer.NEVER));
     } else if (message.answer() == Answer.IF_BEHIND && !replica.state().version().covers(theirs)) {
       Want want = message.want() == Want.ALL ? Want.ALL : recovery.want(from, now.elapsed());
       if (want != Want.NOTHING) {
-        afterCommit.add(() -> answer(from, theirs, message.exchange(), want, brief));
+        hooks.add(() -> answer(from, theirs, message.exchange(), want, brief));
       }
     }
   }
@@ -314,7 +314,7 @@ final class Incoming {
   }
 
   private void ask(String peer) {
-    afterCommit.add(() -> outgoing.ask(peer, now));
+    hooks.add(() -> outgoing.ask(peer, now));
   }
 
   private static boolean isHere(PushMessage push, WriteBatch batch) {
@@ -350,7 +350,7 @@ final class Incoming {
 
   private WriteBatch.Applied applyOnce(String from, List<Delta> deltas, WriteBatch batch)
       throws RefusedException {
-    Trust.Limit limit = trust.limit(from, deltas, batch, now.elapsed(), round);
+    Trust.VersionLimit limit = trust.limit(from, deltas, batch, now.elapsed(), round);
     Set<Origin> passedOver = new TreeSet<>(faults.forkedWith(from));
     for (Origin disputed : trust.disputed(round)) {
       if (!disputed.node().equals(from)) {

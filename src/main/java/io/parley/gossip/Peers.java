@@ -32,7 +32,7 @@ final class Peers {
 
   private record Member(String address, int highestVersion) {}
 
-  private static final class Entry {
+  private static final class PeerRecord {
     private String address = "";
 
     /** The highest version of the protocol that it has said it speaks; 0: none yet. */
@@ -53,7 +53,7 @@ final class Peers {
     private long written;
   }
 
-  private final Map<String, Entry> entries = new TreeMap<>();
+  private final Map<String, PeerRecord> entries = new TreeMap<>();
   private final RemovedPeers removed = new RemovedPeers();
 
   /** All members that the transport knows, by node id, including those without a place. */
@@ -76,13 +76,13 @@ final class Peers {
    */
   void up(String node, String address, int highestVersion, long round) {
     members.put(node, new Member(address, highestVersion));
-    Entry entry = removed.contains(node) ? null : place(node);
+    PeerRecord entry = removed.contains(node) ? null : place(node);
     if (entry != null) {
       isUp(node, entry, round);
     }
   }
 
-  private void isUp(String node, Entry entry, long round) {
+  private void isUp(String node, PeerRecord entry, long round) {
     Member member = Objects.requireNonNull(members.get(node), node);
     entry.address = member.address();
     entry.highestVersion = member.highestVersion();
@@ -94,7 +94,7 @@ final class Peers {
 
   /** Marks a member as stale at once, because no message will come from it. */
   void unheard(String node) {
-    Entry entry = entries.get(node);
+    PeerRecord entry = entries.get(node);
     if (entry != null) {
       entry.freshRound = Long.MIN_VALUE;
     }
@@ -103,7 +103,7 @@ final class Peers {
   /** Records that a node left the transport. Another node may now take its place. */
   void down(String node, long round) {
     members.remove(node);
-    Entry entry = entries.get(node);
+    PeerRecord entry = entries.get(node);
     if (entry != null) {
       entry.freshRound = Long.MIN_VALUE;
       entry.touched = ++touches;
@@ -113,7 +113,7 @@ final class Peers {
 
   /** Restores a node that was a member before this one started. Skips it if no place is free. */
   void remember(String node) {
-    Entry entry = place(node);
+    PeerRecord entry = place(node);
     if (entry != null) {
       entry.heard = true;
       entry.touched = ++touches;
@@ -127,7 +127,7 @@ final class Peers {
     }
     removed.remove(node);
     boolean known = entries.containsKey(node);
-    Entry entry = Objects.requireNonNull(place(node), "there is room");
+    PeerRecord entry = Objects.requireNonNull(place(node), "there is room");
     entry.registered = true;
     if (!known && members.containsKey(node)) {
       isUp(node, entry, round);
@@ -136,13 +136,13 @@ final class Peers {
 
   /** The highest version of the protocol that it has said it speaks; 0: none yet. */
   int highestVersion(String node) {
-    Entry entry = entries.get(node);
+    PeerRecord entry = entries.get(node);
     return entry == null ? 0 : entry.highestVersion;
   }
 
   /** Restores the protocol version that a peer announced before this node started. */
   void spoke(String node, int highestVersion) {
-    Entry entry = entries.get(node);
+    PeerRecord entry = entries.get(node);
     if (entry != null) {
       entry.highestVersion = highestVersion;
     }
@@ -161,7 +161,7 @@ final class Peers {
   private void admit(long round) {
     for (String node : members.keySet()) {
       if (!entries.containsKey(node) && !removed.contains(node)) {
-        Entry entry = place(node);
+        PeerRecord entry = place(node);
         if (entry == null) {
           return;
         }
@@ -176,8 +176,8 @@ final class Peers {
   }
 
   /** The node's place, created if needed; null if there is no room. */
-  private @Nullable Entry place(String node) {
-    Entry entry = entries.get(node);
+  private @Nullable PeerRecord place(String node) {
+    PeerRecord entry = entries.get(node);
     if (entry == null) {
       if (entries.size() >= MAX_PEERS) {
         Optional<String> idle = idle();
@@ -187,7 +187,7 @@ final class Peers {
         entries.remove(idle.get());
         gone.accept(idle.get());
       }
-      entry = new Entry();
+      entry = new PeerRecord();
       entries.put(node, entry);
     }
     return entry;
@@ -215,12 +215,12 @@ final class Peers {
   }
 
   /** The entry of a node that has a place. */
-  private Entry entry(String node) {
+  private PeerRecord entry(String node) {
     return Objects.requireNonNull(entries.get(node), node);
   }
 
   void heard(String node, long round, long now) {
-    Entry entry = entry(node);
+    PeerRecord entry = entry(node);
     entry.heard = true;
     entry.freshRound = round;
     entry.heardRound = round;
@@ -244,7 +244,7 @@ final class Peers {
 
   /** Records how much a peer itself says it has written. */
   void states(Origin current, long version) {
-    Entry entry = entry(current.node());
+    PeerRecord entry = entry(current.node());
     entry.written = current.equals(entry.current) ? Math.max(entry.written, version) : version;
     entry.current = current;
   }
@@ -254,7 +254,7 @@ final class Peers {
    * authority on how much it has written. Other nodes know more about its earlier incarnations.
    */
   long written(Origin origin, GossipSettings settings, long round) {
-    Entry entry = entries.get(origin.node());
+    PeerRecord entry = entries.get(origin.node());
     return entry == null || !origin.equals(entry.current) || stale(entry, round, settings)
         ? Long.MAX_VALUE
         : entry.written;
@@ -306,11 +306,11 @@ final class Peers {
    */
   private static final int STALE_ODDS = 4;
 
-  private static boolean stale(Entry entry, long round, GossipSettings settings) {
+  private static boolean stale(PeerRecord entry, long round, GossipSettings settings) {
     return entry.freshRound == Long.MIN_VALUE || round - entry.freshRound >= settings.staleRounds();
   }
 
-  private List<String> select(java.util.function.Predicate<Entry> wanted) {
+  private List<String> select(java.util.function.Predicate<PeerRecord> wanted) {
     List<String> nodes = new ArrayList<>();
     entries.forEach(
         (node, entry) -> {

@@ -78,7 +78,7 @@ final class Trust {
   }
 
   /** How much of some deltas may be accepted. */
-  record Limit(
+  record VersionLimit(
       Set<Origin> unknown, Set<Origin> admitted, Set<Origin> paid, ToLongFunction<Origin> written)
       implements ToLongFunction<Origin> {
 
@@ -94,7 +94,7 @@ final class Trust {
   }
 
   /** How much of these deltas may be accepted from this peer. */
-  Limit limit(String peer, List<Delta> deltas, WriteBatch batch, long elapsed, long round) {
+  VersionLimit limit(String peer, List<Delta> deltas, WriteBatch batch, long elapsed, long round) {
     Set<Origin> unknown =
         deltas.stream()
             .filter(delta -> NewOrigins.isNew(delta, batch))
@@ -106,7 +106,7 @@ final class Trust {
             .collect(Collectors.toCollection(TreeSet::new));
     Set<Origin> paid = newOrigins.admit(peer, deltas, admitted, batch, elapsed);
     admitted.addAll(paid);
-    return new Limit(
+    return new VersionLimit(
         unknown,
         admitted,
         paid,
@@ -117,7 +117,7 @@ final class Trust {
   }
 
   /** Charges the peer for the new origins that were accepted within a limit. */
-  void taken(String peer, Limit limit, WriteBatch batch, long elapsed) {
+  void taken(String peer, VersionLimit limit, WriteBatch batch, long elapsed) {
     limit.paid().stream()
         .filter(origin -> batch.version(origin) > 0)
         .forEach(origin -> newOrigins.spend(peer, origin, elapsed));

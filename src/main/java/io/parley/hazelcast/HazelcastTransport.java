@@ -44,10 +44,10 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   private final HazelcastSettings settings;
   private final WireCodec codec;
   private final TransportCounters counters = new TransportCounters();
-  private final SendWindow unheard = new SendWindow();
+  private final SendWindow window = new SendWindow();
   private final Members members;
   private final Inbox<Message> inbox;
-  private final Outbox<QueuedMessage> outbox;
+  private final OutboundQueue<QueuedMessage> outbox;
   private final TransferLane transfers;
   private final Receiver receiver;
   private final EmbeddedMember member;
@@ -90,7 +90,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     this.codec = new WireCodec(settings.maxMessageBytes(), settings.versions());
     this.members = new Members(settings.nodeId(), observer);
     this.inbox = new Inbox<>(settings.inbox(), counters, wakeUp);
-    this.outbox = new Outbox<>(settings.outbox(), executor, this::publish);
+    this.outbox = new OutboundQueue<>(settings.outbox(), executor, this::publish);
     this.transfers = new TransferLane(executor, this::publish, transferWakeUp);
     this.member =
         new EmbeddedMember(
@@ -101,7 +101,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
             () -> counters.dropped(DropReason.INBOX_FULL));
     this.keeper = new MemberKeeper(member, executor, this::listen);
     this.seals = member.seals();
-    this.receiver = new Receiver(codec::decode, inbox, transfers.inbox(), unheard, counters, seals);
+    this.receiver = new Receiver(codec::decode, inbox, transfers.inbox(), window, counters, seals);
   }
 
   /**
@@ -129,7 +129,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     started.getTopic(MemberConfig.NODE_TOPIC + settings.nodeId()).addMessageListener(receiver);
     started.getTopic(MemberConfig.LIVE_TOPIC).addMessageListener(receiver);
     // Listening comes first, so that no change is lost.
-    started.getCluster().addMembershipListener(new Changes(started));
+    started.getCluster().addMembershipListener(new MembershipChanges(started));
     started.getLifecycleService().addLifecycleListener(event -> update(started));
     update(started);
   }
@@ -140,10 +140,10 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     }
   }
 
-  private final class Changes implements MembershipListener {
+  private final class MembershipChanges implements MembershipListener {
     private final HazelcastInstance source;
 
-    Changes(HazelcastInstance source) {
+    MembershipChanges(HazelcastInstance source) {
       this.source = source;
     }
 
@@ -160,7 +160,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     private void changed(MembershipEvent event) {
       String node = event.getMember().getAttribute(Members.NODE_ATTRIBUTE);
       if (node != null) {
-        unheard.forget(node);
+        window.forget(node);
       }
       update(source);
     }
@@ -241,7 +241,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
         version -> codec.encode(new Origin(settings.nodeId(), 0), outgoing.message(), version),
         (running, bytes) -> {
           String node = outgoing.node();
-          if (members.others().contains(node) && !unheard.mayPush(node, bytes.length)) {
+          if (members.others().contains(node) && !window.mayPush(node, bytes.length)) {
             transfers.counters().dropped(DropReason.SILENT_MEMBER);
           } else {
             publishTo(node, running, bytes, transfers.counters());
@@ -303,7 +303,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
       if (common(node).isEmpty()) {
         continue; // it cannot read what it gets over the topic for all
       }
-      if (unheard.mayPush(node, bytes.length)) {
+      if (window.mayPush(node, bytes.length)) {
         reached.add(node);
       } else {
         all = false;

@@ -36,7 +36,7 @@ final class Receiver implements MessageListener<Object> {
   private final Decoder decoder;
   private final Inbox<Message> gossip;
   private final Inbox<ReceivedTransfer> transfers;
-  private final SendWindow unheard;
+  private final SendWindow window;
   private final TransportCounters counters;
   private final @Nullable MessageAuthenticator seals;
   private volatile @Nullable String deafness;
@@ -51,13 +51,13 @@ final class Receiver implements MessageListener<Object> {
       Decoder decoder,
       Inbox<Message> gossip,
       Inbox<ReceivedTransfer> transfers,
-      SendWindow unheard,
+      SendWindow window,
       TransportCounters counters,
       @Nullable MessageAuthenticator seals) {
     this.decoder = decoder;
     this.gossip = gossip;
     this.transfers = transfers;
-    this.unheard = unheard;
+    this.window = window;
     this.counters = counters;
     this.seals = seals;
   }
@@ -167,7 +167,7 @@ final class Receiver implements MessageListener<Object> {
       counters.dropped(DropReason.SENDER_MISMATCH);
       return;
     }
-    unheard.forget(node);
+    window.forget(node);
     Message message = arrived.gossip();
     TransferMessage transfer = arrived.transfer();
     if (message != null) {

@@ -21,11 +21,11 @@ final class TransferLane {
 
   private final TransportCounters counters = new TransportCounters();
   private final Inbox<ReceivedTransfer> inbox;
-  private final Outbox<QueuedTransfer> outbox;
+  private final OutboundQueue<QueuedTransfer> outbox;
 
   TransferLane(Executor executor, Consumer<QueuedTransfer> publisher, Runnable wakeUp) {
     inbox = new Inbox<>(INBOX, counters, wakeUp);
-    outbox = new Outbox<>(OUTBOX, executor, publisher);
+    outbox = new OutboundQueue<>(OUTBOX, executor, publisher);
   }
 
   TransportCounters counters() {

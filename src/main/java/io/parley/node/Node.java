@@ -5,21 +5,15 @@ import io.parley.gossip.Peer;
 import io.parley.node.admin.Access;
 import io.parley.node.admin.Administration;
 import io.parley.node.admin.AuditTrail;
-import io.parley.node.checkpoint.CheckpointCounts;
-import io.parley.node.checkpoint.CheckpointReport;
-import io.parley.node.checkpoint.CheckpointService;
-import io.parley.node.checkpoint.StateUploads;
-import io.parley.node.checkpoint.StoredStates;
+import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
-import io.parley.node.error.UnknownNameException;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.state.BatchService;
 import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.RegisterService;
-import io.parley.persistence.CheckpointTotals;
 import io.parley.persistence.LogReader;
 import io.parley.persistence.NamedCellReader;
 import io.parley.replica.ReplicaState;
@@ -140,38 +134,13 @@ public class Node {
     return running().registers;
   }
 
-  /** Global checkpoints. */
-  public CheckpointService checkpoints() {
-    return running().checkpoints.checkpoints();
-  }
-
-  /** Taking in the states that applications submit. */
-  public StateUploads uploads() {
-    return running().checkpoints.uploads();
-  }
-
-  /** Reading submitted states back. */
-  public StoredStates states() {
-    return running().checkpoints.states();
-  }
-
-  /** What happened to checkpoints since the start. */
-  public CheckpointCounts checkpointCounts() {
-    return running().checkpoints.counts();
-  }
-
-  /** Sums over all checkpoints that were ever complete here. */
-  public CheckpointTotals completedCheckpoints() {
-    return running().checkpoints.totals();
-  }
-
-  /** Hashes all states of a checkpoint again; fails with {@link UnknownNameException}. */
-  public CompletionStage<CheckpointReport> verifyCheckpoint(String id) {
-    return running().checkpoints.verify(id);
+  /** Global checkpoints and their states. */
+  public NodeCheckpoints checkpoints() {
+    return running().checkpoints;
   }
 
   /** Handles the beat that drives checkpoints and retries a failed store. */
-  public void checkpointsDue() {
+  public void beat() {
     RunningNode node = running;
     if (node != null) {
       node.beat();

@@ -79,7 +79,7 @@ final class NodeGauges {
         transport::statistics,
         statistics -> statistics.duplicateNodeIds().size());
     metrics.watchCheckpoints(
-        checkpoints.checkpoints()::all,
+        checkpoints.service()::all,
         checkpoints::transferred,
         transport::transferStatistics,
         checkpoints.counts());

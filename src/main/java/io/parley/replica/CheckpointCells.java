@@ -39,8 +39,8 @@ public final class CheckpointCells {
   public record Added(CheckpointCells after, boolean taken, List<CheckpointCell> removed) {}
 
   /** The cells of one id, in no particular order, and the value derived from them. */
-  private static final class Group {
-    private static final Group NONE = new Group(List.of());
+  private static final class CellsOfId {
+    private static final CellsOfId NONE = new CellsOfId(List.of());
 
     private final List<CheckpointCell> cells;
 
@@ -50,14 +50,14 @@ public final class CheckpointCells {
      */
     private @Nullable Object derived;
 
-    Group(List<CheckpointCell> cells) {
+    CellsOfId(List<CheckpointCell> cells) {
       this.cells = List.copyOf(cells);
     }
 
     @Override
     public boolean equals(@Nullable Object o) {
       return this == o
-          || (o instanceof Group g && new HashSet<>(cells).equals(new HashSet<>(g.cells)));
+          || (o instanceof CellsOfId g && new HashSet<>(cells).equals(new HashSet<>(g.cells)));
     }
 
     @Override
@@ -66,12 +66,12 @@ public final class CheckpointCells {
     }
   }
 
-  private final SortedMap<String, Group> byId;
+  private final SortedMap<String, CellsOfId> byId;
   private final List<RemovalCell> ofAll;
   private final Map<Origin, SetHash> hashes;
 
   private CheckpointCells(
-      SortedMap<String, Group> byId, List<RemovalCell> ofAll, Map<Origin, SetHash> hashes) {
+      SortedMap<String, CellsOfId> byId, List<RemovalCell> ofAll, Map<Origin, SetHash> hashes) {
     this.byId = byId;
     this.ofAll = ofAll;
     this.hashes = hashes;
@@ -97,7 +97,7 @@ public final class CheckpointCells {
 
   /** The cells of a checkpoint; empty if nothing of it is here. */
   public List<CheckpointCell> of(String id) {
-    return byId.getOrDefault(id, Group.NONE).cells;
+    return byId.getOrDefault(id, CellsOfId.NONE).cells;
   }
 
   /**
@@ -106,7 +106,7 @@ public final class CheckpointCells {
    */
   @SuppressWarnings("unchecked")
   public <T> T derived(String id, Function<List<CheckpointCell>, T> from) {
-    Group group = byId.getOrDefault(id, Group.NONE);
+    CellsOfId group = byId.getOrDefault(id, CellsOfId.NONE);
     Object derived = group.derived;
     if (derived == null) {
       derived = from.apply(group.cells);
@@ -163,7 +163,7 @@ public final class CheckpointCells {
       }
       List<CheckpointCell> cells = new ArrayList<>(of(cell.name()));
       cells.add(cell);
-      byId.put(cell.name(), new Group(cells));
+      byId.put(cell.name(), new CellsOfId(cells));
     }
     if (cell.live()) {
       hashes.put(cell.origin(), hash(cell.origin()).add(cell.canonical()));
@@ -182,16 +182,16 @@ public final class CheckpointCells {
   }
 
   private static void remove(
-      RemovalCell removal, String id, Map<String, Group> from, List<CheckpointCell> removed) {
+      RemovalCell removal, String id, Map<String, CellsOfId> from, List<CheckpointCell> removed) {
     List<CheckpointCell> left = new ArrayList<>();
-    List<CheckpointCell> before = from.getOrDefault(id, Group.NONE).cells;
+    List<CheckpointCell> before = from.getOrDefault(id, CellsOfId.NONE).cells;
     for (CheckpointCell cell : before) {
       (removal.replaces(cell) ? removed : left).add(cell);
     }
     if (left.isEmpty()) {
       from.remove(id);
     } else if (left.size() < before.size()) {
-      from.put(id, new Group(left));
+      from.put(id, new CellsOfId(left));
     }
   }
 

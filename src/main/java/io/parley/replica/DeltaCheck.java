@@ -18,17 +18,17 @@ final class DeltaCheck {
 
   private final long latest;
   private final boolean cut;
-  private final WriteSet staged;
+  private final WriteSet writeSet;
 
   /**
    * @param latest the greatest timestamp that is accepted
    * @param cut leave every origin at its last cell that is not later than {@code latest}
-   * @param staged the state to check against
+   * @param writeSet the state to check against
    */
-  DeltaCheck(long latest, boolean cut, WriteSet staged) {
+  DeltaCheck(long latest, boolean cut, WriteSet writeSet) {
     this.latest = latest;
     this.cut = cut;
-    this.staged = staged;
+    this.writeSet = writeSet;
   }
 
   Accepted check(OriginState state, Delta delta) throws RefusedException {
@@ -91,7 +91,7 @@ final class DeltaCheck {
     NamedCell before = latestOf.get(place);
     if (before == null) {
       before =
-          staged.named(cell.kind(), cell.name(), cell.origin()).stream().findFirst().orElse(null);
+          writeSet.named(cell.kind(), cell.name(), cell.origin()).stream().findFirst().orElse(null);
     }
     if (before != null && !cell.follows(before)) {
       throw misfit(state, cell, "cell: got " + cell + ", want one that can follow " + before);

@@ -15,17 +15,17 @@ final class PageCheck {
   /** The accepted part of each delta, and the outcome for the page. */
   record Taken(List<DeltaCheck.Accepted> accepted, WriteBatch.Applied applied) {}
 
-  private final WriteSet staged;
+  private final WriteSet writeSet;
   private final Origin current;
   private final long latest;
 
   /**
-   * @param staged the state to check against
+   * @param writeSet the state to check against
    * @param current the origin of this node's own writes
    * @param latest the greatest timestamp that is accepted (I5)
    */
-  PageCheck(WriteSet staged, Origin current, long latest) {
-    this.staged = staged;
+  PageCheck(WriteSet writeSet, Origin current, long latest) {
+    this.writeSet = writeSet;
     this.current = current;
     this.latest = latest;
   }
@@ -49,11 +49,11 @@ final class PageCheck {
       }
     }
     boolean cut = ahead != null || !beyond.isEmpty();
-    List<DeltaCheck.Accepted> accepted = check(wanted, new DeltaCheck(limit, cut, staged));
+    List<DeltaCheck.Accepted> accepted = check(wanted, new DeltaCheck(limit, cut, writeSet));
     long enough = enough(accepted);
     boolean tooMuch = enough != Long.MAX_VALUE && enough <= limit;
     if (tooMuch) {
-      accepted = check(wanted, new DeltaCheck(enough - 1, true, staged));
+      accepted = check(wanted, new DeltaCheck(enough - 1, true, writeSet));
     }
     checkOrigins(accepted);
     boolean advanced =
@@ -62,7 +62,7 @@ final class PageCheck {
   }
 
   private long version(Origin origin) {
-    return staged.state(origin).version();
+    return writeSet.state(origin).version();
   }
 
   /** The deltas that bring new versions. */
@@ -87,7 +87,7 @@ final class PageCheck {
       throws RefusedException {
     List<DeltaCheck.Accepted> accepted = new ArrayList<>();
     for (Delta delta : wanted) {
-      accepted.add(check.check(staged.state(delta.origin()), delta));
+      accepted.add(check.check(writeSet.state(delta.origin()), delta));
     }
     return accepted;
   }
@@ -104,9 +104,9 @@ final class PageCheck {
             .map(RegisterCell.class::cast)
             .sorted(Comparator.comparingLong(Cell::timestamp))
             .toList();
-    long replaced = staged.replacedBytes();
+    long replaced = writeSet.replacedBytes();
     long possible =
-        Math.min(registers.size() * (long) Limits.MAX_VALUE_BYTES, staged.usage().bytes());
+        Math.min(registers.size() * (long) Limits.MAX_VALUE_BYTES, writeSet.usage().bytes());
     if (replaced + possible <= Limits.MAX_REPLACED_BYTES) {
       return Long.MAX_VALUE;
     }
@@ -119,7 +119,7 @@ final class PageCheck {
       }
       last = register.timestamp();
       if (names.add(register.name())) {
-        for (RegisterCell rival : staged.named(RegisterCell.KIND, register.name())) {
+        for (RegisterCell rival : writeSet.named(RegisterCell.KIND, register.name())) {
           replaced += rival.weight();
         }
       }
@@ -137,7 +137,7 @@ final class PageCheck {
   }
 
   private void checkOrigins(List<DeltaCheck.Accepted> accepted) throws RefusedException {
-    Set<Origin> all = new TreeSet<>(staged.origins().keySet());
+    Set<Origin> all = new TreeSet<>(writeSet.origins().keySet());
     // This node must find room for its own writes, whatever others send first.
     all.add(current);
     for (DeltaCheck.Accepted one : accepted) {

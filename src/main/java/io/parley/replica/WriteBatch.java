@@ -52,7 +52,7 @@ public final class WriteBatch {
   private final long now;
   private final long maxAhead;
   private final IntFunction<Optional<String>> without;
-  private WriteSet staged;
+  private WriteSet writeSet;
   private Origin current;
   private boolean wrote;
 
@@ -66,7 +66,7 @@ public final class WriteBatch {
       IntFunction<Optional<String>> without) {
     this.base = base;
     this.random = random;
-    this.staged = new WriteSet(base, store);
+    this.writeSet = new WriteSet(base, store);
     this.clock = clock;
     this.now = now;
     this.maxAhead = maxAhead;
@@ -86,12 +86,12 @@ public final class WriteBatch {
 
   /** The version of an origin, including staged writes. */
   public long version(Origin origin) {
-    return staged.state(origin).version();
+    return writeSet.state(origin).version();
   }
 
   /** The space that all cells take, including staged writes. */
   public Usage usage() {
-    return staged.usage();
+    return writeSet.usage();
   }
 
   /**
@@ -99,12 +99,12 @@ public final class WriteBatch {
    * Limits#MAX_REPLACED_BYTES} the batch should be committed.
    */
   public long replacedBytes() {
-    return staged.replacedBytes();
+    return writeSet.replacedBytes();
   }
 
   /** Appends an entry to this node's log. */
   public Entry append(String mediaType, byte[] payload) {
-    Frontier log = staged.state(current).log();
+    Frontier log = writeSet.state(current).log();
     byte[] salt = new byte[Entry.SALT_BYTES];
     random.nextBytes(salt);
     Entry entry = new Entry(stamp(), log.size(), mediaType, salt, payload);
@@ -161,14 +161,14 @@ public final class WriteBatch {
    * was staged before.
    */
   public void together(Runnable operations) {
-    WriteSet before = staged.copy();
+    WriteSet before = writeSet.copy();
     boolean wroteBefore = wrote;
     try {
       operations.run();
     } catch (StoreException e) {
       throw e;
     } catch (RuntimeException e) {
-      staged = before;
+      writeSet = before;
       wrote = wroteBefore;
       throw e;
     }
@@ -176,14 +176,14 @@ public final class WriteBatch {
 
   /** The cells of a kind under a name, including staged writes. */
   public <C extends NamedCell> List<C> named(CellKind<C> kind, String name) {
-    return staged.named(kind, name);
+    return writeSet.named(kind, name);
   }
 
   private PnCounter count(String name, long up, long down) {
     PnCounter before = counter(name);
     PnCounter after = up > 0 ? before.increment(current, up) : before.decrement(current, down);
     PnCounter.Share own =
-        staged.named(CounterCell.KIND, name, current).stream()
+        writeSet.named(CounterCell.KIND, name, current).stream()
             .findFirst()
             .map(CounterCell::share)
             .orElse(PnCounter.Share.ZERO);
@@ -217,7 +217,7 @@ public final class WriteBatch {
 
   /** The cells of all checkpoints, including staged writes. */
   public CheckpointCells checkpoints() {
-    return staged.checkpoints();
+    return writeSet.checkpoints();
   }
 
   /** The least timestamp that the next local write can get. */
@@ -289,13 +289,13 @@ public final class WriteBatch {
                 throw new UnknownKindException(node, since);
               });
     }
-    return stage(cell, staged.state(current).log());
+    return stage(cell, writeSet.state(current).log());
   }
 
   /** Adds the cell to the batch. Every check that can refuse it must run before this. */
   private <C extends Cell> C stage(C cell, Frontier log) {
-    staged.advance(staged.state(current).with(cell.version(), cell.timestamp(), log));
-    staged.add(cell);
+    writeSet.advance(writeSet.state(current).with(cell.version(), cell.timestamp(), log));
+    writeSet.add(cell);
     wrote = true;
     return cell;
   }
@@ -303,7 +303,9 @@ public final class WriteBatch {
   /** A counter, including staged writes. */
   public PnCounter counter(String name) {
     return Counters.of(
-        name, staged.named(CounterCell.KIND, name), new ReplicaState(current, staged.origins()));
+        name,
+        writeSet.named(CounterCell.KIND, name),
+        new ReplicaState(current, writeSet.origins()));
   }
 
   /**
@@ -331,7 +333,7 @@ public final class WriteBatch {
   public Applied apply(List<Delta> deltas, Set<Origin> forked, ToLongFunction<Origin> max)
       throws RefusedException {
     long latest = now > Long.MAX_VALUE - maxAhead ? Long.MAX_VALUE : now + maxAhead;
-    PageCheck.Taken taken = new PageCheck(staged, current, latest).check(deltas, forked, max);
+    PageCheck.Taken taken = new PageCheck(writeSet, current, latest).check(deltas, forked, max);
     taken.accepted().forEach(this::apply);
     return taken.applied();
   }
@@ -341,27 +343,27 @@ public final class WriteBatch {
     if (state.version() == 0) {
       return;
     }
-    OriginState before = staged.state(state.origin());
-    staged.advance(state.with(before.cells(), before.usage()));
+    OriginState before = writeSet.state(state.origin());
+    writeSet.advance(state.with(before.cells(), before.usage()));
     for (Cell cell : accepted.cells()) {
       clock.observe(cell.timestamp());
-      staged.add(cell);
+      writeSet.add(cell);
     }
   }
 
   /** Whether there is anything to commit. */
   public boolean isEmpty() {
-    return staged.isEmpty() && current.equals(base.current());
+    return writeSet.isEmpty() && current.equals(base.current());
   }
 
   /** What the transaction has to write. */
   public Changes changes() {
-    return staged.changes(current);
+    return writeSet.changes(current);
   }
 
   /** The state once it is committed. */
   public ReplicaState result() {
-    return new ReplicaState(current, staged.origins(), staged.checkpoints());
+    return new ReplicaState(current, writeSet.origins(), writeSet.checkpoints());
   }
 
   /** The local writes of this batch as a delta to push; empty if there are none. */
@@ -370,12 +372,12 @@ public final class WriteBatch {
       return Optional.empty();
     }
     List<Cell> cells =
-        staged
+        writeSet
             .cells()
             .filter(cell -> cell.origin().equals(current))
             .sorted(Comparator.comparingLong(Cell::version))
             .toList();
-    OriginState state = staged.state(current);
+    OriginState state = writeSet.state(current);
     return Optional.of(
         new Delta(current, base.version(current), state.version(), cells, state.head()));
   }

@@ -50,14 +50,14 @@ record Payara(Installation installation) implements ServerProduct {
   @Override
   public void configure(Path directory) throws IOException, InterruptedException, RunFailure {
     Scripts scripts = Scripts.read(directory, installation, ".asadmin");
-    Path marker = domains().resolve(domain().getFileName() + ".stamp");
-    if (scripts.stamped(marker)) {
+    Path marker = domains().resolve(domain().getFileName() + ".marker");
+    if (scripts.wereApplied(marker)) {
       return;
     }
     System.out.println("Configuring " + home().getFileName() + " by " + directory);
     Files.deleteIfExists(marker);
     new PayaraSetup(this).run(scripts);
-    scripts.stamp(marker);
+    scripts.markApplied(marker);
   }
 
   @Override

@@ -55,14 +55,14 @@ record Scripts(List<String> lines) {
     return lines;
   }
 
-  /** Whether {@code stamp} shows that these scripts were already applied. */
-  boolean stamped(Path stamp) throws IOException {
-    return Files.exists(stamp) && Files.readString(stamp).equals(sha256());
+  /** Whether {@code marker} shows that these scripts were already applied. */
+  boolean wereApplied(Path marker) throws IOException {
+    return Files.exists(marker) && Files.readString(marker).equals(sha256());
   }
 
-  /** Writes {@code stamp} to record that these scripts were applied. */
-  void stamp(Path stamp) throws IOException {
-    Files.writeString(stamp, sha256());
+  /** Writes {@code marker} to record that these scripts were applied. */
+  void markApplied(Path marker) throws IOException {
+    Files.writeString(marker, sha256());
   }
 
   private String sha256() {

@@ -49,8 +49,8 @@ record WildFly(Installation installation) implements ServerProduct {
   public void configure(Path directory) throws IOException, InterruptedException, RunFailure {
     NewerModules.put(this);
     Scripts scripts = Scripts.read(directory, installation, ".cli");
-    Path stamp = configurations().resolve(configuration() + ".stamp");
-    if (scripts.stamped(stamp)) {
+    Path marker = configurations().resolve(configuration() + ".marker");
+    if (scripts.wereApplied(marker)) {
       return;
     }
     System.out.println("Configuring " + home().getFileName() + " by " + directory);
@@ -62,7 +62,7 @@ record WildFly(Installation installation) implements ServerProduct {
           module.resolve("module.xml"),
           StandardCopyOption.REPLACE_EXISTING);
     }
-    Files.deleteIfExists(stamp);
+    Files.deleteIfExists(marker);
     Files.copy(
         configurations().resolve("standalone.xml"),
         configurations().resolve(configuration()),
@@ -82,7 +82,7 @@ record WildFly(Installation installation) implements ServerProduct {
     } finally {
       Files.delete(all);
     }
-    scripts.stamp(stamp);
+    scripts.markApplied(marker);
   }
 
   private List<String> commandLine(Path script) throws IOException {

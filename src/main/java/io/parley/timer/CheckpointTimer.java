@@ -43,13 +43,13 @@ public class CheckpointTimer {
   @Timeout
   public void beat() {
     timer.beat();
-    node.checkpointsDue();
+    node.beat();
   }
 
   /** Sets the timer if needed, and makes up for an overdue beat. */
   public void look() {
     if (timer.look(timers)) {
-      node.checkpointsDue();
+      node.beat();
     }
   }
 }

@@ -21,7 +21,7 @@ class JsonTest {
   @Test
   void whatIsWithinAValueStaysAsItWasWritten() {
     String deep = "[".repeat(100_000) + "]".repeat(100_000);
-    Members members =
+    JsonObject members =
         Json.members(
             "{\"a\": {\"x\" : 1.50, \"]\":\"}\"} ,\"b\":[ ],\"c\":-1e9, \"d\":" + deep + "}");
     assertEquals("{\"x\" : 1.50, \"]\":\"}\"}", members.json("a"));

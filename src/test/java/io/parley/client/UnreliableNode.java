@@ -191,7 +191,7 @@ final class UnreliableNode implements AutoCloseable {
         items.add("{\"status\":503,\"body\":" + problem("replication") + "}");
         continue;
       }
-      Members write = Json.members(line);
+      JsonObject write = Json.members(line);
       long sequence =
           keys.computeIfAbsent(
               shared != null

@@ -188,8 +188,7 @@ public class RequestGuard extends HttpFilter {
       return invalid(
           "path: got "
               + Quoted.of(path)
-              + ", want no part of it that is . or .. alone, encoded neither: some servers take it"
-              + " away");
+              + ", want no segment that is . or .., even when encoded: some servers remove it");
     }
     String query = request.getQueryString();
     return query == null || PercentEncoding.wellFormedQuery(query)

@@ -45,8 +45,8 @@ public final class JsonFields {
    * @param text a string's characters, or the literal
    * @param items of an array
    */
-  private record Value(JsonParser.Event type, String text, List<Value> items) {
-    Value(JsonParser.Event type, String text) {
+  private record FieldValue(JsonParser.Event type, String text, List<FieldValue> items) {
+    FieldValue(JsonParser.Event type, String text) {
       this(type, text, List.of());
     }
 
@@ -55,9 +55,9 @@ public final class JsonFields {
     }
   }
 
-  private final Map<String, Value> values;
+  private final Map<String, FieldValue> values;
 
-  private JsonFields(Map<String, Value> values) {
+  private JsonFields(Map<String, FieldValue> values) {
     this.values = values;
   }
 
@@ -90,7 +90,7 @@ public final class JsonFields {
   }
 
   private static JsonFields read(String text, String raw, String noObject) {
-    Map<String, Value> values = new LinkedHashMap<>();
+    Map<String, FieldValue> values = new LinkedHashMap<>();
     int count = 0;
     try (JsonParser parser = Json.PROVIDER.createParser(new StringReader(text))) {
       if (parser.next() != JsonParser.Event.START_OBJECT) {
@@ -111,13 +111,13 @@ public final class JsonFields {
     return new JsonFields(values);
   }
 
-  private static Value whole(JsonParser.Event type, JsonParser parser, String text) {
+  private static FieldValue whole(JsonParser.Event type, JsonParser parser, String text) {
     if (type == JsonParser.Event.START_OBJECT) {
       parser.skipObject();
     } else if (type == JsonParser.Event.START_ARRAY) {
       parser.skipArray();
     }
-    return new Value(type, text);
+    return new FieldValue(type, text);
   }
 
   /** Refuses all fields except these. */
@@ -141,23 +141,24 @@ public final class JsonFields {
     return Objects.requireNonNull(values.get(name), name).text();
   }
 
-  private static Value value(String name, JsonParser.Event type, JsonParser parser) {
+  private static FieldValue value(String name, JsonParser.Event type, JsonParser parser) {
     return switch (type) {
-      case START_ARRAY -> new Value(type, "an array", items(name, parser));
-      case VALUE_STRING -> new Value(type, parser.getString());
+      case START_ARRAY -> new FieldValue(type, "an array", items(name, parser));
+      case VALUE_STRING -> new FieldValue(type, parser.getString());
       case VALUE_NUMBER -> {
         String literal = parser.getString();
-        yield new Value(type, literal.length() <= 100 ? literal : literal.substring(0, 100) + "…");
+        yield new FieldValue(
+            type, literal.length() <= 100 ? literal : literal.substring(0, 100) + "…");
       }
-      case VALUE_TRUE -> new Value(type, "true");
-      case VALUE_FALSE -> new Value(type, "false");
-      case VALUE_NULL -> new Value(type, "null");
+      case VALUE_TRUE -> new FieldValue(type, "true");
+      case VALUE_FALSE -> new FieldValue(type, "false");
+      case VALUE_NULL -> new FieldValue(type, "null");
       default -> throw RequestException.invalid(name + ": got an object, want a single value");
     };
   }
 
-  private static List<Value> items(String name, JsonParser parser) {
-    List<Value> items = new ArrayList<>();
+  private static List<FieldValue> items(String name, JsonParser parser) {
+    List<FieldValue> items = new ArrayList<>();
     for (JsonParser.Event type = parser.next();
         type != JsonParser.Event.END_ARRAY;
         type = parser.next()) {
@@ -184,7 +185,7 @@ public final class JsonFields {
 
   /** A JSON number, as it was written. */
   public Optional<String> number(String name) {
-    Value value = values.get(name);
+    FieldValue value = values.get(name);
     if (value == null) {
       return Optional.empty();
     }
@@ -199,7 +200,7 @@ public final class JsonFields {
    * string of digits.
    */
   public Optional<Long> whole(String name, long least, long max) {
-    Value value = values.get(name);
+    FieldValue value = values.get(name);
     if (value == null) {
       return Optional.empty();
     }
@@ -210,10 +211,10 @@ public final class JsonFields {
       throw outOfRange(name, value, least, max);
     }
     return Optional.of(
-        number(name, new Value(JsonParser.Event.VALUE_NUMBER, value.text()), least, max));
+        number(name, new FieldValue(JsonParser.Event.VALUE_NUMBER, value.text()), least, max));
   }
 
-  private static long number(String name, Value value, long least, long max) {
+  private static long number(String name, FieldValue value, long least, long max) {
     if (value.type() == JsonParser.Event.VALUE_NUMBER
         && value.text().length() <= MAX_NUMBER_CHARS) {
       try {
@@ -228,14 +229,14 @@ public final class JsonFields {
     throw outOfRange(name, value, least, max);
   }
 
-  private static RequestException outOfRange(String name, Value value, long least, long max) {
+  private static RequestException outOfRange(String name, FieldValue value, long least, long max) {
     return RequestException.invalid(
         "%s: got %s, want a whole number from %d to %d".formatted(name, value.shown(), least, max));
   }
 
   /** A string field. */
   public Optional<String> text(String name, String want) {
-    Value value = values.get(name);
+    FieldValue value = values.get(name);
     if (value == null) {
       return Optional.empty();
     }
@@ -247,16 +248,16 @@ public final class JsonFields {
 
   /** A string field that error messages never show. */
   public Optional<String> secret(String name) {
-    Value value = values.get(name);
+    FieldValue value = values.get(name);
     if (value != null && value.type() != JsonParser.Event.VALUE_STRING) {
       throw RequestException.invalid("%s: got no string, want one".formatted(name));
     }
-    return Optional.ofNullable(value).map(Value::text);
+    return Optional.ofNullable(value).map(FieldValue::text);
   }
 
   /** An array of strings. */
   public Optional<List<String>> texts(String name, String want) {
-    Value value = values.get(name);
+    FieldValue value = values.get(name);
     if (value == null) {
       return Optional.empty();
     }
@@ -264,13 +265,13 @@ public final class JsonFields {
       throw RequestException.invalid(
           "%s: got %s, want an array of %s".formatted(name, value.shown(), want));
     }
-    for (Value item : value.items()) {
+    for (FieldValue item : value.items()) {
       if (item.type() != JsonParser.Event.VALUE_STRING) {
         throw RequestException.invalid(
             "%s: got %s in it, want only %s".formatted(name, item.shown(), want));
       }
     }
-    return Optional.of(value.items().stream().map(Value::text).toList());
+    return Optional.of(value.items().stream().map(FieldValue::text).toList());
   }
 
   /** An ISO 8601 duration in whole microseconds, the finest unit that is stored. */
@@ -298,13 +299,13 @@ public final class JsonFields {
 
   /** Whether the field is there and null. */
   public boolean isNull(String name) {
-    Value value = values.get(name);
+    FieldValue value = values.get(name);
     return value != null && value.type() == JsonParser.Event.VALUE_NULL;
   }
 
   /** True or false. */
   public Optional<Boolean> flag(String name) {
-    Value value = values.get(name);
+    FieldValue value = values.get(name);
     if (value == null) {
       return Optional.empty();
     }

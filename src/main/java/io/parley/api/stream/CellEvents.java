@@ -97,7 +97,7 @@ final class CellEvents implements EventSource {
   }
 
   @Override
-  public Page next() {
+  public EventPage next() {
     if (changed.isEmpty() && listings.isEmpty()) {
       unread = readChanges();
     } else {
@@ -125,7 +125,7 @@ final class CellEvents implements EventSource {
       boolean last = i == page.size() - 1 && changed.isEmpty() && listings.isEmpty();
       events.add(new Event(last ? position : null, () -> json));
     }
-    return new Page(events, unread || !changed.isEmpty() || !listings.isEmpty());
+    return new EventPage(events, unread || !changed.isEmpty() || !listings.isEmpty());
   }
 
   private void list(Listing listing) {

@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
 /** What a stream sends, page by page. For one thread at a time. */
 interface EventSource {
   /** The next events. Called once the previous page has been sent. */
-  Page next();
+  EventPage next();
 
   /**
    * A page of events.
    *
    * @param more whether more events are ready now
    */
-  record Page(List<Event> events, boolean more) {}
+  record EventPage(List<Event> events, boolean more) {}
 
   /**
    * One event.

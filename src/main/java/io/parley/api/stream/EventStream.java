@@ -132,7 +132,7 @@ final class EventStream {
       close();
       return;
     }
-    EventSource.Page page = source.next();
+    EventSource.EventPage page = source.next();
     sendingSince = System.nanoTime();
     boolean beat = beatDue.getAndSet(false);
     send(page, beat)
@@ -152,7 +152,7 @@ final class EventStream {
             });
   }
 
-  private CompletionStage<?> send(EventSource.Page page, boolean beat) {
+  private CompletionStage<?> send(EventSource.EventPage page, boolean beat) {
     if (page.events().isEmpty()) {
       return beat ? send(keepAlive()) : CompletableFuture.completedStage(null);
     }

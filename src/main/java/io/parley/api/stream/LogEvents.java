@@ -22,7 +22,7 @@ final class LogEvents implements EventSource {
   }
 
   @Override
-  public Page next() {
+  public EventPage next() {
     Feed feed = log.feed(position, PAGE);
     List<Event> events = new ArrayList<>();
     VersionVector at = position;
@@ -31,6 +31,6 @@ final class LogEvents implements EventSource {
       events.add(new Event(at, () -> new String(EntryJson.of(entry), StandardCharsets.UTF_8)));
     }
     position = feed.next();
-    return new Page(events, feed.more());
+    return new EventPage(events, feed.more());
   }
 }

@@ -84,7 +84,7 @@ public final class NodeCheckpoints {
   }
 
   /** Opens, aborts and removes checkpoints. */
-  public CheckpointService checkpoints() {
+  public CheckpointService service() {
     return checkpoints;
   }
 

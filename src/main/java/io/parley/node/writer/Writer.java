@@ -60,7 +60,7 @@ public final class Writer {
   private static final int TURN_MESSAGES = 256;
 
   /** The limit on administrative requests per turn, so that they do not delay writes. */
-  private static final int TURN_QUESTIONS = 32;
+  private static final int TURN_CONTROLS = 32;
 
   private static final long TURN_MESSAGE_BYTES = 8L << 20;
 
@@ -80,7 +80,7 @@ public final class Writer {
   private final Executor answers;
   private final WriterObserver observer;
   private final WriteQueue queue;
-  private final ControlQueue questions;
+  private final ControlQueue controls;
   private final SerialTask task;
   private final AtomicBoolean roundDue = new AtomicBoolean();
   private final AtomicBoolean mail = new AtomicBoolean();
@@ -125,7 +125,7 @@ public final class Writer {
     this.status = gossip.status();
     this.inbox = inbox;
     this.queue = new WriteQueue(settings, clock::elapsed);
-    this.questions = new ControlQueue(gossip, answers, () -> status = gossip.status());
+    this.controls = new ControlQueue(gossip, answers, () -> status = gossip.status());
     this.clock = clock;
     this.task = new SerialTask(tasks, () -> run(TURNS, answers), this::failed);
     this.answers = answers;
@@ -196,14 +196,14 @@ public final class Writer {
       return CompletableFuture.failedFuture(
           new ReplicationException("writer: this node is stopping"));
     }
-    CompletableFuture<T> answer = questions.ask(action);
+    CompletableFuture<T> answer = controls.ask(action);
     task.ask();
     return answer;
   }
 
   /** Like {@link #control}, for an action without a result. A failure is logged. */
   public void tell(Consumer<Gossip> change) {
-    questions.tell(change);
+    controls.tell(change);
     task.ask();
   }
 
@@ -253,7 +253,7 @@ public final class Writer {
     return roundDue.get()
         || retryDue.get()
         || mail.get()
-        || !questions.isEmpty()
+        || !controls.isEmpty()
         || !left.isEmpty()
         || !queue.isEmpty();
   }
@@ -272,7 +272,7 @@ public final class Writer {
   }
 
   private void work(Executor answering) {
-    questions.run(TURN_QUESTIONS);
+    controls.run(TURN_CONTROLS);
     state = gossip.state();
     if (roundDue.getAndSet(false)) {
       ClockReading reading = clock.read();
@@ -458,7 +458,7 @@ public final class Writer {
     if (task.stop(deadline)) {
       left.forEach(
           write -> write.failing(new ReplicationException("writer: this node is stopping")).run());
-      questions.run(Integer.MAX_VALUE);
+      controls.run(Integer.MAX_VALUE);
     }
   }
 }

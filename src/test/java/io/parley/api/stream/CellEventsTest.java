@@ -139,7 +139,7 @@ class CellEventsTest {
     /** Reads a page, of which the end may be lost with the connection. */
     boolean read(boolean lossy) {
       later = false;
-      EventSource.Page page = changes.next();
+      EventSource.EventPage page = changes.next();
       int lost = lossy && random.nextInt(4) == 0 ? random.nextInt(page.events().size() + 1) : 0;
       for (EventSource.Event event : page.events().subList(0, page.events().size() - lost)) {
         String data = event.data().get();

@@ -343,7 +343,7 @@ public final class CheckpointNodes implements AutoCloseable {
 
     public CheckpointView open(String id, boolean automatic, String... expected) {
       return checkpoints
-          .checkpoints()
+          .service()
           .open(
               new CheckpointService.OpeningRequest(
                   id, new TreeSet<>(List.of(expected)), Duration.ofMinutes(1), automatic))
@@ -393,7 +393,7 @@ public final class CheckpointNodes implements AutoCloseable {
     }
 
     public void end(String id) {
-      checkpoints.checkpoints().end(id).toCompletableFuture().join();
+      checkpoints.service().end(id).toCompletableFuture().join();
     }
 
     /** Beats until the keeper has looked, twice, for what nobody needs. */

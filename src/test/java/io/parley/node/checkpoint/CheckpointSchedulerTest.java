@@ -55,11 +55,11 @@ class CheckpointSchedulerTest {
   }
 
   private static void change(CheckpointNodes.Member at, Map<Field, String> fields) {
-    at.checkpoints.checkpoints().change(fields).toCompletableFuture().join();
+    at.checkpoints.service().change(fields).toCompletableFuture().join();
   }
 
   private static List<Checkpoint> all(CheckpointNodes.Member at) {
-    return at.checkpoints.checkpoints().all().stream().map(CheckpointView::checkpoint).toList();
+    return at.checkpoints.service().all().stream().map(CheckpointView::checkpoint).toList();
   }
 
   /** Who opened each, the earliest first. */
@@ -92,8 +92,8 @@ class CheckpointSchedulerTest {
     }
     CheckpointPolicy both =
         new CheckpointPolicy(Optional.of(Duration.ofHours(1)), Duration.ofMinutes(5), 7);
-    assertEquals(both, n1.checkpoints.checkpoints().policy());
-    assertEquals(both, nodes.node("n2").checkpoints.checkpoints().policy());
+    assertEquals(both, n1.checkpoints.service().policy());
+    assertEquals(both, nodes.node("n2").checkpoints.service().policy());
   }
 
   @Test
@@ -102,12 +102,12 @@ class CheckpointSchedulerTest {
     register(n1, CheckpointPolicy.REGISTER, "interval=\ntimeout=PT2M\nretain=9\n");
     assertEquals(
         new CheckpointPolicy(Optional.empty(), Duration.ofMinutes(2), 9),
-        n1.checkpoints.checkpoints().policy());
+        n1.checkpoints.service().policy());
     change(n1, Map.of(Field.RETAIN, "4"));
     CheckpointPolicy changed = new CheckpointPolicy(Optional.empty(), Duration.ofMinutes(2), 4);
-    assertEquals(changed, n1.checkpoints.checkpoints().policy());
+    assertEquals(changed, n1.checkpoints.service().policy());
     register(n1, Field.TIMEOUT.register(), "P9D, as a later release may allow");
-    assertEquals(changed, n1.checkpoints.checkpoints().policy());
+    assertEquals(changed, n1.checkpoints.service().policy());
   }
 
   private static void register(CheckpointNodes.Member at, String name, String value) {
@@ -131,7 +131,7 @@ class CheckpointSchedulerTest {
             });
     assertEquals(Limits.MAX_EXPECTED_NODES - 1, filled.join());
     var all = new CheckpointService.OpeningRequest("all", null, Duration.ofMinutes(1), false);
-    CheckpointView view = n1.checkpoints.checkpoints().open(all).toCompletableFuture().join();
+    CheckpointView view = n1.checkpoints.service().open(all).toCompletableFuture().join();
     assertEquals(Limits.MAX_EXPECTED_NODES, view.checkpoint().expected().size());
   }
 
@@ -318,7 +318,7 @@ class CheckpointSchedulerTest {
     nodes.pass(Duration.ofSeconds(1));
     n1.open("c", true, "n1");
     nodes.settle();
-    assertEquals(Set.of("n1"), n1.checkpoints.checkpoints().find("c").checkpoint().missing());
+    assertEquals(Set.of("n1"), n1.checkpoints.service().find("c").checkpoint().missing());
     n1.sweep();
     assertEquals(1, n1.number("select count(*) from parley_state"));
 
@@ -339,10 +339,10 @@ class CheckpointSchedulerTest {
     for (int i = 0; i < 4; i++) {
       nodes.settle();
     }
-    var one = nodes.node("n1").checkpoints.checkpoints().find("c");
+    var one = nodes.node("n1").checkpoints.service().find("c");
     assertEquals(Checkpoint.Status.COMPLETE, one.status());
     assertEquals(
-        one.combinedRoot(), nodes.node("n2").checkpoints.checkpoints().find("c").combinedRoot());
+        one.combinedRoot(), nodes.node("n2").checkpoints.service().find("c").combinedRoot());
     assertEquals(List.of(), nodes.node("n2").verify("c").mismatches());
   }
 
@@ -361,7 +361,7 @@ class CheckpointSchedulerTest {
     for (int i = 0; i < 4; i++) {
       nodes.settle();
     }
-    CheckpointView before = n1.checkpoints.checkpoints().find("c");
+    CheckpointView before = n1.checkpoints.service().find("c");
     assertEquals(Checkpoint.Status.COMPLETE, before.status());
     CheckpointNodes.Member n2 = nodes.wipe("n2");
     n2.cells.after(
@@ -372,7 +372,7 @@ class CheckpointSchedulerTest {
         });
     nodes.settle();
     assertTrue(n2.writer.status().writable());
-    Checkpoint seen = n2.checkpoints.checkpoints().find("c").checkpoint();
+    Checkpoint seen = n2.checkpoints.service().find("c").checkpoint();
     assertEquals(Set.of("n2"), seen.missing(), "it does not know yet that it was in");
     n2.cells.after(() -> {});
     n2.away(false);
@@ -381,7 +381,7 @@ class CheckpointSchedulerTest {
       nodes.settle();
     }
     for (CheckpointNodes.Member node : List.of(n1, n2)) {
-      CheckpointView after = node.checkpoints.checkpoints().find("c");
+      CheckpointView after = node.checkpoints.service().find("c");
       assertEquals(Checkpoint.Status.COMPLETE, after.status(), "at " + node.name);
       assertEquals(before.combinedRoot(), after.combinedRoot());
     }
@@ -405,18 +405,18 @@ class CheckpointSchedulerTest {
     nodes.restart("n1");
     CheckpointNodes.Member again = nodes.node("n1");
     assertTrue(again.verify("conflicted").valid());
-    Checkpoint before = again.checkpoints.checkpoints().find("conflicted").checkpoint();
+    Checkpoint before = again.checkpoints.service().find("conflicted").checkpoint();
     HeaderCell header = before.headers().get("n1");
     again
         .writer
         .submit(batch -> batch.submit(before.barrier(), "n1", 8, header.size(), header.root()), 400)
         .join();
     assertEquals(
-        Checkpoint.Status.CONFLICTED, again.checkpoints.checkpoints().find("conflicted").status());
+        Checkpoint.Status.CONFLICTED, again.checkpoints.service().find("conflicted").status());
     assertEquals(List.of("removed", "kept", "last"), completed(again));
     again.end("removed");
     assertEquals(List.of("kept", "last"), completed(again));
-    long opened = again.checkpoints.checkpoints().find("kept").checkpoint().openedAt();
+    long opened = again.checkpoints.service().find("kept").checkpoint().openedAt();
     again.writer.submit(batch -> batch.remove(null, opened), 400).join();
     assertEquals(List.of("last"), completed(again));
     assertEquals(totals, again.checkpoints.totals());

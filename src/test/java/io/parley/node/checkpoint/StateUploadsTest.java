@@ -57,7 +57,7 @@ class StateUploadsTest {
   private void assertNothingStays() {
     n1.sweep();
     assertEquals(0, n1.stateRows());
-    assertTrue(n1.checkpoints.checkpoints().find("c").checkpoint().headers().isEmpty());
+    assertTrue(n1.checkpoints.service().find("c").checkpoint().headers().isEmpty());
   }
 
   private static InputStream thenDoing(byte[] first, Runnable action) {
@@ -222,8 +222,8 @@ class StateUploadsTest {
     n1.submit("e", "n1", 3, changed);
     assertEquals(bytes + Chunk.SIZE, n1.number("select sum(size_bytes) from parley_chunk"));
     assertNotEquals(
-        n1.checkpoints.checkpoints().find("d").combinedRoot(),
-        n1.checkpoints.checkpoints().find("e").combinedRoot());
+        n1.checkpoints.service().find("d").combinedRoot(),
+        n1.checkpoints.service().find("e").combinedRoot());
   }
 
   @Test

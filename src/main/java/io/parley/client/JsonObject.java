@@ -9,12 +9,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The members of a JSON object that a node has sent, each value as it is written. */
-final class Members {
+final class JsonObject {
   private static final Pattern CHARSET = Pattern.compile("(?i);\\s*charset=\"?([^\";\\s]+)");
 
   private final Map<String, String> values;
 
-  Members(Map<String, String> values) {
+  JsonObject(Map<String, String> values) {
     this.values = values;
   }
 

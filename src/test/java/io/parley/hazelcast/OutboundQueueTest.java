@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
-class OutboxTest {
+class OutboundQueueTest {
   private final Deque<Runnable> tasks = new ArrayDeque<>();
   private final List<String> sent = new ArrayList<>();
-  private final Outbox<String> outbox =
-      new Outbox<>(new QueueBounds(3, 100), tasks::add, sent::add);
+  private final OutboundQueue<String> outbox =
+      new OutboundQueue<>(new QueueBounds(3, 100), tasks::add, sent::add);
 
   @Test
   void whatWaitsIsSentInOrderByOneTask() {
@@ -48,8 +48,8 @@ class OutboxTest {
   @Test
   void anExecutorThatRefusesIsAskedAgainByTheNext() {
     boolean[] refuses = {true};
-    Outbox<String> stubborn =
-        new Outbox<>(
+    OutboundQueue<String> stubborn =
+        new OutboundQueue<>(
             new QueueBounds(3, 100),
             task -> {
               if (refuses[0]) {

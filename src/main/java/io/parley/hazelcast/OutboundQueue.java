@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends queued messages in order, by one task at a time on an executor. Thread-safe. */
-final class Outbox<T> {
+final class OutboundQueue<T> {
   /** Small, so that a closed outbox stops soon. */
   private static final int AT_ONCE = 64;
 
@@ -20,7 +20,7 @@ final class Outbox<T> {
   /**
    * @param sender must not throw
    */
-  Outbox(QueueBounds bounds, Executor executor, Consumer<T> sender) {
+  OutboundQueue(QueueBounds bounds, Executor executor, Consumer<T> sender) {
     this.queue = new BoundedQueue<>(bounds);
     this.sender = sender;
     this.task = new SerialTask(executor, this::send);
