@@ -97,9 +97,12 @@ class ArchitectureTest {
   /** Annotations that only the compiler reads. */
   private static final String NULLNESS = "org.jspecify.annotations..";
 
-  /** Hibernate finds them by itself. */
+  /** Hibernate finds two of them by itself, and lends its connection to the third. */
   private static final Set<String> FOR_HIBERNATE =
-      Set.of("io.parley.persistence.transaction.PayaraTransactions", "io.parley.timer.ClockCheck");
+      Set.of(
+          "io.parley.persistence.transaction.PayaraTransactions",
+          "io.parley.timer.ClockCheck",
+          "io.parley.persistence.transaction.Statements");
 
   private static final Set<String> UNSEEDED_FACTORIES = Set.of("getDefault", "of");
 
@@ -180,7 +183,7 @@ class ArchitectureTest {
           .resideInAPackage(RUN);
 
   /**
-   * What a server offers, it offers as Jakarta EE and MicroProfile do: the WAR runs on any. Two
+   * What a server offers, it offers as Jakarta EE and MicroProfile do: the WAR runs on any. Three
    * classes are there for Hibernate, which every server has.
    */
   @ArchTest

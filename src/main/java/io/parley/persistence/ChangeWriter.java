@@ -3,11 +3,11 @@ package io.parley.persistence;
 import io.parley.crdt.Origin;
 import io.parley.merkle.SetHash;
 import io.parley.persistence.transaction.SettingRow;
+import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.OriginState;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.Query;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,15 +22,13 @@ final class ChangeWriter {
   /** Keys in one statement: a list that databases and providers take without complaint. */
   private static final int MAX_KEYS = 256;
 
-  // Native SQL, like the insert of entries, because every commit runs it. Providers translate a
-  // JPQL update each time, which costs as much as the rest of a small transaction.
+  /** Every commit runs it. */
   private static final String UPDATE_LOG =
-      "update parley_origin set version = ?1, stamp = ?2, frontier = ?3, names = ?5,"
-          + " used_bytes = ?6 where origin_no = ?4";
+      "update parley_origin set version = ?, stamp = ?, frontier = ?, names = ?, used_bytes = ?"
+          + " where origin_no = ?";
 
-  private static final String UPDATE_ALL =
-      "update parley_origin set version = ?1, stamp = ?2, frontier = ?3, names = ?5,"
-          + " used_bytes = ?6, set_hash = ?7 where origin_no = ?4";
+  private static final String UPDATE_HASH =
+      "update parley_origin set set_hash = ? where origin_no = ?";
 
   private final EntityManager em;
   private final Origins origins;
@@ -53,12 +51,11 @@ final class ChangeWriter {
     writeOrigins(changes.origins());
     new EntryInsert(em).insert(changes.entries(), this::number);
     writeTiles(changes.entries());
-    // Remove before inserting, because each removal may make the provider scan pending inserts.
     remove(
-        "CellRow r where r.id",
+        "parley_cell where id",
         changes.removed(),
         cell -> OriginKey.of(number(cell.origin()), cell.version()));
-    remove("IdempotentAnswerRow r where r.name", answers, IdempotentAnswer::key);
+    remove("parley_idempotent_answer where name", answers, IdempotentAnswer::key);
     changes.put().forEach(cell -> em.persist(new CellRow(number(cell.origin()), cell)));
     answers.forEach(answer -> em.persist(new IdempotentAnswerRow(answer)));
     GlobalCheckpoints.write(em, commit.checkpoints());
@@ -112,19 +109,19 @@ final class ChangeWriter {
 
   /** Updates an origin. Skips the 2 KiB hash of its other cells if unchanged, as after appends. */
   private void update(int number, OriginState state) {
-    boolean sameHash = before.has(state.origin(), state.cells());
-    Query update =
-        sameHash
-            ? em.createNativeQuery(UPDATE_LOG)
-            : em.createNativeQuery(UPDATE_ALL).setParameter(7, state.cells().encode());
-    update
-        .setParameter(1, state.version())
-        .setParameter(2, state.timestamp())
-        .setParameter(3, state.log().encode())
-        .setParameter(4, number)
-        .setParameter(5, state.usage().names())
-        .setParameter(6, state.usage().bytes());
-    int updated = update.executeUpdate();
+    if (!before.has(state.origin(), state.cells())) {
+      Statements.update(em, UPDATE_HASH, state.cells().encode(), number);
+    }
+    int updated =
+        Statements.update(
+            em,
+            UPDATE_LOG,
+            state.version(),
+            state.timestamp(),
+            state.log().encode(),
+            state.usage().names(),
+            state.usage().bytes(),
+            number);
     if (updated != 1) {
       throw new IllegalStateException(
           "rows of origin " + state.origin() + ": got " + updated + ", want 1");
@@ -144,18 +141,14 @@ final class ChangeWriter {
   }
 
   private <T> void remove(String rows, List<T> all, Function<T, ?> key) {
-    for (List<T> some : chunks(all)) {
-      em.createQuery("delete from " + rows + " in :keys")
-          .setParameter("keys", some.stream().map(key).toList())
-          .executeUpdate();
+    for (int from = 0; from < all.size(); ) {
+      // Powers of two, so that there are few statements to prepare.
+      int count = Integer.highestOneBit(Math.min(MAX_KEYS, all.size() - from));
+      Statements.update(
+          em,
+          "delete from " + rows + " in (?" + ", ?".repeat(count - 1) + ")",
+          all.subList(from, from + count).stream().map(key).toArray());
+      from += count;
     }
-  }
-
-  private static <T> List<List<T>> chunks(List<T> all) {
-    List<List<T>> chunks = new ArrayList<>();
-    for (int from = 0; from < all.size(); from += MAX_KEYS) {
-      chunks.add(all.subList(from, Math.min(all.size(), from + MAX_KEYS)));
-    }
-    return chunks;
   }
 }

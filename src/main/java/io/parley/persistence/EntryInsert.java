@@ -1,12 +1,12 @@
 package io.parley.persistence;
 
 import io.parley.crdt.Origin;
+import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Entry;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.Query;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -30,13 +30,7 @@ final class EntryInsert {
 
   private static String statement(int rows) {
     String values =
-        IntStream.range(0, rows)
-            .mapToObj(
-                row ->
-                    IntStream.rangeClosed(1, COLUMNS)
-                        .mapToObj(column -> "?" + (row * COLUMNS + column))
-                        .collect(Collectors.joining(", ", "(", ")")))
-            .collect(Collectors.joining(", "));
+        String.join(", ", Collections.nCopies(rows, "(?" + ", ?".repeat(COLUMNS - 1) + ")"));
     return "insert into parley_entry"
         + " (id, version, stamp, media_type, size_bytes, salt, digest, payload) values "
         + values;
@@ -53,18 +47,18 @@ final class EntryInsert {
   }
 
   private void insert(String statement, List<Entry> entries, ToIntFunction<Origin> numbers) {
-    Query query = em.createNativeQuery(statement);
-    int at = 1;
+    Object[] values = new Object[entries.size() * COLUMNS];
+    int at = 0;
     for (Entry entry : entries) {
-      query.setParameter(at++, OriginKey.of(numbers.applyAsInt(entry.origin()), entry.sequence()));
-      query.setParameter(at++, entry.version());
-      query.setParameter(at++, entry.timestamp());
-      query.setParameter(at++, entry.mediaType());
-      query.setParameter(at++, entry.payload().length);
-      query.setParameter(at++, entry.salt());
-      query.setParameter(at++, entry.digest().bytes());
-      query.setParameter(at++, entry.payload());
+      values[at++] = OriginKey.of(numbers.applyAsInt(entry.origin()), entry.sequence());
+      values[at++] = entry.version();
+      values[at++] = entry.timestamp();
+      values[at++] = entry.mediaType();
+      values[at++] = entry.payload().length;
+      values[at++] = entry.salt();
+      values[at++] = entry.digest().bytes();
+      values[at++] = entry.payload();
     }
-    query.executeUpdate();
+    Statements.update(em, statement, values);
   }
 }

@@ -3,9 +3,12 @@ package io.parley.persistence;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
+import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Entry;
 import io.parley.replica.Stamp;
 import jakarta.persistence.EntityManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 
 /** Writes the tiles of one log, each once, in the transaction that completes it. */
@@ -53,27 +56,23 @@ final class TileWriter {
   }
 
   private List<Hash> leaves(long from) {
-    return em
-        .createQuery(
-            "select e.id, e.version, e.stamp, e.mediaType, e.sizeBytes, e.digest"
-                + " from EntryRow e where e.id >= :from and e.id < :to order by e.id",
-            Object[].class)
-        .setParameter("from", OriginKey.of(originNo, from))
-        .setParameter("to", OriginKey.of(originNo, from + TileRow.WIDTH))
-        .getResultList()
-        .stream()
-        .map(this::leaf)
-        .toList();
+    return Statements.query(
+        em,
+        "select id, version, stamp, media_type, size_bytes, digest"
+            + " from parley_entry where id >= ? and id < ? order by id",
+        this::leaf,
+        OriginKey.of(originNo, from),
+        OriginKey.of(originNo, from + TileRow.WIDTH));
   }
 
-  private Hash leaf(Object[] row) {
+  private Hash leaf(ResultSet row) throws SQLException {
     return MerkleTree.leafHash(
         Entry.canonical(
-            new Stamp(origin, (Long) row[1], (Long) row[2]),
-            OriginKey.number((Long) row[0]),
-            (String) row[3],
-            (Integer) row[4],
-            Hash.of((byte[]) row[5])));
+            new Stamp(origin, row.getLong(2), row.getLong(3)),
+            OriginKey.number(row.getLong(1)),
+            row.getString(4),
+            row.getInt(5),
+            Hash.of(row.getBytes(6))));
   }
 
   private List<Hash> roots(int level, long from) {

@@ -146,12 +146,12 @@ public final class RedoLog {
 
   private static void advance(EntityManager em, Position from) {
     int updated =
-        em.createNativeQuery(
-                "update parley_setting set content = ?1 where name = ?2 and content = ?3")
-            .setParameter(1, from.next().text())
-            .setParameter(2, SettingRow.COMMIT)
-            .setParameter(3, from.text())
-            .executeUpdate();
+        Statements.update(
+            em,
+            "update parley_setting set content = ? where name = ? and content = ?",
+            from.next().text(),
+            SettingRow.COMMIT,
+            from.text());
     if (updated != 1) {
       throw lacking(from.number());
     }

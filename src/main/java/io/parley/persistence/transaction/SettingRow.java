@@ -41,9 +41,9 @@ public class SettingRow {
 
   /** Reads the current value from the database, bypassing loaded entities. */
   public static Optional<String> content(EntityManager em, String name) {
-    return em.createQuery("select s.content from SettingRow s where s.name = :name", String.class)
-        .setParameter("name", name)
-        .getResultStream()
+    return Statements.query(
+            em, "select content from parley_setting where name = ?", row -> row.getString(1), name)
+        .stream()
         .findFirst();
   }
 }

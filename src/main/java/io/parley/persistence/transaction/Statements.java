@@ -1,0 +1,65 @@
+package io.parley.persistence.transaction;
+
+import jakarta.persistence.EntityManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.hibernate.Session;
+
+/**
+ * Runs standard SQL on the connection of an entity manager, in its transaction. For the few
+ * statements of every commit, where translating and binding a JPA query costs more than the
+ * database's own work.
+ *
+ * <p>A statement does not see entities that are not flushed yet. Failures are unchecked, like those
+ * of JPA.
+ */
+public final class Statements {
+  /** Makes an object of the current row. */
+  @FunctionalInterface
+  public interface RowMapper<T> {
+    /** Reads columns without moving the cursor. */
+    T map(ResultSet row) throws SQLException;
+  }
+
+  private Statements() {}
+
+  /** Runs an insert, update or delete, and returns the number of changed rows. */
+  public static int update(EntityManager em, String sql, Object... parameters) {
+    return em.unwrap(Session.class)
+        .doReturningWork(
+            connection -> {
+              try (PreparedStatement statement = connection.prepareStatement(sql)) {
+                bind(statement, parameters);
+                return statement.executeUpdate();
+              }
+            });
+  }
+
+  /** Reads all rows of a query, which must bound their number. */
+  public static <T> List<T> query(
+      EntityManager em, String sql, RowMapper<T> mapper, Object... parameters) {
+    return em.unwrap(Session.class)
+        .doReturningWork(
+            connection -> {
+              try (PreparedStatement statement = connection.prepareStatement(sql)) {
+                bind(statement, parameters);
+                try (ResultSet rows = statement.executeQuery()) {
+                  List<T> all = new ArrayList<>();
+                  while (rows.next()) {
+                    all.add(mapper.map(rows));
+                  }
+                  return all;
+                }
+              }
+            });
+  }
+
+  private static void bind(PreparedStatement statement, Object[] parameters) throws SQLException {
+    for (int i = 0; i < parameters.length; i++) {
+      statement.setObject(i + 1, parameters[i]);
+    }
+  }
+}
