@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Delta;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * What the sender has just written, sent once to all peers.
@@ -30,5 +31,19 @@ public record PushMessage(Origin sender, Delta delta, VersionVector seen) implem
 
   static int vectorBytes(VersionVector vector) {
     return VECTOR_ENTRY_BYTES * vector.asMap().size();
+  }
+
+  /**
+   * One push that does what this one and the next one do. It waits for all that the next one has
+   * seen, which covers what this one has seen (I10).
+   *
+   * @param maxWeight the most that it may weigh
+   * @return empty if the next one does not continue this one, or if they are too large together
+   */
+  public Optional<PushMessage> followedBy(PushMessage next, long maxWeight) {
+    return delta
+        .followedBy(next.delta)
+        .map(both -> new PushMessage(sender, both, next.seen))
+        .filter(both -> both.weight() <= maxWeight);
   }
 }

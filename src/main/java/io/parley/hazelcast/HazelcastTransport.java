@@ -3,25 +3,18 @@ package io.parley.hazelcast;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.cluster.MembershipListener;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.topic.ITopic;
 import io.parley.checkpoint.TransferMessage;
 import io.parley.checkpoint.TransferTransport;
-import io.parley.crdt.Origin;
 import io.parley.gossip.Message;
 import io.parley.gossip.ProtocolVersions;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.Transport;
 import io.parley.identity.MemberIdentity;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
-import java.util.function.IntFunction;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,15 +27,9 @@ import org.jspecify.annotations.Nullable;
  * are counted by {@link DropReason}. Thread-safe.
  */
 public final class HazelcastTransport implements Transport, TransferTransport, AutoCloseable {
-  private static final Logger LOG = System.getLogger(HazelcastTransport.class.getName());
-
-  /**
-   * @param node null: all others
-   */
-  private record QueuedMessage(@Nullable String node, Message message) {}
 
   private final HazelcastSettings settings;
-  private final WireCodec codec;
+  private final Publisher publisher;
   private final TransportCounters counters = new TransportCounters();
   private final SendWindow window = new SendWindow();
   private final Members members;
@@ -51,7 +38,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   private final TransferLane transfers;
   private final Receiver receiver;
   private final EmbeddedMember member;
-  private final @Nullable MessageAuthenticator seals;
+
   private final MemberKeeper keeper;
 
   /**
@@ -87,11 +74,9 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
       Runnable transferWakeUp,
       Duration join) {
     this.settings = settings;
-    this.codec = new WireCodec(settings.maxMessageBytes(), settings.versions());
+    WireCodec codec = new WireCodec(settings.maxMessageBytes(), settings.versions());
     this.members = new Members(settings.nodeId(), observer);
     this.inbox = new Inbox<>(settings.inbox(), counters, wakeUp);
-    this.outbox = new OutboundQueue<>(settings.outbox(), executor, this::publish);
-    this.transfers = new TransferLane(executor, this::publish, transferWakeUp);
     this.member =
         new EmbeddedMember(
             settings,
@@ -100,7 +85,12 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
             () -> counters.dropped(DropReason.FORBIDDEN),
             () -> counters.dropped(DropReason.INBOX_FULL));
     this.keeper = new MemberKeeper(member, executor, this::listen);
-    this.seals = member.seals();
+    MessageAuthenticator seals = member.seals();
+    this.publisher = new Publisher(settings, codec, members, window, keeper, seals);
+    PushBatcher batcher =
+        new PushBatcher(one -> publisher.publish(one, counters), LockSupport::parkNanos);
+    this.outbox = new OutboundQueue<>(settings.outbox(), executor, batcher);
+    this.transfers = new TransferLane(executor, publisher, transferWakeUp);
     this.receiver = new Receiver(codec::decode, inbox, transfers.inbox(), window, counters, seals);
   }
 
@@ -205,124 +195,12 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     return members.versions(node);
   }
 
-  private OptionalInt common(String node) {
-    return versions().common(versions(node));
-  }
-
   /**
    * The highest version that all other members speak, ignoring members that share none with this
    * node.
    */
   public int versionForAll() {
-    return members.others().stream()
-        .flatMapToInt(node -> common(node).stream())
-        .min()
-        .orElse(versions().highest());
-  }
-
-  private void publish(QueuedMessage outgoing) {
-    publish(
-        counters,
-        outgoing.node(),
-        version -> codec.encode(outgoing.message(), version),
-        (running, bytes) -> {
-          if (outgoing.node() == null) {
-            publishToAll(running, bytes);
-          } else {
-            publishTo(outgoing.node(), running, bytes, counters);
-          }
-        });
-  }
-
-  private void publish(TransferLane.QueuedTransfer outgoing) {
-    publish(
-        transfers.counters(),
-        outgoing.node(),
-        version -> codec.encode(new Origin(settings.nodeId(), 0), outgoing.message(), version),
-        (running, bytes) -> {
-          String node = outgoing.node();
-          if (members.others().contains(node) && !window.mayPush(node, bytes.length)) {
-            transfers.counters().dropped(DropReason.SILENT_MEMBER);
-          } else {
-            publishTo(node, running, bytes, transfers.counters());
-          }
-        });
-  }
-
-  /**
-   * @param node null: all
-   */
-  private void publish(
-      TransportCounters of,
-      @Nullable String node,
-      IntFunction<byte[]> encoded,
-      BiConsumer<HazelcastInstance, byte[]> publisher) {
-    HazelcastInstance running = keeper.instance();
-    if (running == null) {
-      of.dropped(DropReason.NOT_RUNNING);
-      return;
-    }
-    OptionalInt version = node == null ? OptionalInt.of(versionForAll()) : common(node);
-    if (version.isEmpty()) {
-      boolean there = members.others().contains(node);
-      of.dropped(there ? DropReason.NO_COMMON_VERSION : DropReason.NO_MEMBER);
-      return;
-    }
-    try {
-      byte[] bytes = encoded.apply(version.getAsInt());
-      if (bytes.length > settings.maxMessageBytes()) {
-        of.dropped(DropReason.TOO_LONG);
-      } else {
-        publisher.accept(running, bytes);
-      }
-    } catch (RuntimeException e) {
-      of.dropped(DropReason.SEND_FAILED);
-      LOG.log(Level.DEBUG, "A message was not sent", e);
-    }
-  }
-
-  private void publishTo(
-      String node, HazelcastInstance running, byte[] bytes, TransportCounters of) {
-    if (members.others().contains(node)) {
-      running
-          .<byte[]>getTopic(MemberConfig.NODE_TOPIC + node)
-          .publish(sealed(List.of(node), bytes));
-      of.sent(bytes.length);
-    } else {
-      of.dropped(DropReason.NO_MEMBER);
-    }
-  }
-
-  /**
-   * Publishes on the shared topic. While a member is silent, sends to each other member instead.
-   */
-  private void publishToAll(HazelcastInstance running, byte[] bytes) {
-    List<String> reached = new ArrayList<>();
-    boolean all = true;
-    for (String node : members.others()) {
-      if (common(node).isEmpty()) {
-        continue; // it cannot read what it gets over the topic for all
-      }
-      if (window.mayPush(node, bytes.length)) {
-        reached.add(node);
-      } else {
-        all = false;
-        counters.dropped(DropReason.SILENT_MEMBER);
-      }
-    }
-    byte[] sealed = sealed(reached, bytes);
-    if (all) {
-      ITopic<byte[]> live = running.getTopic(MemberConfig.LIVE_TOPIC);
-      live.publish(sealed);
-    } else {
-      reached.forEach(
-          node -> running.<byte[]>getTopic(MemberConfig.NODE_TOPIC + node).publish(sealed));
-    }
-    counters.sent(bytes.length);
-  }
-
-  private byte[] sealed(List<String> receivers, byte[] bytes) {
-    return seals == null ? bytes : seals.seal(receivers, bytes);
+    return publisher.versionForAll();
   }
 
   /**

@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
 /** Sends queued messages in order, by one task at a time on an executor. Thread-safe. */
 final class OutboundQueue<T> {
   /** Small, so that a closed outbox stops soon. */
-  private static final int AT_ONCE = 64;
+  static final int AT_ONCE = 64;
 
   private final BoundedQueue<T> queue;
-  private final Consumer<T> sender;
+  private final Consumer<List<T>> sender;
   private final SerialTask task;
 
   /**
    * @param sender must not throw
    */
-  OutboundQueue(QueueBounds bounds, Executor executor, Consumer<T> sender) {
+  OutboundQueue(QueueBounds bounds, Executor executor, Consumer<List<T>> sender) {
     this.queue = new BoundedQueue<>(bounds);
     this.sender = sender;
     this.task = new SerialTask(executor, this::send);
@@ -41,7 +41,7 @@ final class OutboundQueue<T> {
 
   private void send() {
     for (List<T> next = next(); !next.isEmpty(); next = next()) {
-      next.forEach(sender);
+      sender.accept(next);
     }
   }
 

@@ -5,7 +5,6 @@ import io.parley.concurrent.QueueBounds;
 import io.parley.gossip.Message;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 
 /** The queues of transfers, apart from those of gossip, so that neither waits for the other. */
 final class TransferLane {
@@ -23,9 +22,11 @@ final class TransferLane {
   private final Inbox<ReceivedTransfer> inbox;
   private final OutboundQueue<QueuedTransfer> outbox;
 
-  TransferLane(Executor executor, Consumer<QueuedTransfer> publisher, Runnable wakeUp) {
+  TransferLane(Executor executor, Publisher publisher, Runnable wakeUp) {
     inbox = new Inbox<>(INBOX, counters, wakeUp);
-    outbox = new OutboundQueue<>(OUTBOX, executor, publisher);
+    outbox =
+        new OutboundQueue<>(
+            OUTBOX, executor, waiting -> waiting.forEach(one -> publisher.publish(one, counters)));
   }
 
   TransportCounters counters() {

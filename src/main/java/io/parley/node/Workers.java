@@ -10,8 +10,9 @@ import java.util.concurrent.TimeUnit;
  * because another application could fill it and stall the writer. Thread-safe.
  */
 final class Workers extends ThreadPoolExecutor {
-  /** Each thread may hold one of the 20 database connections. */
-  private static final int THREADS = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
+  /** Each may hold one of the 20 database connections. Under load one only paces the pushes. */
+  private static final int THREADS =
+      1 + Math.min(16, Math.max(4, 2 * Runtime.getRuntime().availableProcessors()));
 
   private static final int IDLE_SECONDS = 10;
 

@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,5 +91,21 @@ public record Delta(Origin origin, long from, long to, List<Cell> cells, @Nullab
     }
     pieces.add(new Delta(origin, start, to, cells.subList(first, cells.size()), head));
     return pieces;
+  }
+
+  /** This delta and the next one as one; empty unless it continues this one and both fit a page. */
+  public Optional<Delta> followedBy(Delta next) {
+    if (!next.origin.equals(origin)
+        || next.from != to
+        || cells.isEmpty()
+        || next.cells.isEmpty()
+        || cells.size() + next.cells.size() > Limits.MAX_PAGE_CELLS
+        // Timestamps go back when the origin has restamped its cells in between.
+        || next.cells.get(0).timestamp() <= cells.get(cells.size() - 1).timestamp()) {
+      return Optional.empty();
+    }
+    List<Cell> both = new ArrayList<>(cells);
+    both.addAll(next.cells);
+    return Optional.of(new Delta(origin, from, next.to, both, next.head));
   }
 }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Predicate;
 
@@ -24,6 +25,8 @@ import java.util.function.Predicate;
  * writer does.
  */
 final class SimulatedNode implements Transport {
+
+  private static final long LINGER_MICROS = 100_000;
   static final Duration MAX_AHEAD = Duration.ofSeconds(60);
   private static final int TURN_MESSAGES = 32;
 
@@ -46,6 +49,7 @@ final class SimulatedNode implements Transport {
   private boolean up;
   private boolean turnDue;
   private int life;
+  private Optional<PushMessage> lingering = Optional.empty();
   private int dieAfterSends;
   private ProtocolVersions versions = ProtocolVersions.ALL;
 
@@ -130,6 +134,7 @@ final class SimulatedNode implements Transport {
     }
     up = true;
     life++;
+    lingering = Optional.empty();
     dieAfterSends = 0;
   }
 
@@ -375,6 +380,7 @@ final class SimulatedNode implements Transport {
 
   @Override
   public void send(String node, Message message) {
+    endLingering();
     if (node.equals(TakenOverNode.ID)) {
       sending(message);
       world.takenOver().hears(envelope(node, message));
@@ -400,6 +406,35 @@ final class SimulatedNode implements Transport {
 
   @Override
   public void broadcast(PushMessage message) {
+    Optional<PushMessage> both =
+        lingering.flatMap(
+            first ->
+                first.followedBy(
+                    message, gossip.settings().maxMessageBytes() - Message.ENVELOPE_BYTES));
+    if (both.isPresent()) {
+      world.count("joined pushes");
+      lingering = both;
+      return;
+    }
+    endLingering();
+    // A real transport joins pushes under load. Here some wait whenever the network is bad.
+    if (world.scenario().loss() > 0 && !world.network().healed() && message.delta().to() % 3 == 0) {
+      lingering = Optional.of(message);
+      world.after(LINGER_MICROS, this::endLingering);
+    } else {
+      sendToAll(message);
+    }
+  }
+
+  private void endLingering() {
+    Optional<PushMessage> push = lingering;
+    lingering = Optional.empty();
+    if (up) {
+      push.ifPresent(this::sendToAll);
+    }
+  }
+
+  private void sendToAll(PushMessage message) {
     for (SimulatedNode other : world.nodes()) {
       if (other != this) {
         send(other.id, message);

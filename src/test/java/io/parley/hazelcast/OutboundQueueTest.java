@@ -15,7 +15,7 @@ class OutboundQueueTest {
   private final Deque<Runnable> tasks = new ArrayDeque<>();
   private final List<String> sent = new ArrayList<>();
   private final OutboundQueue<String> outbox =
-      new OutboundQueue<>(new QueueBounds(3, 100), tasks::add, sent::add);
+      new OutboundQueue<>(new QueueBounds(3, 100), tasks::add, sent::addAll);
 
   @Test
   void whatWaitsIsSentInOrderByOneTask() {
@@ -57,7 +57,7 @@ class OutboundQueueTest {
               }
               task.run();
             },
-            sent::add);
+            sent::addAll);
     assertNull(stubborn.offer("a", 1));
     refuses[0] = false;
     assertNull(stubborn.offer("b", 1));

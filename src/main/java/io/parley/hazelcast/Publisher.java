@@ -1,0 +1,162 @@
+package io.parley.hazelcast;
+
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.topic.ITopic;
+import io.parley.crdt.Origin;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes, seals and publishes messages. Never throws: it counts what it cannot send. Thread-safe.
+ */
+final class Publisher {
+  private static final Logger LOG = System.getLogger(Publisher.class.getName());
+
+  private final HazelcastSettings settings;
+  private final WireCodec codec;
+  private final Members members;
+  private final SendWindow window;
+  private final MemberKeeper keeper;
+  private final @Nullable MessageAuthenticator seals;
+
+  Publisher(
+      HazelcastSettings settings,
+      WireCodec codec,
+      Members members,
+      SendWindow window,
+      MemberKeeper keeper,
+      @Nullable MessageAuthenticator seals) {
+    this.settings = settings;
+    this.codec = codec;
+    this.members = members;
+    this.window = window;
+    this.keeper = keeper;
+    this.seals = seals;
+  }
+
+  /**
+   * The highest version that all other members speak, ignoring members that share none with this
+   * node.
+   */
+  int versionForAll() {
+    return members.others().stream()
+        .flatMapToInt(node -> common(node).stream())
+        .min()
+        .orElse(settings.versions().highest());
+  }
+
+  private OptionalInt common(String node) {
+    return settings.versions().common(members.versions(node));
+  }
+
+  void publish(QueuedMessage outgoing, TransportCounters counters) {
+    publish(
+        counters,
+        outgoing.node(),
+        version -> codec.encode(outgoing.message(), version),
+        (running, bytes) -> {
+          if (outgoing.node() == null) {
+            publishToAll(running, bytes, counters);
+          } else {
+            publishTo(outgoing.node(), running, bytes, counters);
+          }
+        });
+  }
+
+  void publish(TransferLane.QueuedTransfer outgoing, TransportCounters counters) {
+    publish(
+        counters,
+        outgoing.node(),
+        version -> codec.encode(new Origin(settings.nodeId(), 0), outgoing.message(), version),
+        (running, bytes) -> {
+          String node = outgoing.node();
+          if (members.others().contains(node) && !window.mayPush(node, bytes.length)) {
+            counters.dropped(DropReason.SILENT_MEMBER);
+          } else {
+            publishTo(node, running, bytes, counters);
+          }
+        });
+  }
+
+  /**
+   * @param node null: all
+   */
+  private void publish(
+      TransportCounters of,
+      @Nullable String node,
+      IntFunction<byte[]> encoded,
+      BiConsumer<HazelcastInstance, byte[]> publisher) {
+    HazelcastInstance running = keeper.instance();
+    if (running == null) {
+      of.dropped(DropReason.NOT_RUNNING);
+      return;
+    }
+    OptionalInt version = node == null ? OptionalInt.of(versionForAll()) : common(node);
+    if (version.isEmpty()) {
+      boolean there = members.others().contains(node);
+      of.dropped(there ? DropReason.NO_COMMON_VERSION : DropReason.NO_MEMBER);
+      return;
+    }
+    try {
+      byte[] bytes = encoded.apply(version.getAsInt());
+      if (bytes.length > settings.maxMessageBytes()) {
+        of.dropped(DropReason.TOO_LONG);
+      } else {
+        publisher.accept(running, bytes);
+      }
+    } catch (RuntimeException e) {
+      of.dropped(DropReason.SEND_FAILED);
+      LOG.log(Level.DEBUG, "A message was not sent", e);
+    }
+  }
+
+  private void publishTo(
+      String node, HazelcastInstance running, byte[] bytes, TransportCounters of) {
+    if (members.others().contains(node)) {
+      running
+          .<byte[]>getTopic(MemberConfig.NODE_TOPIC + node)
+          .publish(sealed(List.of(node), bytes));
+      of.sent(bytes.length);
+    } else {
+      of.dropped(DropReason.NO_MEMBER);
+    }
+  }
+
+  /**
+   * Publishes on the shared topic. While a member is silent, sends to each other member instead.
+   */
+  private void publishToAll(HazelcastInstance running, byte[] bytes, TransportCounters counters) {
+    List<String> reached = new ArrayList<>();
+    boolean all = true;
+    for (String node : members.others()) {
+      if (common(node).isEmpty()) {
+        continue; // it cannot read what it gets over the topic for all
+      }
+      if (window.mayPush(node, bytes.length)) {
+        reached.add(node);
+      } else {
+        all = false;
+        counters.dropped(DropReason.SILENT_MEMBER);
+      }
+    }
+    byte[] sealed = sealed(reached, bytes);
+    if (all) {
+      ITopic<byte[]> live = running.getTopic(MemberConfig.LIVE_TOPIC);
+      live.publish(sealed);
+    } else {
+      reached.forEach(
+          node -> running.<byte[]>getTopic(MemberConfig.NODE_TOPIC + node).publish(sealed));
+    }
+    counters.sent(bytes.length);
+  }
+
+  private byte[] sealed(List<String> receivers, byte[] bytes) {
+    return seals == null ? bytes : seals.seal(receivers, bytes);
+  }
+}

@@ -1,0 +1,69 @@
+package io.parley.hazelcast;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.gossip.PageMessage;
+import io.parley.gossip.PushMessage;
+import io.parley.replica.Cell;
+import io.parley.replica.Delta;
+import io.parley.replica.Entry;
+import io.parley.replica.Stamp;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PushBatcherTest {
+  private static final Origin OWN = new Origin("n1", 1);
+  private static final Origin OTHER = new Origin("n2", 1);
+
+  private final List<QueuedMessage> sent = new ArrayList<>();
+  private final List<Long> pauses = new ArrayList<>();
+  private final PushBatcher batcher = new PushBatcher(sent::add, pauses::add);
+
+  private static QueuedMessage push(long from, long to, int bytes) {
+    List<Cell> cells = new ArrayList<>();
+    for (long version = from + 1; version <= to; version++) {
+      cells.add(
+          new Entry(
+              new Stamp(OWN, version, version), version - 1, "a/b", new byte[0], new byte[bytes]));
+    }
+    return new QueuedMessage(
+        null,
+        new PushMessage(
+            OWN, new Delta(OWN, from, to, cells, null), VersionVector.EMPTY.with(OTHER, to)));
+  }
+
+  @Test
+  void aSingleWriteDelaysNothing() {
+    batcher.accept(List.of(push(0, 1, 10)));
+    assertEquals(List.of(push(0, 1, 10)), sent);
+    assertEquals(List.of(), pauses);
+  }
+
+  @Test
+  void i10WaitingPushesBecomeOneThatHasSeenWhatTheLastOneHas() {
+    batcher.accept(List.of(push(0, 1, 10), push(1, 3, 10), push(3, 4, 10)));
+    assertEquals(List.of(push(0, 4, 10)), sent);
+    assertEquals(1, pauses.size());
+  }
+
+  @Test
+  void i2PushesAreNotJoinedAcrossAGapOrAnotherMessage() {
+    QueuedMessage page =
+        new QueuedMessage("n2", new PageMessage(OWN, VersionVector.EMPTY, List.of(), false));
+    List<QueuedMessage> waiting = List.of(push(0, 1, 10), push(2, 3, 10), page, push(3, 4, 10));
+    batcher.accept(waiting);
+    assertEquals(waiting, sent);
+  }
+
+  @Test
+  void largePushesAreNeitherJoinedNorDelayed() {
+    int bytes = (int) PushBatcher.FULL_BYTES / 3;
+    List<QueuedMessage> waiting = List.of(push(0, 2, bytes), push(2, 4, bytes));
+    batcher.accept(waiting);
+    assertEquals(waiting, sent);
+    assertEquals(List.of(), pauses);
+  }
+}
