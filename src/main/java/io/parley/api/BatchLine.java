@@ -8,6 +8,7 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.stream.EntryJson;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
+import io.parley.api.text.StrictText;
 import io.parley.node.Node;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ParleyException;
@@ -186,13 +187,13 @@ record BatchLine<T>(Part<T> part, Response.Status status, Function<T, JsonObject
               .formatted(Quoted.of(mediaType)));
     }
     Charset charset = known.orElse(StandardCharsets.UTF_8);
-    // UTF-8 cannot encode a lone surrogate.
-    if (!(charset.canEncode() && charset.newEncoder().canEncode(text))) {
+    Optional<byte[]> bytes = StrictText.encode(text, charset);
+    if (bytes.isEmpty()) {
       throw RequestException.invalid(
           "text: got %s, want what %s can write, as its mediaType says"
               .formatted(Quoted.of(text), charset));
     }
-    return new Value(mediaType, text.getBytes(charset));
+    return new Value(mediaType, bytes.get());
   }
 
   private static byte[] base64(JsonFields fields) {

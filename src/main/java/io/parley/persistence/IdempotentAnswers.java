@@ -1,6 +1,11 @@
 package io.parley.persistence;
 
+import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
 import io.parley.persistence.transaction.Reads;
+import io.parley.persistence.transaction.Statements;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,8 +24,25 @@ public final class IdempotentAnswers {
     return reads.read(
         "an answer",
         em ->
-            Optional.ofNullable(em.find(IdempotentAnswerRow.class, key))
-                .map(IdempotentAnswerRow::answer));
+            Statements.query(
+                    em,
+                    "select request_hash, origin, first_seq, entry_count, stamp, created"
+                        + " from parley_idempotent_answer where name = ?",
+                    row -> answer(key, row),
+                    key)
+                .stream()
+                .findFirst());
+  }
+
+  private static IdempotentAnswer answer(String key, ResultSet row) throws SQLException {
+    return new IdempotentAnswer(
+        key,
+        Hash.of(row.getBytes(1)),
+        Origin.parse(row.getString(2)),
+        row.getLong(3),
+        row.getLong(4),
+        row.getLong(5),
+        row.getLong(6));
   }
 
   /** How many answers are stored. */

@@ -5,7 +5,7 @@ import io.parley.access.Login;
 import io.parley.access.Permissions;
 import io.parley.access.Quotas;
 import io.parley.access.Role;
-import io.parley.api.http.PercentEncoding;
+import io.parley.api.http.Paths;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
@@ -21,7 +21,6 @@ import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.HttpHeaders;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -242,9 +241,6 @@ public class AccessControl {
     if (!uri.equals(base) && !uri.startsWith(base + "/")) {
       return Optional.empty();
     }
-    Optional<List<String>> segments =
-        PercentEncoding.decoded(uri.substring(base.length()))
-            .map(path -> Arrays.stream(path.split("[/\\\\]")).filter(s -> !s.isEmpty()).toList());
-    return segments.filter(all -> !all.contains(".") && !all.contains(".."));
+    return Paths.segments(uri.substring(base.length()));
   }
 }

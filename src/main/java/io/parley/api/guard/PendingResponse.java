@@ -39,7 +39,7 @@ public final class PendingResponse<T> {
    * hundreds, the other threads must receive their writes.
    */
   private static final Semaphore WAITING =
-      new Semaphore(4 * Runtime.getRuntime().availableProcessors());
+      new Semaphore(12 * Runtime.getRuntime().availableProcessors());
 
   private final CompletableFuture<T> result;
   private final Function<T, Response> answer;

@@ -5,6 +5,7 @@ import io.parley.api.http.AcceptHeader;
 import io.parley.api.http.ContentCodings;
 import io.parley.api.http.Framing;
 import io.parley.api.http.MediaTypes;
+import io.parley.api.http.Paths;
 import io.parley.api.http.PercentEncoding;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
@@ -18,7 +19,6 @@ import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -34,9 +34,6 @@ import java.util.regex.Pattern;
  */
 public class RequestGuard extends HttpFilter {
   private static final long serialVersionUID = 1;
-
-  /** Dot segments, which servers resolve at different stages (RFC 3986, section 5.2.4). */
-  private static final Set<String> DOTS = Set.of(".", "..");
 
   private static final Pattern ORIGIN = Pattern.compile("^https?://");
   private static final String ACCEPT = "Accept";
@@ -182,9 +179,7 @@ public class RequestGuard extends HttpFilter {
               + ", want percent-encoded UTF-8, in which only A-Z a-z 0-9 and -._~!$&'()*+,=:@ stand"
               + " for themselves");
     }
-    if (PercentEncoding.decoded(path)
-        .filter(all -> Arrays.stream(all.split("[/\\\\]", -1)).noneMatch(DOTS::contains))
-        .isEmpty()) {
+    if (Paths.segments(path).isEmpty()) {
       return invalid(
           "path: got "
               + Quoted.of(path)
@@ -216,9 +211,10 @@ public class RequestGuard extends HttpFilter {
           "body: got one with %s, want none: the path and the query say what is read"
               .formatted(request.getMethod()));
     }
-    if (!read && !CONDITIONAL.matcher(request.getRequestURI()).matches()) {
+    if (!read) {
       for (String condition : CONDITIONS) {
-        if (request.getHeader(condition) != null) {
+        if (request.getHeader(condition) != null
+            && !CONDITIONAL.matcher(request.getRequestURI()).matches()) {
           return invalid(
               "%s: got %s, want it at reads and at writes of registers alone"
                   .formatted(condition, Quoted.of(request.getHeader(condition))));

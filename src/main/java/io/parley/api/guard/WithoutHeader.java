@@ -4,6 +4,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A request that hides one header from JAX-RS. */
@@ -27,9 +28,8 @@ final class WithoutHeader extends HttpServletRequestWrapper {
 
   @Override
   public Enumeration<String> getHeaderNames() {
-    return Collections.enumeration(
-        Collections.list(super.getHeaderNames()).stream()
-            .filter(name -> !hidden.equalsIgnoreCase(name))
-            .toList());
+    List<String> names = Collections.list(super.getHeaderNames());
+    names.removeIf(hidden::equalsIgnoreCase);
+    return Collections.enumeration(names);
   }
 }

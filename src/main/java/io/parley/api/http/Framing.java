@@ -7,6 +7,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Where a request's body ends (RFC 9112, section 6.3). A proxy and this server must agree on that.
@@ -16,6 +17,7 @@ public final class Framing {
   private static final String CODINGS = "Transfer-Encoding";
   private static final String LENGTH = "Content-Length";
   private static final String UPGRADE = "Upgrade";
+  private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
   private static final boolean PAYARA = System.getProperty("com.sun.aas.instanceRoot") != null;
 
@@ -46,7 +48,7 @@ public final class Framing {
   public static Optional<Problem> problem(HttpServletRequest request) {
     List<String> codings = Collections.list(request.getHeaders(CODINGS));
     List<String> lengths = Collections.list(request.getHeaders(LENGTH));
-    if (lengths.size() > 1 || (lengths.size() == 1 && !lengths.get(0).matches("[0-9]+"))) {
+    if (lengths.size() > 1 || (lengths.size() == 1 && !NUMBER.matcher(lengths.get(0)).matches())) {
       return malformed(
           "%s: got %s, want one number".formatted(LENGTH, Quoted.of(String.join(", ", lengths))));
     }

@@ -28,12 +28,29 @@ public final class MediaTypes {
   private static final Pattern SYNTAX =
       Pattern.compile("(%s/%s)%s".formatted(TOKEN, TOKEN, PARAMETERS));
 
+  /** What was found out about one media type. */
+  private record Analysis(String mediaType, String essence, Optional<Charset> charset) {}
+
+  /** Each write asks several times, and the lines of a batch mostly share one media type. */
+  private static volatile Analysis last = new Analysis("", "", Optional.empty());
+
   private MediaTypes() {}
+
+  private static Analysis analysis(String mediaType) {
+    Analysis known = last;
+    if (!known.mediaType().equals(mediaType)) {
+      Matcher matcher = SYNTAX.matcher(mediaType);
+      String essence = matcher.matches() ? matcher.group(1).toLowerCase(Locale.ROOT) : "";
+      known = new Analysis(mediaType, essence, charset(mediaType, essence));
+      last = known;
+    }
+    return known;
+  }
 
   /** Whether it is a well-formed, concrete media type that a cell can hold: without tabs. */
   public static boolean valid(String text) {
     return text.length() <= Limits.MAX_MEDIA_TYPE_CHARS
-        && SYNTAX.matcher(text).matches()
+        && !essence(text).isEmpty()
         && !essence(text).contains("*");
   }
 
@@ -58,12 +75,14 @@ public final class MediaTypes {
 
   /** Type and subtype in lower case, without parameters. */
   public static String essence(String mediaType) {
-    Matcher matcher = SYNTAX.matcher(mediaType);
-    return matcher.matches() ? matcher.group(1).toLowerCase(Locale.ROOT) : "";
+    return analysis(mediaType).essence();
   }
 
   public static boolean isJson(String mediaType) {
-    String essence = essence(mediaType);
+    return isJsonEssence(essence(mediaType));
+  }
+
+  private static boolean isJsonEssence(String essence) {
     return essence.equals(JSON) || essence.endsWith("+json");
   }
 
@@ -81,8 +100,11 @@ public final class MediaTypes {
    * whatever a parameter says (RFC 8259, sections 8.1 and 11).
    */
   public static Optional<Charset> textCharset(String mediaType) {
-    String essence = essence(mediaType);
-    if (isJson(mediaType) || essence.equals(LINES)) {
+    return analysis(mediaType).charset();
+  }
+
+  private static Optional<Charset> charset(String mediaType, String essence) {
+    if (isJsonEssence(essence) || essence.equals(LINES)) {
       return Optional.of(StandardCharsets.UTF_8);
     }
     boolean text =

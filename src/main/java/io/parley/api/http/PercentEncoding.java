@@ -1,7 +1,7 @@
 package io.parley.api.http;
 
 import io.parley.api.text.StrictText;
-import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** Percent-encoding in a path or a query (RFC 3986, sections 2.1, 3.3 and 3.4). */
@@ -24,14 +24,19 @@ public final class PercentEncoding {
 
   /** Whether all characters that need encoding are encoded, as UTF-8. */
   private static boolean wellFormed(String text, String signs) {
-    return text.chars()
-            .allMatch(c -> c < 0x80 && (Character.isLetterOrDigit(c) || signs.indexOf(c) >= 0))
-        && decoded(text).isPresent();
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c >= 0x80 || !(Character.isLetterOrDigit(c) || signs.indexOf(c) >= 0)) {
+        return false;
+      }
+    }
+    return decoded(text).isPresent();
   }
 
   /** Decodes the text; empty if an escape is malformed or the bytes are not UTF-8. */
   public static Optional<String> decoded(String text) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    byte[] bytes = new byte[text.length()];
+    int length = 0;
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c == '%') {
@@ -43,12 +48,12 @@ public final class PercentEncoding {
         if (high < 0 || low < 0) {
           return Optional.empty();
         }
-        bytes.write(high << 4 | low);
+        bytes[length++] = (byte) (high << 4 | low);
         i += 2;
       } else {
-        bytes.write(c);
+        bytes[length++] = (byte) c;
       }
     }
-    return StrictText.decode(bytes.toByteArray());
+    return StrictText.decode(bytes, 0, length, StandardCharsets.UTF_8);
   }
 }

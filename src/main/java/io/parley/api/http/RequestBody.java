@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Reads a request's body, and refuses it as soon as it exceeds a limit. */
 public final class RequestBody {
@@ -18,6 +19,8 @@ public final class RequestBody {
 
   /** More than a server buffers before the application reads the body. */
   private static final int MAX_BUFFERED_BYTES = 256 * 1024;
+
+  private static final Pattern LENGTH = Pattern.compile("[0-9]{1,18}");
 
   private RequestBody() {}
 
@@ -44,7 +47,7 @@ public final class RequestBody {
       InputStream body, HttpHeaders headers, int limit, String setting) {
     String announced = headers.getHeaderString(HttpHeaders.CONTENT_LENGTH);
     if (announced != null
-        && announced.matches("[0-9]{1,18}")
+        && LENGTH.matcher(announced).matches()
         && Long.parseLong(announced) > limit) {
       throw LimitedBody.tooLarge(announced + " bytes", limit, setting);
     }

@@ -15,6 +15,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -38,6 +39,9 @@ public class Sessions {
    */
   private static final int MAX_CHARS = 2000;
 
+  private static final Comparator<OriginState> LATEST_FIRST =
+      Comparator.comparingLong(OriginState::timestamp).reversed();
+
   private static final String VERSION = "[1-9][0-9]{0,17}";
 
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
@@ -59,11 +63,15 @@ public class Sessions {
   String now(boolean session) {
     ReplicaState state = session ? node.settledState() : node.state();
     StringBuilder cursor = new StringBuilder();
-    state.origins().values().stream()
-        .sorted(Comparator.comparingLong(OriginState::timestamp).reversed())
-        .map(origin -> origin.origin() + "=" + origin.version())
-        .takeWhile(item -> cursor.length() + item.length() < MAX_CHARS)
-        .forEach(item -> cursor.append(cursor.isEmpty() ? "" : " ").append(item));
+    List<OriginState> origins = new ArrayList<>(state.origins().values());
+    origins.sort(LATEST_FIRST);
+    for (OriginState origin : origins) {
+      String item = origin.origin() + "=" + origin.version();
+      if (cursor.length() + item.length() >= MAX_CHARS) {
+        break;
+      }
+      cursor.append(cursor.isEmpty() ? "" : " ").append(item);
+    }
     return cursor.toString();
   }
 

@@ -28,10 +28,8 @@ public final class Json {
   /** The value in UTF-8. A lone surrogate, which UTF-8 cannot hold, is written as an escape. */
   public static byte[] bytes(JsonValue value) {
     String text = value.toString();
-    if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
-      text = escapeLoneSurrogates(text);
-    }
-    return text.getBytes(StandardCharsets.UTF_8);
+    return StrictText.encode(text, StandardCharsets.UTF_8)
+        .orElseGet(() -> escapeLoneSurrogates(text).getBytes(StandardCharsets.UTF_8));
   }
 
   public static byte[] bytes(JsonObjectBuilder builder) {

@@ -22,4 +22,14 @@ public final class StrictText {
       return Optional.empty();
     }
   }
+
+  /** The bytes of a text; empty if the charset cannot write it. UTF-8 has no lone surrogates. */
+  public static Optional<byte[]> encode(String text, Charset charset) {
+    if (!charset.canEncode()) {
+      return Optional.empty();
+    }
+    byte[] bytes = text.getBytes(charset);
+    // Reading it back is many times faster than asking an encoder.
+    return new String(bytes, charset).equals(text) ? Optional.of(bytes) : Optional.empty();
+  }
 }

@@ -10,9 +10,8 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -348,9 +347,9 @@ public final class Settings {
         .toList();
   }
 
-  private final Map<Setting<?>, Object> values;
+  private final IdentityHashMap<Setting<?>, Object> values;
 
-  private Settings(Map<Setting<?>, Object> values) {
+  private Settings(IdentityHashMap<Setting<?>, Object> values) {
     this.values = values;
   }
 
@@ -363,7 +362,7 @@ public final class Settings {
    *     allowed values
    */
   public static Settings read(Function<String, Optional<String>> source, String hostName) {
-    Map<Setting<?>, Object> values = new HashMap<>();
+    IdentityHashMap<Setting<?>, Object> values = new IdentityHashMap<>();
     StringBuilder wrong = new StringBuilder();
     for (Setting<?> setting : ALL) {
       try {
