@@ -1,7 +1,5 @@
 package io.parley.persistence;
 
-import io.parley.crdt.Origin;
-import io.parley.merkle.Hash;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -42,10 +40,5 @@ class IdempotentAnswerRow {
     entryCount = answer.count();
     stamp = answer.timestamp();
     created = answer.createdMicros();
-  }
-
-  IdempotentAnswer answer() {
-    return new IdempotentAnswer(
-        name, Hash.of(requestHash), Origin.parse(origin), first, entryCount, stamp, created);
   }
 }

@@ -8,7 +8,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,10 @@ final class NodeProcess {
 
   private static final int PROBE_TIMEOUT_MILLIS = 2_000;
   private static final int TAIL_BYTES = 6_000;
+
+  /** Nodes that share processors have none to spare for a concurrent garbage collector. */
+  private static final List<String> COLLECTOR =
+      List.of("-XX:+UseSerialGC", "-Xms512m", "-XX:MetaspaceSize=256m");
 
   private final NodeSpec spec;
   private final ServerProduct product;
@@ -88,8 +94,10 @@ final class NodeProcess {
     Files.createDirectories(spec.data());
     Files.createDirectories(log().getParent());
     logStart = Files.exists(log()) ? Files.size(log()) : 0;
+    List<String> command = new ArrayList<>(product.command(spec));
+    command.addAll(1, COLLECTOR);
     Process started =
-        new ProcessBuilder(product.command(spec))
+        new ProcessBuilder(command)
             .directory(spec.directory().toFile())
             .redirectErrorStream(true)
             .redirectOutput(spec.console().toFile())

@@ -38,10 +38,12 @@ final class WildFlyCommand {
   /** As in standalone.conf, which says why. */
   private static final List<String> COMPILATION =
       List.of(
-          "-XX:Tier4InvocationThreshold=50000",
-          "-XX:Tier4MinInvocationThreshold=6000",
-          "-XX:Tier4CompileThreshold=150000",
-          "-XX:Tier4BackEdgeThreshold=400000");
+          "-XX:FreqInlineSize=50",
+          "-XX:InlineSmallCode=500",
+          "-XX:MaxInlineLevel=5",
+          "-XX:LoopOptsCount=5",
+          "-XX:CompileCommand=quiet",
+          "-XX:CompileCommand=CompileThresholdScaling,com/sun/crypto/provider/*.*,0.05");
 
   private WildFlyCommand() {}
 

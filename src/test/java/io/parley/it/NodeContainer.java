@@ -110,7 +110,7 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
       List<String> line = new ArrayList<>(launch.product().command(node));
       line.addAll(1, SHORT_LIVED);
       // The server's own thresholds are those of a node that lives for months.
-      line.removeIf(option -> option.startsWith("-XX:Tier4"));
+      line.removeIf(option -> option.startsWith("-XX:CompileCommand"));
       line.add(1, launch.optimised() ? AS_TESTS : SIMPLE_CODE);
       ProcessBuilder command =
           new ProcessBuilder(line)
