@@ -5,7 +5,7 @@ info:
   description: |
     One shared, convergent state for a group of Jakarta EE servers. Paths are under the application, at /parley.
 
-    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users and the audit; `parley-monitor` GET /metrics and /status alone; `parley-writer` what a reader may, and write to the log, counters and registers, and submit states; `parley-admin` everything.
+    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users and the audit; `parley-monitor` GET /metrics and /status alone; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, and submit states; `parley-admin` everything.
 
     Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds.
 
@@ -1818,6 +1818,52 @@ paths:
           $ref: '#/components/responses/Internal'
         '503':
           $ref: '#/components/responses/Unavailable'
+  /api/v1/checkpoints/{id}/nodes/{node}/increment:
+    get:
+      operationId: getIncrement
+      tags:
+      - checkpoints
+      summary: What a state adds to the node's previous one
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/CheckpointId'
+      - name: node
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/NodeId'
+      responses:
+        '200':
+          description: Automatic and submitted states are separate series
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/StateIncrement'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '422':
+          $ref: '#/components/responses/VerificationFailed'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
   /api/v1/replica:
     get:
       operationId: replica
@@ -1850,6 +1896,36 @@ paths:
         '503':
           $ref: '#/components/responses/Unavailable'
   /api/v1/replica/verification:
+    get:
+      operationId: verificationProgress
+      tags:
+      - replica
+      summary: How far the running verification is
+      responses:
+        '200':
+          description: Its progress
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/VerificationProgress'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
     post:
       operationId: verify
       tags:
@@ -2728,9 +2804,39 @@ components:
         otherOrigins:
           type: integer
           description: How many origins are not listed
+    VerificationProgress:
+      type: object
+      required: [running, read, entries]
+      properties:
+        running:
+          type: boolean
+          description: Whether a verification runs
+        read:
+          type: integer
+          format: int64
+          description: Entries that it has read; 0 if none runs
+        entries:
+          type: integer
+          format: int64
+          description: Entries that this node has now
+    StateIncrement:
+      type: object
+      required: [size, newBytes]
+      properties:
+        size:
+          type: integer
+          format: int64
+          description: Bytes of the state
+        newBytes:
+          type: integer
+          format: int64
+          description: Bytes of the distinct chunks that the previous state lacks
+        since:
+          type: string
+          description: The complete checkpoint that has the previous state; absent if none is kept
     History:
       type: object
-      required: [step, time, writes, answerMedian, answerP99, commitMedian, commitP99, convergenceMedian, convergenceP99, sent, sentBytes, received, receivedBytes, refused]
+      required: [step, time, writes, answerMedian, answerP99, commitMedian, commitP99, convergenceMedian, convergenceP99, sent, sentBytes, received, receivedBytes, refused, refusedByReason]
       properties:
         step:
           type: string
@@ -2816,6 +2922,13 @@ components:
           items:
             type: number
             nullable: true
+        refusedByReason:
+          type: array
+          description: The same by reason; only reasons that occurred in the step
+          items:
+            type: object
+            additionalProperties:
+              type: number
     Event:
       type: object
       required: [time, kind, severity, node, text]

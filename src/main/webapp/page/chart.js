@@ -4,25 +4,28 @@ import {el} from './dom.js';
 const HEIGHT = 150;
 const COLOURS = ['--first', '--second', '--third', '--fourth'];
 
+const labels = lines => lines.map(line => line.label).join();
 const clock = (at, seconds) => new Date(at * 1000).toTimeString().slice(0, seconds ? 8 : 5);
 
 /**
  * A chart over time that draws itself; its element is to be shown as it is.
  *
  * @param title what it is of
- * @param lines {label, key, dashed}: the names of figures in the node's history
+ * @param lines {label, key, dashed}: the names of figures in the node's history; or a function that
+ *     finds them in a history, with {label, values}
  * @param format how a value is written
  * @param signal ends it
  */
 export class Chart {
   element;
-  #lines;
+  #linesOf;
+  #lines = [];
   #plot;
   #format;
   #data;
 
   constructor(title, lines, format, signal) {
-    this.#lines = lines;
+    this.#linesOf = Array.isArray(lines) ? () => lines : lines;
     this.#format = format;
     this.element = el('figure', {}, el('figcaption', {}, title));
     const size = new ResizeObserver(() => this.#plot?.setSize({width: this.element.clientWidth, height: HEIGHT}));
@@ -49,7 +52,12 @@ export class Chart {
     if (!this.element.isConnected || !history) {
       return;
     }
-    const data = [history.time.map(time => new Date(time) / 1000), ...this.#lines.map(line => history[line.key])];
+    const lines = this.#linesOf(history);
+    if (labels(lines) !== labels(this.#lines)) {
+      this.#end();
+    }
+    this.#lines = lines;
+    const data = [history.time.map(time => new Date(time) / 1000), ...lines.map(line => line.values ?? history[line.key])];
     if (this.#plot) {
       this.#plot.setData(data);
     } else {

@@ -12,20 +12,21 @@ export function administration(view) {
     view.show(
       el('h1', {}, 'Administration'),
       el('p', {class: 'hint'}, `Of ${view.user.node} alone, but for the policy of checkpoints, which is one for all nodes.`),
-      now && [gossip(view, now.gossip), peers(view, now.peers.items), policy(view, now.policy), verification(view), users(view, now.users.items), audit(now.audit.items)],
+      now && [gossip(view, now.gossip), peers(view, now.peers.items), policy(view, now.policy), verification(view, now.progress), users(view, now.users.items), audit(now.audit.items)],
     );
 
   draw();
   view.every(2000, async () => {
     const {signal} = view;
-    const [settings, nodes, rules, accounts, done] = await Promise.all([
+    const [settings, nodes, rules, accounts, done, progress] = await Promise.all([
       get('gossip', {signal}),
       get('peers?limit=1000', {signal}),
       get('checkpoints/policy', {signal}),
       get('users?limit=1000', {signal}),
       get('audit?limit=20', {signal}),
+      get('replica/verification', {signal}),
     ]);
-    now = {gossip: settings, peers: nodes, policy: rules, users: accounts, audit: done};
+    now = {gossip: settings, peers: nodes, policy: rules, users: accounts, audit: done, progress};
     draw();
   });
 }
@@ -114,7 +115,7 @@ function policy(view, rules) {
   );
 }
 
-function verification(view) {
+function verification(view, progress) {
   const verify = async () => {
     const {entries, cells, mismatches} = await send('POST', 'replica/verification');
     if (mismatches.length > 0) {
@@ -125,6 +126,13 @@ function verification(view) {
   return section(
     'What the database holds',
     el('p', {class: 'actions'}, el('button', {type: 'button', onclick: view.action(verify)}, 'Verify all of it'), el('span', {class: 'hint'}, ' reads everything; a million entries take some seconds')),
+    progress.running &&
+      el(
+        'p',
+        {},
+        el('progress', {value: progress.read, max: progress.entries, 'aria-label': 'Verification'}),
+        ` ${number(progress.read)} of ${count(progress.entries, 'entry', 'entries')} read`,
+      ),
   );
 }
 

@@ -10,6 +10,20 @@ export function checkpoints(view) {
   const list = new List(view, 'checkpoints', draw);
   let policy;
 
+  /** For each checkpoint that is unfolded: what its states add to the ones before, by node. */
+  const increments = new Map();
+
+  async function compare() {
+    for (const one of list.items.filter(({id, status}) => increments.has(id) && status === 'complete')) {
+      const known = increments.get(one.id) ?? new Map();
+      for (const node of Object.keys(one.nodes).filter(name => !known.has(name))) {
+        // A state that has not arrived yet is asked for again.
+        await get(path('checkpoints', one.id, 'nodes', node, 'increment'), {signal: view.signal}).then(found => known.set(node, found), () => {});
+        draw();
+      }
+    }
+  }
+
   function draw() {
     view.show(
       el('h1', {}, 'Checkpoints'),
@@ -23,7 +37,7 @@ export function checkpoints(view) {
       view.user.may('parley-admin') &&
         el('p', {class: 'actions', 'data-key': 'open'}, el('button', {type: 'button', onclick: view.action(open)}, 'Open one now')),
       list.items.length === 0 && el('p', {}, 'None yet.'),
-      list.items.map(one => checkpoint(view, one)),
+      list.items.map(one => checkpoint(view, one, increments)),
       list.more(),
     );
   }
@@ -31,19 +45,24 @@ export function checkpoints(view) {
   const open = async () => `Checkpoint ${(await send('POST', 'checkpoints', {})).id} is open.`;
   draw();
   view.every(1000, () => list.look());
+  view.every(500, compare);
   view.every(10_000, async () => {
     policy = await get('checkpoints/policy', {signal: view.signal});
   });
 }
 
-function checkpoint(view, one) {
+function checkpoint(view, one, increments) {
   const here = Object.keys(one.nodes).length;
   const all = one.expectedNodes.length;
   const bytes = Object.values(one.nodes).reduce((sum, node) => sum + node.size, 0);
   const took = one.completed && (new Date(one.completed) - new Date(one.opened)) / 1000;
   return el(
     'details',
-    {class: `checkpoint ${one.status}`, 'data-key': one.id},
+    {
+      class: `checkpoint ${one.status}`,
+      'data-key': one.id,
+      ontoggle: event => (event.target.open ? increments.set(one.id, new Map()) : increments.delete(one.id)),
+    },
     el(
       'summary',
       {},
@@ -57,16 +76,16 @@ function checkpoint(view, one) {
         {class: 'hint'},
         ` ${here} of ${all} nodes, ${size(bytes)}, opened ${time(one.opened)}`,
         took !== undefined && `, took ${took < 10 ? `${took.toFixed(1)} s` : span(took)}`,
-        one.status === 'collecting' && one.missingNodes.length > 0 && `, waits for ${one.missingNodes.join(', ')}`,
+        one.missingNodes.length > 0 && `, ${one.status === 'collecting' ? 'waits for' : 'without'} ${one.missingNodes.join(', ')}`,
       ),
     ),
     (one.conflicts ?? []).map(text => el('p', {class: 'bad'}, text)),
     one.combinedRoot && el('p', {}, 'Combined root ', el('code', {class: 'long'}, one.combinedRoot)),
-    el('ul', {}, Object.entries(one.nodes).map(([node, state]) => submission(view, one, node, state))),
+    el('ul', {}, Object.entries(one.nodes).map(([node, state]) => submission(view, one, node, state, increments.get(one.id)?.get(node)))),
   );
 }
 
-function submission(view, one, node, state) {
+function submission(view, one, node, state, increment) {
   const address = path('checkpoints', one.id, 'nodes', node, 'state');
   const proofOf = chunk => path('checkpoints', one.id, 'nodes', node, 'proofs', String(chunk));
   const check = async () => {
@@ -82,7 +101,7 @@ function submission(view, one, node, state) {
     'li',
     {class: 'actions', 'data-key': node},
     el('strong', {}, node),
-    ` ${size(state.size)} at logical time ${state.logicalTime} `,
+    ` ${size(state.size)}${increment ? `, ${size(increment.newBytes)} of it new,` : ''} at logical time ${state.logicalTime} `,
     one.combinedRoot && [el('button', {type: 'button', onclick: view.action(check)}, 'Verify here'), ' '],
     el('button', {type: 'button', onclick: view.action(() => save(address, `${one.id}-${node}.state`), 'Saved.')}, 'Save the state'),
     one.combinedRoot && [

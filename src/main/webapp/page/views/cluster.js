@@ -22,9 +22,9 @@ export function cluster(view) {
     new Chart(
       'How long a write takes, and a commit in it',
       [
-        {label: 'answer, half of them', key: 'answerMedian'},
+        {label: 'answer, median', key: 'answerMedian'},
         {label: '99 %', key: 'answerP99', colour: 0, dashed: true},
-        {label: 'commit, half of them', key: 'commitMedian', colour: 1},
+        {label: 'commit, median', key: 'commitMedian', colour: 1},
         {label: '99 %', key: 'commitP99', colour: 1, dashed: true},
       ],
       millis,
@@ -33,14 +33,14 @@ export function cluster(view) {
     new Chart(
       'How old others’ entries are when they arrive',
       [
-        {label: 'half of them', key: 'convergenceMedian'},
+        {label: 'median', key: 'convergenceMedian'},
         {label: '99 %', key: 'convergenceP99', colour: 0, dashed: true},
       ],
       millis,
       view.signal,
     ),
     new Chart(
-      'Between the nodes',
+      'Bytes between the nodes',
       [
         {label: 'sent', key: 'sentBytes'},
         {label: 'received', key: 'receivedBytes'},
@@ -48,6 +48,16 @@ export function cluster(view) {
       value => scaled(value / 1000, 'kB/s', 'MB/s'),
       view.signal,
     ),
+    new Chart(
+      'Messages between the nodes',
+      [
+        {label: 'sent', key: 'sent'},
+        {label: 'received', key: 'received'},
+      ],
+      rate,
+      view.signal,
+    ),
+    new Chart('Refused messages, by reason', reasons, rate, view.signal),
   ];
   const hour = el(
     'section',
@@ -81,6 +91,17 @@ export function cluster(view) {
     history = joined(history, await get(`history?after=${history?.next ?? 0}`, {signal: view.signal}));
     charts.forEach(chart => chart.draw(history));
   });
+}
+
+/** The lines of all refusals, and of their three most frequent reasons. */
+function reasons({refusedByReason: steps}) {
+  const sums = new Map();
+  steps.flatMap(Object.entries).forEach(([reason, value]) => sums.set(reason, (sums.get(reason) ?? 0) + value));
+  const frequent = [...sums.keys()].sort((one, other) => sums.get(other) - sums.get(one)).slice(0, 3).sort();
+  return [
+    {label: 'all', key: 'refused', dashed: true},
+    ...frequent.map(reason => ({label: reason.replaceAll('_', ' '), values: steps.map(step => step[reason] ?? 0)})),
+  ];
 }
 
 /** A history with what came since, no longer than the node's own. */

@@ -1,4 +1,5 @@
-import {path, send} from '../client.js';
+import {Changes} from '../changes.js';
+import {get, path, send} from '../client.js';
 import {el} from '../dom.js';
 import {List} from '../list.js';
 
@@ -8,13 +9,44 @@ const grouped = value => value.replace(/\B(?=(\d{3})+$)/g, ' ');
 export function counters(view) {
   const counted = new List(view, 'counters', draw);
   const greatest = new List(view, 'maxima', draw);
+  const changes = new Changes(one => ({id: one.value, at: new Date().toISOString(), text: grouped(one.value)}));
+
+  /** For each counter that is unfolded: what each node has added and taken away. */
+  const shares = new Map();
+
+  async function look(name) {
+    const {byNode} = await get(path('counters', name), {signal: view.signal});
+    if (shares.has(name)) {
+      shares.set(name, byNode);
+      draw();
+    }
+  }
+
+  function toggle(name, open) {
+    shares.delete(name);
+    if (open) {
+      shares.set(name, {});
+      // The next look reports a failure.
+      look(name).catch(() => {});
+    }
+  }
+
+  const share = ([node, {increments, decrements}]) => el('li', {}, `${node}: +${grouped(increments)}, −${grouped(decrements)}`);
+  const details = name =>
+    el(
+      'details',
+      {ontoggle: event => toggle(name, event.target.open)},
+      el('summary', {}, name),
+      shares.has(name) && [el('ul', {class: 'changes'}, Object.entries(shares.get(name)).map(share)), changes.of(name)],
+    );
 
   function draw() {
+    changes.see(counted.items);
     view.show(
       el('h1', {}, 'Counters'),
       el('p', {class: 'tools'}, counted.search()),
       view.user.may('parley-writer') && change(view, counted, 'Count', 'increments', name => ['counters', name, 'increments'], 'by', '1'),
-      table(counted.items, 'Counter'),
+      table(counted.items, 'Counter', details),
       counted.more(),
       el('h2', {}, 'Maxima'),
       el('p', {class: 'hint'}, 'The greatest number that any node was given.'),
@@ -25,10 +57,10 @@ export function counters(view) {
   }
 
   draw();
-  view.every(2000, () => Promise.all([counted.look(), greatest.look()]));
+  view.every(2000, () => Promise.all([counted.look(), greatest.look(), ...[...shares.keys()].map(look)]));
 }
 
-function table(items, kind) {
+function table(items, kind, head = name => name) {
   if (items.length === 0) {
     return el('p', {}, 'None yet.');
   }
@@ -43,7 +75,7 @@ function table(items, kind) {
         'tbody',
         {},
         items.map(one =>
-          el('tr', {'data-key': one.name}, el('th', {scope: 'row'}, one.name), el('td', {class: 'number'}, grouped(one.value))),
+          el('tr', {'data-key': one.name}, el('th', {scope: 'row'}, head(one.name)), el('td', {class: 'number'}, grouped(one.value))),
         ),
       ),
     ),

@@ -1,3 +1,4 @@
+import {Changes} from '../changes.js';
 import {call, path} from '../client.js';
 import {el} from '../dom.js';
 import {List} from '../list.js';
@@ -11,8 +12,14 @@ const SHOWN = 64 * 1024;
 export function registers(view) {
   const list = new List(view, 'registers', draw);
   const open = new Map();
+  const changes = new Changes(one => ({
+    id: one.stamp,
+    at: one.timestamp,
+    text: `${one.mediaType ? `${size(one.size)} written` : 'deleted'} by ${origin(one.origin)}`,
+  }));
 
   function draw() {
+    changes.see(list.items);
     view.show(
       el('h1', {}, 'Registers'),
       el('p', {class: 'tools'}, list.search()),
@@ -32,7 +39,7 @@ export function registers(view) {
         'details',
         {ontoggle: event => (event.target.open ? look(one.name) : forget(one.name))},
         el('summary', {}, el('strong', {}, one.name), el('span', {class: 'hint'}, ` ${about} ${time(one.timestamp)} by ${origin(one.origin)}`)),
-        open.has(one.name) && value(open.get(one.name)),
+        open.has(one.name) && [value(open.get(one.name)), changes.of(one.name)],
       ),
     );
   }
@@ -43,13 +50,17 @@ export function registers(view) {
   }
 
   async function look(name) {
+    let shown;
     try {
       const answer = await call('GET', path('registers', name), {signal: view.signal});
       const bytes = new Uint8Array(await answer.arrayBuffer());
       const type = answer.headers.get('Content-Type') ?? '';
-      open.set(name, {name, type, tag: answer.headers.get('ETag'), text: textOf(type, bytes)});
+      shown = {name, type, tag: answer.headers.get('ETag'), text: textOf(type, bytes)};
     } catch (failure) {
-      open.set(name, {name, failure: failure.message});
+      shown = {name, failure: failure.message};
+    }
+    if (!open.get(name)?.edited) {
+      open.set(name, shown);
     }
     draw();
   }
@@ -70,7 +81,7 @@ export function registers(view) {
       const text = new FormData(event.currentTarget).get('text').replaceAll('\r\n', '\n');
       // Only over what is shown: what somebody else wrote meanwhile is not lost.
       const answer = await call('PUT', path('registers', one.name), {body: text, headers: {'Content-Type': one.type, 'If-Match': one.tag}});
-      open.set(one.name, {...one, text, tag: answer.headers.get('ETag') ?? one.tag});
+      open.set(one.name, {...one, edited: false, text, tag: answer.headers.get('ETag') ?? one.tag});
       list.refresh();
       return 'Written.';
     };
@@ -85,8 +96,8 @@ export function registers(view) {
     };
     return el(
       'form',
-      {'data-key': one.name, onsubmit: view.action(write)},
-      el('textarea', {name: 'text', rows: 6, 'aria-label': `Value of ${one.name}`, readonly: !view.user.may('parley-writer')}, one.text),
+      {'data-key': one.name, onsubmit: view.action(write), oninput: () => (one.edited = true)},
+      el('textarea', {'data-key': one.tag, name: 'text', rows: 6, 'aria-label': `Value of ${one.name}`, readonly: !view.user.may('parley-writer')}, one.text),
       view.user.may('parley-writer') && [
         el('button', {}, 'Write'),
         ' ',
@@ -98,7 +109,12 @@ export function registers(view) {
   }
 
   draw();
-  view.every(2000, () => list.look());
+  view.every(2000, async () => {
+    await list.look();
+    // A value that is being edited keeps its old tag, so that writing it cannot hide a newer one.
+    const outdated = one => open.has(one.name) && !open.get(one.name).edited && open.get(one.name).tag !== `"${one.stamp}"`;
+    await Promise.all(list.items.filter(outdated).map(one => look(one.name)));
+  });
 }
 
 /** Text that comes out of a text field as it went in: short, in UTF-8, with plain line ends; else undefined. */

@@ -7,6 +7,7 @@ import io.parley.checkpoint.CheckpointPolicy;
 import io.parley.checkpoint.Checkpoints;
 import io.parley.node.checkpoint.CheckpointReport;
 import io.parley.node.checkpoint.CheckpointView;
+import io.parley.node.checkpoint.StoredStates;
 import io.parley.replica.HeaderCell;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
@@ -77,6 +78,13 @@ final class CheckpointJson {
 
   static JsonObjectBuilder ended(String id, Checkpoints.Ended ended) {
     return Json.object().add("id", id).add("ended", ended.name().toLowerCase(Locale.ROOT));
+  }
+
+  static JsonObjectBuilder increment(StoredStates.Increment increment) {
+    JsonObjectBuilder json =
+        Json.object().add("size", increment.size()).add("newBytes", increment.newBytes());
+    increment.since().ifPresent(id -> json.add("since", id));
+    return json;
   }
 
   static JsonObjectBuilder report(CheckpointReport report) {

@@ -48,6 +48,13 @@ public class HistoryResource {
           });
       json.add(figure.label(), values);
     }
+    JsonArrayBuilder refused = Json.array();
+    for (History.Sample sample : samples) {
+      JsonObjectBuilder reasons = Json.object();
+      sample.refused().forEach((reason, rate) -> reasons.add(reason, rounded(rate)));
+      refused.add(reasons);
+    }
+    json.add("refusedByReason", refused);
     if (!samples.isEmpty()) {
       json.add("next", Long.toString(samples.get(samples.size() - 1).number()));
     }

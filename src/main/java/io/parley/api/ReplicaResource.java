@@ -19,6 +19,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /** The hashes of this node's replica, and whether the store still matches them. */
 @Path("replica")
@@ -62,6 +63,18 @@ public class ReplicaResource {
   public void verify(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {
     RequestBody.none(body, headers);
     responses.when(node.verify(), uri, VERIFICATION_WAIT, ReplicaResource::report);
+  }
+
+  /** How far the running verification is. */
+  @GET
+  @Path("verification")
+  public Response progress() {
+    OptionalLong read = node.verificationProgress();
+    return Responses.json(
+        Json.object()
+            .add("running", read.isPresent())
+            .add("read", read.orElse(0))
+            .add("entries", node.state().entries()));
   }
 
   /** Gives current timestamps to the cells that this node stamped too far ahead. */

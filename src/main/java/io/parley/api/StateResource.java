@@ -1,9 +1,11 @@
 package io.parley.api;
 
 import io.parley.api.guard.AccessControl;
+import io.parley.api.guard.PageBudget;
 import io.parley.api.http.Paths;
 import io.parley.api.http.RequestBody;
 import io.parley.api.problem.RequestException;
+import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.checkpoint.Checkpoints;
 import io.parley.checkpoint.ProofJson;
@@ -44,6 +46,8 @@ public class StateResource {
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
   @Inject private Node node;
+
+  @Inject private PageBudget budget;
 
   @Inject private AsyncResponses responses;
 
@@ -157,5 +161,20 @@ public class StateResource {
     int index = (int) whole("chunk", chunk, StateHead.MAX_CHUNKS - 1);
     return Response.ok(ProofJson.write(node.checkpoints().states().prove(id, owner, index)))
         .build();
+  }
+
+  /** How many of its bytes are new. Two lists of chunks weigh as much as a page. */
+  @GET
+  @Path("increment")
+  @Produces(MediaType.APPLICATION_JSON)
+  public Response increment(
+      @PathParam("id") String id,
+      @PathParam("node") String owner,
+      @Context HttpServletRequest request) {
+    check(id, owner);
+    return budget.page(
+        request,
+        () ->
+            Json.bytes(CheckpointJson.increment(node.checkpoints().states().increment(id, owner))));
   }
 }

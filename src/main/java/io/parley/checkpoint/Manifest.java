@@ -2,8 +2,11 @@ package io.parley.checkpoint;
 
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The names of a state's chunks, in their order. It has been checked against the state's root, so
@@ -51,5 +54,17 @@ public final class Manifest {
   @Override
   public String toString() {
     return "Manifest[" + head + "]";
+  }
+
+  /** The bytes of the chunks that are not among the known ones. A repeated chunk counts once. */
+  public long bytesBeyond(Collection<Hash> known) {
+    Set<Hash> seen = new HashSet<>(known);
+    long bytes = 0;
+    for (int i = 0; i < chunks.size(); i++) {
+      if (seen.add(chunks.get(i))) {
+        bytes += head.chunkBytes(i);
+      }
+    }
+    return bytes;
   }
 }

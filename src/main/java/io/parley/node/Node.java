@@ -25,6 +25,7 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceUnit;
 import jakarta.transaction.UserTransaction;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -185,6 +186,11 @@ public class Node {
   /** Reads the whole store and compares it with the hashes. Concurrent calls share one run. */
   public CompletionStage<VerificationReport> verify() {
     return running().verifier.verify();
+  }
+
+  /** How many entries the running verification has read; empty if none runs. */
+  public OptionalLong verificationProgress() {
+    return running().verifier.progress();
   }
 
   /**

@@ -16,6 +16,7 @@ import io.parley.replica.Store;
 import io.parley.replica.StoreException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -31,6 +32,7 @@ final class Verification {
   private final Supplier<ReplicaState> states;
   private final Consumer<Runnable> quietly;
   private final List<Mismatch> mismatches = new ArrayList<>();
+  private final AtomicLong read = new AtomicLong();
   private long entries;
   private long cells;
 
@@ -60,11 +62,17 @@ final class Verification {
     return new VerificationReport(entries, cells, mismatches);
   }
 
+  /** How many entries were read so far. Any thread may ask. */
+  long entriesRead() {
+    return read.get();
+  }
+
   private void checkLog(OriginState kept) {
     Frontier log = Frontier.empty();
     try {
       for (List<Entry> page : OriginPages.of(store::entries, kept)) {
         log = log.appendAll(page.stream().map(e -> MerkleTree.leafHash(e.canonical())).toList());
+        read.addAndGet(page.size());
       }
     } catch (StoreException e) {
       mismatches.add(new Mismatch(kept.origin(), "log", unreadable(e), text(kept.head())));

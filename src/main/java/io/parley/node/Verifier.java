@@ -2,6 +2,7 @@ package io.parley.node;
 
 import io.parley.node.writer.Writer;
 import io.parley.replica.Store;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -15,6 +16,7 @@ final class Verifier {
   private final Executor executor;
   private final AtomicReference<@Nullable CompletableFuture<VerificationReport>> running =
       new AtomicReference<>();
+  private volatile @Nullable Verification current;
 
   Verifier(Store store, Writer writer, Executor executor) {
     this.store = store;
@@ -39,12 +41,26 @@ final class Verifier {
 
   private void run(CompletableFuture<VerificationReport> answer) {
     try {
-      answer.complete(new Verification(store, writer::state, this::quietly).run());
+      Verification started = new Verification(store, writer::state, this::quietly);
+      current = started;
+      VerificationReport report = started.run();
+      end();
+      answer.complete(report);
     } catch (RuntimeException | Error e) {
+      end();
       answer.completeExceptionally(e);
-    } finally {
-      running.set(null);
     }
+  }
+
+  private void end() {
+    current = null;
+    running.set(null);
+  }
+
+  /** How many entries the running verification has read; empty if none runs. */
+  OptionalLong progress() {
+    Verification one = current;
+    return one == null ? OptionalLong.empty() : OptionalLong.of(one.entriesRead());
   }
 
   /** Runs the check on the writer, so that nothing is written meanwhile. */

@@ -242,4 +242,21 @@ class ApiCheckpointStateIT extends ApiTest {
     assertEquals(wanted, process.waitFor(), said);
     assertTrue(said.startsWith(wanted == 0 ? "proved: " : "does not match: "), said);
   }
+
+  @Test
+  void onlyChangedChunksAreNewBytes() {
+    String node = checkpoints.peer();
+    byte[] state = random(3 * CHUNK + 10);
+    String first = checkpoints.completed(node, 1, state);
+    assertEquals(
+        "{\"size\":196618,\"newBytes\":196618}",
+        api.get(CheckpointApi.path(first, node) + "/increment").is(200).text());
+    state[CHUNK]++;
+    state[3 * CHUNK]++;
+    String second = checkpoints.completed(node, 2, state);
+
+    JsonObject increment = api.get(CheckpointApi.path(second, node) + "/increment").is(200).json();
+    assertEquals(CHUNK + 10, increment.getInt("newBytes"));
+    assertEquals(first, increment.getString("since"));
+  }
 }

@@ -134,6 +134,10 @@ class PageIT extends ClusterTest {
     browser.findElement(By.name("name")).sendKeys("page." + product);
     browser.findElement(By.cssSelector("form button")).click();
     see("page." + product + " is 1 now.");
+    String counter = "tr[data-key='page." + product + "'] summary";
+    eventually("its row", () -> browser.findElement(By.cssSelector(counter)), e -> true).click();
+    see(shown.name() + ": +1, −0");
+    see("events", "claims to be admin at 127.0.0.1 was refused (401)");
   }
 
   @Test
@@ -235,6 +239,7 @@ class PageIT extends ClusterTest {
         () -> browser.findElement(By.cssSelector(row)).getText(),
         shown -> shown.contains("complete"));
     browser.findElement(By.cssSelector(row + " summary")).click();
+    see("of it new");
     browser.findElement(By.cssSelector(row + " li[data-key=n2] button")).click();
     see("Proved in this browser");
     Map.of("", "proved", "state", "hash of the chunk", "proof", "combined root: got")

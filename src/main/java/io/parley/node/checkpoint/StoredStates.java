@@ -2,6 +2,7 @@ package io.parley.node.checkpoint;
 
 import io.parley.checkpoint.Checkpoint;
 import io.parley.checkpoint.ChunkProof;
+import io.parley.checkpoint.Manifest;
 import io.parley.checkpoint.Opening;
 import io.parley.checkpoint.StateHead;
 import io.parley.merkle.Hash;
@@ -9,6 +10,7 @@ import io.parley.node.error.NodeNotRegisteredException;
 import io.parley.node.error.StaleStateException;
 import io.parley.node.error.UnknownNameException;
 import io.parley.replica.HeaderCell;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -60,16 +62,44 @@ public final class StoredStates {
           "checkpoint \"%s\": is %s, missing %s; want a complete one: only that has a combined root"
               .formatted(id, view.status().name().toLowerCase(Locale.ROOT), checkpoint.missing()));
     }
-    List<Hash> names =
-        chunks
-            .manifest(
-                new StateHead(header.size(), header.root()),
-                "state of " + node + " in \"" + id + "\"")
-            .chunks();
+    List<Hash> names = manifest(header).chunks();
     if (index < 0 || index >= names.size()) {
       throw new UnknownNameException("chunk: got " + index + ", want 0 to " + (names.size() - 1));
     }
     return ChunkProof.of(
         Opening.of(checkpoint.barrier()), checkpoint.combined(), node, names, index);
+  }
+
+  /**
+   * What a state adds to the one before it.
+   *
+   * @param since the checkpoint of that state; empty if none is kept
+   */
+  public record Increment(long size, long newBytes, Optional<String> since) {}
+
+  /**
+   * Compares a state with the node's previous one. Automatic and submitted states are separate
+   * series. Fails like {@link #open}.
+   */
+  public Increment increment(String id, String node) {
+    Checkpoint checkpoint = checkpoints.find(id).checkpoint();
+    HeaderCell header = header(checkpoint, node);
+    Optional<HeaderCell> previous =
+        checkpoints.all().stream()
+            .map(CheckpointView::checkpoint)
+            .filter(other -> other.complete() && other.headers().containsKey(node))
+            .filter(other -> other.barrier().automatic() == checkpoint.barrier().automatic())
+            .filter(other -> other.openedAt() < checkpoint.openedAt())
+            .max(Comparator.comparingLong(Checkpoint::openedAt))
+            .map(other -> header(other, node));
+    List<Hash> known = previous.map(one -> manifest(one).chunks()).orElse(List.of());
+    return new Increment(
+        header.size(), manifest(header).bytesBeyond(known), previous.map(HeaderCell::id));
+  }
+
+  private Manifest manifest(HeaderCell header) {
+    return chunks.manifest(
+        new StateHead(header.size(), header.root()),
+        "state of " + header.node() + " in \"" + header.id() + "\"");
   }
 }

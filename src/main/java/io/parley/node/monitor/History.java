@@ -34,15 +34,17 @@ public final class History {
    * @param number from 1, without gaps
    * @param time when the step ended, in microseconds since the epoch
    * @param figures omits figures that had no data in this step
+   * @param refused messages refused per second, for the reasons that occurred
    */
-  public record Sample(long number, long time, Map<Figure, Double> figures) {}
+  public record Sample(
+      long number, long time, Map<Figure, Double> figures, Map<String, Double> refused) {}
 
   private final Recorder answered = new Recorder(MAX_MICROS, DIGITS);
   private final Recorder committed = new Recorder(MAX_MICROS, DIGITS);
   private final Recorder converged = new Recorder(MAX_MICROS, DIGITS);
   private final LongAdder written = new LongAdder();
   private final Deque<Sample> samples = new ArrayDeque<>();
-  private Traffic before = new Traffic(0, 0, 0, 0, 0);
+  private Traffic before = new Traffic(0, 0, 0, 0, Map.of());
   private long since;
   private long number;
   private long writes;
@@ -104,13 +106,14 @@ public final class History {
     figures.put(Figure.RECEIVED, (traffic.received() - before.received()) / seconds);
     figures.put(
         Figure.RECEIVED_BYTES, (traffic.receivedBytes() - before.receivedBytes()) / seconds);
-    figures.put(Figure.REFUSED, (traffic.refused() - before.refused()) / seconds);
+    Map<String, Double> refused = traffic.refusedSince(before, seconds);
+    figures.put(Figure.REFUSED, refused.values().stream().mapToDouble(one -> one).sum());
     before = traffic;
     since = elapsed;
     if (samples.size() == KEPT) {
       samples.removeFirst();
     }
-    samples.add(new Sample(++number, time, Map.copyOf(figures)));
+    samples.add(new Sample(++number, time, Map.copyOf(figures), refused));
   }
 
   private static void times(

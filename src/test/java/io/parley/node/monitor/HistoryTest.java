@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +13,7 @@ class HistoryTest {
   private final History history = new History(0);
 
   private void step(long number, long messages) {
-    history.look(number * STEP, number, new Traffic(messages, 0, 0, 0, 0));
+    history.look(number * STEP, number, new Traffic(messages, 0, 0, 0, Map.of()));
   }
 
   @Test
@@ -37,9 +38,9 @@ class HistoryTest {
   @Test
   void ratesHoldWhenALookIsLate() {
     history.committed(1, 1);
-    history.look(STEP - 1, 0, new Traffic(0, 0, 0, 0, 0));
+    history.look(STEP - 1, 0, new Traffic(0, 0, 0, 0, Map.of()));
     assertEquals(List.of(), history.after(0));
-    history.look(4 * STEP, 0, new Traffic(0, 0, 0, 0, 0));
+    history.look(4 * STEP, 0, new Traffic(0, 0, 0, 0, Map.of()));
     assertEquals(1 / 20.0, history.after(0).get(0).figures().get(Figure.WRITES));
   }
 
@@ -56,5 +57,14 @@ class HistoryTest {
     assertEquals(List.of(), history.after(History.KEPT + 10));
     assertEquals(
         History.KEPT, history.after(1_000_000).size(), "it was told by an earlier process");
+  }
+
+  @Test
+  void refusalsAreKeptByReason() {
+    history.look(STEP, 1, new Traffic(0, 0, 0, 0, Map.of("gap", 5L, "split", 0L)));
+    history.look(2 * STEP, 2, new Traffic(0, 0, 0, 0, Map.of("gap", 5L, "split", 10L)));
+    assertEquals(
+        List.of(Map.of("gap", 1.0), Map.of("split", 2.0)),
+        history.after(0).stream().map(History.Sample::refused).toList());
   }
 }
