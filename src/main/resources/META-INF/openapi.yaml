@@ -3837,6 +3837,9 @@ components:
           type: integer
           format: int64
           description: Versions that this node has and the peer is not known to have
+        behindFor:
+          type: string
+          description: How long a live peer had lacked the oldest of them at its last report, an ISO 8601 duration
         ahead:
           type: integer
           format: int64

@@ -6,15 +6,19 @@ import io.parley.gossip.Fork;
 import io.parley.gossip.Peer;
 import io.parley.gossip.PeerClock;
 import io.parley.node.admin.PeerView;
+import io.parley.node.monitor.NodeView;
+import io.parley.node.monitor.Presence;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
+import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 
 /** A peer as clients see it. */
 final class PeerJson {
   private PeerJson() {}
 
-  static JsonObjectBuilder of(PeerView view) {
+  static JsonObjectBuilder of(PeerView view, List<NodeView> nodes) {
     Peer peer = view.peer();
     JsonObjectBuilder json =
         Json.object()
@@ -28,6 +32,13 @@ final class PeerJson {
               .add("time", Times.rfc3339(peer.lastHeardMicros())));
     }
     json.add("inSync", view.inSync()).add("behind", view.behind()).add("ahead", view.ahead());
+    nodes.stream()
+        .filter(one -> one.node().equals(peer.node()) && one.presence() == Presence.LIVE)
+        .forEach(
+            one ->
+                json.add(
+                    "behindFor",
+                    (view.behind() == 0 ? Duration.ZERO : one.lag().behind()).toString()));
     if (!peer.address().isEmpty()) {
       json.add("address", peer.address());
     }

@@ -8,6 +8,7 @@ import io.parley.node.Node;
 import io.parley.node.admin.PeerView;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
@@ -51,7 +52,7 @@ public class PeerResource {
               Paging.page(
                   behind.subList(0, Math.min(limit, behind.size())),
                   behind.size() > limit,
-                  PeerJson::of,
+                  this::json,
                   p -> Cursor.encode(LIST, p.peer().node())));
         });
   }
@@ -61,7 +62,7 @@ public class PeerResource {
   @Path("{node}")
   public void peer(@PathParam("node") String id, @Context UriInfo uri) {
     Origin.requireNodeId(id);
-    responses.when(node.administration().peer(id), uri, peer -> Responses.json(PeerJson.of(peer)));
+    responses.when(node.administration().peer(id), uri, peer -> Responses.json(json(peer)));
   }
 
   /** Registers a peer, even if it was removed. */
@@ -74,8 +75,7 @@ public class PeerResource {
       @Context UriInfo uri) {
     Origin.requireNodeId(id);
     RequestBody.none(body, headers);
-    responses.when(
-        node.administration().register(id), uri, peer -> Responses.json(PeerJson.of(peer)));
+    responses.when(node.administration().register(id), uri, peer -> Responses.json(json(peer)));
   }
 
   /** Removes a peer. */
@@ -83,7 +83,10 @@ public class PeerResource {
   @Path("{node}")
   public void remove(@PathParam("node") String id, @Context UriInfo uri) {
     Origin.requireNodeId(id);
-    responses.when(
-        node.administration().remove(id), uri, peer -> Responses.json(PeerJson.of(peer)));
+    responses.when(node.administration().remove(id), uri, peer -> Responses.json(json(peer)));
+  }
+
+  private JsonObjectBuilder json(PeerView peer) {
+    return PeerJson.of(peer, node.monitor().nodes());
   }
 }

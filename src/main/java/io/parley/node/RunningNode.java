@@ -175,7 +175,8 @@ final class RunningNode implements AutoCloseable {
             storedSettings,
             new StoredClusterEvents(factory, database.notes()),
             clock,
-            executor);
+            executor,
+            settings.get(Settings.READY_CAUGHT_UP));
     this.verifier = new Verifier(store, writer, executor);
     StorageLimits limits = StorageLimits.of(settings);
     this.log = new EventLog(writer, store, limits);

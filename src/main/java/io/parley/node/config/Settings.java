@@ -308,6 +308,14 @@ public final class Settings {
           "With H2: a write is answered once the disk has it, in case the power fails."
               + " PostgreSQL does so by itself.");
 
+  /** Whether readiness waits for what the node has missed. */
+  public static final Setting<Boolean> READY_CAUGHT_UP =
+      Setting.flag(
+          "parley.ready.caught-up",
+          false,
+          "A node that starts is not ready until it has fetched what its live peers had then."
+              + " Otherwise it is ready at once, and warns in its status.");
+
   /** Every setting. */
   public static final List<Setting<?>> ALL =
       withCredentials(
@@ -339,7 +347,8 @@ public final class Settings {
           READ_PATIENCE,
           MAX_STATE,
           MAX_UPLOADS,
-          DB_SYNC);
+          DB_SYNC,
+          READY_CAUGHT_UP);
 
   private static List<Setting<?>> withCredentials(Setting<?>... others) {
     return Stream.of(List.of(others), MemberCredentials.ALL, AccessSettings.ALL)

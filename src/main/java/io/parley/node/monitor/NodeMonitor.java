@@ -34,6 +34,8 @@ public final class NodeMonitor {
   private final EventJournal journal;
   private final ClusterWatch watch;
   private final PeerWatch peers = new PeerWatch();
+  private final CatchUp catchUp = new CatchUp();
+  private final boolean awaitsCatchUp;
   private final SerialTask looking;
   private volatile List<NodeView> nodes = List.of();
   private volatile boolean ready;
@@ -42,6 +44,7 @@ public final class NodeMonitor {
    * Starts monitoring.
    *
    * @param executor runs the checks
+   * @param awaitsCatchUp whether the node is not ready while it fetches what it has missed
    */
   public NodeMonitor(
       Writer writer,
@@ -49,7 +52,9 @@ public final class NodeMonitor {
       StoredSettings database,
       StoredClusterEvents events,
       NodeClock clock,
-      Executor executor) {
+      Executor executor,
+      boolean awaitsCatchUp) {
+    this.awaitsCatchUp = awaitsCatchUp;
     this.writer = writer;
     this.transport = transport;
     this.database = database;
@@ -125,12 +130,23 @@ public final class NodeMonitor {
 
   /** What keeps this node from being ready, in sentences. */
   public List<String> problems() {
-    return ReadinessProblems.of(writer, transport, database, clock);
+    List<String> problems = ReadinessProblems.of(writer, transport, database, clock);
+    catchingUp().filter(text -> awaitsCatchUp).ifPresent(problems::add);
+    return problems;
   }
 
   /** Warnings that do not affect readiness. */
   public List<String> warnings() {
-    return ReadinessProblems.warnings(writer.status(), transport);
+    List<String> warnings = ReadinessProblems.warnings(writer.status(), transport);
+    catchingUp().filter(text -> !awaitsCatchUp).ifPresent(warnings::add);
+    return warnings;
+  }
+
+  private Optional<String> catchingUp() {
+    GossipStatus status = writer.status();
+    return status.writable() && catchUp.lacking(writer.state().version(), status.peers()) > 0
+        ? Optional.of("replica: still fetches what its peers had when it started")
+        : Optional.empty();
   }
 
   /** This node and all known peers, by node id, as of the last check; empty before the first. */
