@@ -422,6 +422,39 @@ paths:
           $ref: '#/components/responses/Internal'
         '503':
           $ref: '#/components/responses/Unavailable'
+  /api/v1/log/lag:
+    get:
+      operationId: lag
+      tags:
+      - log
+      summary: How far a consumer is behind this node
+      parameters:
+      - $ref: '#/components/parameters/after'
+      responses:
+        '200':
+          description: What follows a cursor of the feed
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ConsumerLag'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
   /api/v1/log/latest:
     get:
       operationId: listLatestEntries
@@ -2834,6 +2867,17 @@ components:
         since:
           type: string
           description: The complete checkpoint that has the previous state; absent if none is kept
+    ConsumerLag:
+      type: object
+      required: [entries, age]
+      properties:
+        entries:
+          type: integer
+          format: int64
+          description: Entries after the cursor
+        age:
+          type: string
+          description: How long ago the first of them was written, an ISO 8601 duration
     History:
       type: object
       required: [step, time, writes, answerMedian, answerP99, commitMedian, commitP99, convergenceMedian, convergenceP99, sent, sentBytes, received, receivedBytes, refused, refusedByReason]

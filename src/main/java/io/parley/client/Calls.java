@@ -62,7 +62,21 @@ final class Calls {
 
   /** Reads from a node that has what this application has seen. */
   CompletableFuture<HttpResponse<byte[]>> get(URI node, String path, Duration patience) {
-    HttpRequest.Builder request = request(node, path, patience);
+    return inSession(request(node, path, patience), patience);
+  }
+
+  /** Writes to a node that has what this application has seen. */
+  CompletableFuture<HttpResponse<byte[]>> call(
+      URI node, SingleCall.Request call, Duration patience) {
+    return inSession(
+        request(node, call.path(), patience)
+            .header("Content-Type", call.mediaType())
+            .method(call.method(), call.body()),
+        patience);
+  }
+
+  private CompletableFuture<HttpResponse<byte[]>> inSession(
+      HttpRequest.Builder request, Duration patience) {
     String seen = session.text();
     return within(
         patience, send(seen.isEmpty() ? request : request.header(SessionCursor.HEADER, seen)));
@@ -130,6 +144,11 @@ final class Calls {
   /** The body of an answer that is JSON. */
   static String json(HttpResponse<byte[]> answer) {
     return new String(answer.body(), StandardCharsets.UTF_8);
+  }
+
+  /** The body of an answer that is a JSON object. */
+  static JsonObject object(HttpResponse<byte[]> answer) {
+    return Json.members(json(answer));
   }
 
   /** Whether a request that failed cannot have reached the node. */

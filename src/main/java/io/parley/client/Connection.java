@@ -54,7 +54,7 @@ public final class Connection {
 
   /** Sets the timeout of each call, 1 ms to 1 h. The default is 30 s. */
   public Connection timeout(Duration max) {
-    if (max.toMillis() < 1 || max.toHours() > 1) {
+    if (max.toMillis() < 1 || max.compareTo(Duration.ofHours(1)) > 0) {
       throw new IllegalArgumentException("timeout: got " + max + ", want PT0.001S to PT1H");
     }
     timeout = max;

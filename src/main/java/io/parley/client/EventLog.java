@@ -12,9 +12,24 @@ public final class EventLog {
   private static final int MAX_PAGE = 1000;
 
   private final Nodes nodes;
+  private final boolean atLeastOnce;
 
   EventLog(Nodes nodes) {
+    this(nodes, false);
+  }
+
+  private EventLog(Nodes nodes, boolean atLeastOnce) {
     this.nodes = nodes;
+    this.atLeastOnce = atLeastOnce;
+  }
+
+  /**
+   * The same log, for callers who prefer a duplicate to waiting for a node that is away. An append
+   * that stays unconfirmed for a few seconds goes to the next node. Only the first node knows its
+   * key, so the entry may then be in the log more than once.
+   */
+  public EventLog atLeastOnce() {
+    return new EventLog(nodes, true);
   }
 
   /** Appends a value exactly once, even if it takes retries. */
@@ -45,7 +60,8 @@ public final class EventLog {
             + Json.quoted(codec.mediaType())
             + key
             + "}";
-    return nodes.write(line, repetition).thenApply(answer -> Appended.of(Json.members(answer)));
+    return (atLeastOnce ? nodes.writeAtLeastOnce(line, repetition) : nodes.write(line, repetition))
+        .thenApply(answer -> Appended.of(Json.members(answer)));
   }
 
   /** Encodes the payload as text if possible, because text is shorter than Base64. */
@@ -66,12 +82,33 @@ public final class EventLog {
    * @param max entries, 1 to 1,000
    */
   public Page read(String cursor, int max) {
+    return Outcome.of(readAsync(cursor, max));
+  }
+
+  /** As {@link #read}, without waiting. */
+  public CompletableFuture<Page> readAsync(String cursor, int max) {
     if (max < 1 || max > MAX_PAGE) {
       throw new IllegalArgumentException("max: got " + max + ", want 1 to " + MAX_PAGE);
     }
     String after = cursor.isEmpty() ? "" : "&after=" + Nodes.segment(cursor);
-    JsonObject page =
-        Json.members(Calls.json(Outcome.of(nodes.read("log/feed?limit=" + max + after))));
+    return nodes
+        .read("log/feed?limit=" + max + after)
+        .thenApply(Calls::object)
+        .thenApply(EventLog::page);
+  }
+
+  /** How far a consumer with this cursor is behind. An empty cursor is the beginning. */
+  public Lag lag(String cursor) {
+    return Outcome.of(lagAsync(cursor));
+  }
+
+  /** As {@link #lag}, without waiting. */
+  public CompletableFuture<Lag> lagAsync(String cursor) {
+    String after = cursor.isEmpty() ? "" : "?after=" + Nodes.segment(cursor);
+    return nodes.read("log/lag" + after).thenApply(Calls::object).thenApply(Lag::of);
+  }
+
+  private static Page page(JsonObject page) {
     List<Entry> entries = Json.items(page.json("items")).stream().map(Entry::of).toList();
     return new Page(entries, page.text("next"), Boolean.parseBoolean(page.json("more")));
   }

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,6 +17,10 @@ final class JsonObject {
 
   JsonObject(Map<String, String> values) {
     this.values = values;
+  }
+
+  Set<String> names() {
+    return values.keySet();
   }
 
   boolean has(String name) {

@@ -3,6 +3,7 @@ package io.parley.client;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives an application all entries of the log. Each entry comes after all entries that its writer
@@ -26,6 +27,7 @@ public final class LogConsumer implements Runnable, AutoCloseable {
   private final CursorStore cursors;
   private final Handler handler;
   private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile @Nullable String reached;
 
   LogConsumer(EventLog log, CursorStore cursors, Handler handler) {
     this.log = log;
@@ -53,6 +55,7 @@ public final class LogConsumer implements Runnable, AutoCloseable {
   private void consume() {
     String cursor = cursors.load();
     while (goesOn()) {
+      reached = cursor;
       EventLog.Page page;
       try {
         page = log.read(cursor, PAGE);
@@ -72,10 +75,20 @@ public final class LogConsumer implements Runnable, AutoCloseable {
         }
       }
       cursor = page.next();
+      reached = cursor;
       if (!page.more() && isClosedSoon()) {
         return;
       }
     }
+  }
+
+  /**
+   * Asks a node how far this consumer is behind. Any thread may call it, also while the handler
+   * works.
+   */
+  public Lag lag() {
+    String cursor = reached;
+    return log.lag(cursor == null ? cursors.load() : cursor);
   }
 
   private boolean goesOn() {

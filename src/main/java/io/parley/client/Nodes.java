@@ -89,6 +89,29 @@ final class Nodes {
 
   /** Writes a line; fails at once if the queue is full. */
   CompletableFuture<String> write(String json, Line.Repetition repetition) {
+    return write(json, repetition, timeout);
+  }
+
+  /** Like {@link #write}, but each node gets only a part of the time to confirm it. */
+  CompletableFuture<String> writeAtLeastOnce(String json, Line.Repetition repetition) {
+    long turn = Math.min(READ.toNanos(), timeout.toNanos() / lanes.size());
+    return new AtLeastOnce(
+            patience -> write(json, repetition, patience),
+            turn,
+            System.nanoTime() + timeout.toNanos())
+        .write();
+  }
+
+  /** Makes a call that only one node may take. */
+  CompletableFuture<HttpResponse<byte[]>> call(SingleCall.Request request) {
+    return closed
+        ? CompletableFuture.failedFuture(new UnavailableException("it was closed", null))
+        : new SingleCall(calls, request, System.nanoTime() + timeout.toNanos())
+            .to(choice().stream().map(Lane::node).toList());
+  }
+
+  private CompletableFuture<String> write(
+      String json, Line.Repetition repetition, Duration patience) {
     byte[] bytes = (json + "\n").getBytes(StandardCharsets.UTF_8);
     int size = Math.min(bytes.length + OVERHEAD, capacity);
     if (closed) {
@@ -100,7 +123,7 @@ final class Nodes {
               "more than " + capacity + " bytes wait to be written already", null));
     }
     Line line = new Line(bytes, repetition);
-    CompletableFuture<String> answer = line.answer(timeout);
+    CompletableFuture<String> answer = line.answer(patience);
     var unused = answer.whenComplete((body, failure) -> room.release(size));
     dispatch(line);
     return answer;

@@ -2,6 +2,7 @@ package io.parley.client;
 
 import java.net.URI;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A client for a group of Parley nodes. It uses the first node listed, and the next while that one
@@ -56,6 +57,21 @@ public final class Parley implements AutoCloseable {
   /** A named value. */
   public <T> Register<T> register(String name, Codec<T> codec) {
     return new Register<>(nodes, name, codec);
+  }
+
+  /** Checkpoints of the application's own state. */
+  public Checkpoints checkpoints() {
+    return new Checkpoints(nodes);
+  }
+
+  /** What the node that answers holds. */
+  public ReplicaSummary replica() {
+    return Outcome.of(replicaAsync());
+  }
+
+  /** As {@link #replica}, without waiting. */
+  public CompletableFuture<ReplicaSummary> replicaAsync() {
+    return nodes.read("replica").thenApply(Calls::object).thenApply(ReplicaSummary::of);
   }
 
   /** Stops accepting writes. Open calls finish or time out. */

@@ -66,12 +66,22 @@ public final class Register<T> {
    * then the later one wins.
    */
   public String replace(String stamp, T value) {
-    return Outcome.of(write(value, ",\"ifMatch\":" + Json.quoted(stamp)));
+    return Outcome.of(replaceAsync(stamp, value));
+  }
+
+  /** As {@link #replace}, without waiting. */
+  public CompletableFuture<String> replaceAsync(String stamp, T value) {
+    return write(value, ",\"ifMatch\":" + Json.quoted(stamp));
   }
 
   /** As {@link #replace}, but only if the register has no value yet. */
   public String create(T value) {
-    return Outcome.of(write(value, ",\"ifNoneMatch\":" + Json.quoted(ANY)));
+    return Outcome.of(createAsync(value));
+  }
+
+  /** As {@link #create}, without waiting. */
+  public CompletableFuture<String> createAsync(T value) {
+    return write(value, ",\"ifNoneMatch\":" + Json.quoted(ANY));
   }
 
   private CompletableFuture<String> write(T value, String condition) {
@@ -87,9 +97,14 @@ public final class Register<T> {
 
   /** Deletes the register. Succeeds even if it does not exist. */
   public void delete() {
-    Outcome.of(
-        nodes.write(
-            "{\"op\":\"delete\",\"name\":" + Json.quoted(name) + "}", Line.Repetition.NONE));
+    Outcome.of(deleteAsync());
+  }
+
+  /** As {@link #delete}, without waiting. The result is the stamp of the deletion. */
+  public CompletableFuture<String> deleteAsync() {
+    return nodes
+        .write("{\"op\":\"delete\",\"name\":" + Json.quoted(name) + "}", Line.Repetition.NONE)
+        .thenApply(Register::stamp);
   }
 
   /** As {@link Counter#watch}; empty: it was deleted. */

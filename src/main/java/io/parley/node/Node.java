@@ -97,6 +97,11 @@ public class Node {
     return running().settings;
   }
 
+  /** The time that this node goes by, in microseconds since the epoch. */
+  public long time() {
+    return running().clock.time();
+  }
+
   /** The state as of the last commit. */
   public ReplicaState state() {
     return running().writer.state();

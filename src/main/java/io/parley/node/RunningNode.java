@@ -67,7 +67,7 @@ final class RunningNode implements AutoCloseable {
   private static final int FORGET_AT_ONCE = 1000;
 
   final Settings settings;
-  private final NodeClock clock;
+  final NodeClock clock;
   private final Executor executor;
   private final StoredSettings storedSettings;
   final LogReader logReader;

@@ -1,8 +1,10 @@
 package io.parley.persistence;
 
 import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
 import io.parley.persistence.transaction.Reads;
 import io.parley.replica.Entry;
+import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
@@ -92,6 +94,24 @@ public final class LogReader {
     return reads.read(
         "the end of the log",
         em -> load(em, new LogTail(em, origins, max).chosen(state.origins().values(), bytes)));
+  }
+
+  /** How many entries of the state follow a cursor of the feed. */
+  public long countAfter(ReplicaState state, VersionVector cursor) {
+    return reads.read(
+        "a consumer's lag",
+        em -> {
+          long count = 0;
+          for (OriginState origin : state.origins().values()) {
+            long version = cursor.get(origin.origin());
+            if (version < origin.version()) {
+              int number = origins.number(em, origin.origin()).orElseThrow();
+              count +=
+                  Math.max(0, origin.log().size() - origins.sequenceAfter(em, number, version));
+            }
+          }
+          return count;
+        });
   }
 
   private List<Entry> load(EntityManager em, List<LogPosition> chosen) {

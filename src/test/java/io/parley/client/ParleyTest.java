@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -254,6 +255,36 @@ class ParleyTest {
       }
       writes.forEach(write -> assertEquals("done", end(write)));
       assertTrue(node.batches().size() < 500, () -> node.batches().toString());
+    }
+  }
+
+  @Test
+  void anAppendGoesToASecondNodeIfItsCallerAllowsIt() throws IOException {
+    try (UnreliableNode frozen = new UnreliableNode(1, 0);
+        UnreliableNode other = new UnreliableNode(1, 0);
+        Parley parley = connect(Eventually.DEADLINE, frozen, other)) {
+      frozen.freeze();
+      parley.log().atLeastOnce().append("urgent", Codec.text());
+      assertEquals(Set.of("urgent"), Set.copyOf(other.entries()));
+      assertThrows(
+          RefusedException.class, () -> parley.log().atLeastOnce().append("poison", Codec.text()));
+    }
+  }
+
+  @Test
+  void anOpeningPassesANodeThatIsDownAndNeverOneThatMayHaveIt() throws IOException {
+    try (UnreliableNode frozen = new UnreliableNode(1, 0);
+        UnreliableNode other = new UnreliableNode(1, 0)) {
+      UnreliableNode gone = new UnreliableNode(1, 0);
+      gone.close();
+      frozen.freeze();
+      try (Parley parley = connect(Duration.ofSeconds(3), gone, frozen, other)) {
+        UnconfirmedException doubt =
+            assertThrows(
+                UnconfirmedException.class, () -> parley.checkpoints().open("c", Set.of("n1")));
+        assertEquals(frozen.uri(), doubt.node());
+        assertEquals(0, other.asked());
+      }
     }
   }
 }

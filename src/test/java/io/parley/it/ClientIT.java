@@ -1,13 +1,19 @@
 package io.parley.it;
 
+import static io.parley.it.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.client.Checkpoint;
 import io.parley.client.Codec;
 import io.parley.client.CursorStore;
 import io.parley.client.Entry;
+import io.parley.client.Lag;
 import io.parley.client.LogConsumer;
 import io.parley.client.Parley;
+import io.parley.client.RefusedException;
 import io.parley.client.UnconfirmedException;
 import io.parley.client.Watch;
 import java.math.BigInteger;
@@ -17,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -31,6 +38,10 @@ import org.junit.jupiter.api.Test;
 /** An application that writes and consumes while its nodes fail. */
 class ClientIT extends ClusterTest {
   private static final int CALLERS = 32;
+
+  /** How long nodes go on failing after each kind of failure was tried once. */
+  private static final Duration SOAK = Duration.parse(System.getProperty("it.soak", "PT0S"));
+
   private static final long PAUSE_NANOS = 500_000_000;
 
   private Parley connect(int... order) throws java.io.IOException {
@@ -96,15 +107,16 @@ class ClientIT extends ClusterTest {
       cluster.server(2).start();
       slowly.set(false);
       awaitMore(answered, 500);
+      failNodesInTurn(answered);
       over.set(true);
       for (Future<?> caller : writing) {
         caller.get();
       }
       cluster.awaitEqual();
       BigInteger events = reader.counter("events").value();
-      Eventually.eventually("the watch is up to date", watched::get, events::equals);
+      eventually("the watch is up to date", watched::get, events::equals);
       watch.close();
-      Eventually.eventually(
+      eventually(
           "all was consumed",
           () -> {
             synchronized (consumed) {
@@ -112,6 +124,7 @@ class ClientIT extends ClusterTest {
             }
           },
           Boolean.TRUE::equals);
+      eventually("no lag", consumer::lag, lag -> lag.entries() == 0);
       consumer.close();
       consuming.get();
     } finally {
@@ -122,9 +135,71 @@ class ClientIT extends ClusterTest {
     assertTrue(unconfirmed.containsAll(consumed.keySet()), () -> "never written: " + consumed);
   }
 
+  @Test
+  void aCheckpointIsWrittenAtOneNodeAndRestoredFromAnother() throws Exception {
+    String id = "client-" + System.nanoTime();
+    byte[] state = CheckpointApi.random(200_000);
+    try (Parley writer = connect(0);
+        Parley reader = connect(1)) {
+      // A node of its own, because logical times only grow and other tests use those of the
+      // servers.
+      cluster.client(0).call("PUT", "/peers/" + id, null, null).expect(200);
+      assertEquals(Optional.empty(), reader.checkpoints().get(id));
+      assertEquals(List.of(id), writer.checkpoints().open(id, Set.of(id)).missingNodes());
+      String root = writer.checkpoints().submit(id, id, 7, state);
+      assertEquals(root, writer.checkpoints().submit(id, id, 7, state));
+      assertThrows(
+          RefusedException.class, () -> writer.checkpoints().submit(id, id, 7, new byte[1]));
+      cluster.awaitEqual();
+
+      Checkpoint latest = reader.checkpoints().latest().orElseThrow();
+      assertEquals(writer.checkpoints().get(id), Optional.of(latest));
+      assertEquals(Map.of(id, 7L), latest.logicalTimes());
+      assertArrayEquals(state, reader.checkpoints().state(id, id));
+      assertEquals("n2", reader.replica().node());
+    } finally {
+      cluster.client(0).call("DELETE", "/peers/" + id, null, null);
+    }
+  }
+
+  @Test
+  void aConsumersLagCountsEntriesAndNoOtherWrites() throws Exception {
+    try (Parley parley = connect(1)) {
+      String end =
+          cluster.client(1).call("GET", "/log/latest", null, null).json().getString("feed");
+      assertEquals(new Lag(0, Duration.ZERO), parley.log().lag(end));
+      for (Server server : cluster.servers()) {
+        server.client().increment("lag", 1);
+        server.client().append("{}");
+        parley.register("lag", Codec.text()).delete();
+      }
+      cluster.awaitEqual();
+      assertEquals(3, parley.log().lag(end).entries());
+      Lag later = parley.log().lag(parley.log().read(end, 1).next());
+      assertEquals(2, later.entries());
+      assertTrue(later.age().toNanos() > 0);
+    }
+  }
+
   private static void start(ExecutorService threads, Runnable caller, List<Future<?>> all) {
     for (int i = 0; i < CALLERS; i++) {
       all.add(threads.submit(caller));
+    }
+  }
+
+  private void failNodesInTurn(Set<String> answered) {
+    long end = System.nanoTime() + SOAK.toNanos();
+    for (int turn = 0; System.nanoTime() - end < 0; turn++) {
+      Server killed = cluster.server(turn % 3);
+      Server frozen = cluster.server((turn + 1) % 3);
+      killed.kill();
+      frozen.process().freeze();
+      killed.boot();
+      frozen.process().thaw();
+      killed.deploy();
+      awaitMore(answered, 2000);
+      System.out.printf(
+          "%s was killed and %s frozen; %d appends so far%n", killed, frozen, answered.size());
     }
   }
 
@@ -141,7 +216,7 @@ class ClientIT extends ClusterTest {
 
   private static void awaitMore(Set<String> answered, int more) {
     int before = answered.size();
-    Eventually.eventually("writes go on", answered::size, size -> size >= before + more);
+    eventually("writes go on", answered::size, size -> size >= before + more);
   }
 
   /** Of a consumer that begins anew with each test. */

@@ -4,8 +4,10 @@ import io.parley.api.guard.AccessControl;
 import io.parley.api.guard.PageBudget;
 import io.parley.api.http.Paging;
 import io.parley.api.text.Json;
+import io.parley.api.text.Times;
 import io.parley.crdt.VersionVector;
 import io.parley.node.Node;
+import io.parley.replica.Entry;
 import io.parley.replica.Feed;
 import io.parley.replica.ReplicaState;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,6 +25,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.sse.Sse;
 import jakarta.ws.rs.sse.SseEventSink;
+import java.util.List;
 
 /** The log for consumers: each entry once, in an order that respects causality. */
 @Path("log")
@@ -52,6 +55,23 @@ public class FeedResource {
           return EntryJson.page(
               feed.entries(),
               Json.object().add("next", FeedCursor.encode(feed.next())).add("more", feed.more()));
+        });
+  }
+
+  /** How far a consumer with this cursor is behind this node. */
+  @GET
+  @Path("lag")
+  @Produces(MediaType.APPLICATION_JSON)
+  public Response lag(@QueryParam("after") String after, @Context HttpServletRequest request) {
+    VersionVector cursor = FeedCursor.decode(after);
+    return budget.page(
+        request,
+        () -> {
+          List<Entry> next = node.log().feed(cursor, 1).entries();
+          long entries = next.isEmpty() ? 0 : node.logReader().countAfter(node.state(), cursor);
+          long micros = next.isEmpty() ? 0 : Math.max(0, node.time() - next.get(0).timestamp());
+          return Json.bytes(
+              Json.object().add("entries", entries).add("age", Times.duration(micros)));
         });
   }
 

@@ -1,0 +1,37 @@
+package io.parley.client;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats a write that has run out of time, even if a node may have taken it.
+ *
+ * @param attempt makes the write, and gives it this much time
+ * @param turn the time of one attempt, in nanoseconds
+ * @param end the deadline, by {@link System#nanoTime}
+ */
+record AtLeastOnce(Function<Duration, CompletableFuture<String>> attempt, long turn, long end) {
+  /** The answer. A failure is unconfirmed if any attempt was. */
+  CompletableFuture<String> write() {
+    return write(null);
+  }
+
+  private CompletableFuture<String> write(@Nullable UnconfirmedException earlier) {
+    long begin = System.nanoTime();
+    return attempt
+        .apply(Duration.ofNanos(Math.min(turn, end - begin)))
+        .exceptionallyCompose(
+            failure -> {
+              Throwable cause = Calls.cause(failure);
+              UnconfirmedException doubt =
+                  cause instanceof UnconfirmedException latest ? latest : earlier;
+              long now = System.nanoTime();
+              // An attempt that ends early was refused, and another one would be too.
+              return now - begin >= turn && end - now > 0
+                  ? write(doubt)
+                  : CompletableFuture.failedFuture(doubt == null ? cause : doubt);
+            });
+  }
+}
