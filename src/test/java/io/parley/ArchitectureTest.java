@@ -160,7 +160,8 @@ class ArchitectureTest {
           .doNotHaveFullyQualifiedName(WITHIN_TRANSACTIONS)
           .should()
           .onlyDependOnClassesThat()
-          .resideInAnyPackage("java..", "javax.net.ssl..", "javax.sql..", NULLNESS, CLIENT);
+          .resideInAnyPackage(
+              "java..", "javax.naming..", "javax.net.ssl..", "javax.sql..", NULLNESS, CLIENT);
 
   @ArchTest
   static final ArchRule whatStartsServersUsesJavaAlone =

@@ -20,7 +20,7 @@ import java.util.function.Function;
 @ApplicationScoped
 public class AsyncResponses {
   /** Longer than a commit on a slow disk. Most clients have given up by then. */
-  private static final Duration WAIT = Duration.ofSeconds(30);
+  static final Duration WAIT = Duration.ofSeconds(30);
 
   @Inject private HttpServletRequest request;
 

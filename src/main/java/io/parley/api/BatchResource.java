@@ -17,6 +17,7 @@ import io.parley.node.state.Value;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -29,7 +30,10 @@ import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Many small writes of any kind in one request and one commit. */
 @Path("batch")
@@ -58,19 +62,26 @@ public class BatchResource {
           "Content-Type: got %s, want %s".formatted(Quoted.of(mediaType), MediaTypes.LINES));
     }
     String key = LogResource.idempotencyKey(headers);
+    byte[] bytes =
+        RequestBody.read(
+            body, headers, node.settings().get(Settings.MAX_LINES_BYTES), "parley.max-lines-bytes");
+    responses.when(
+        write(node, bytes, key, all, Paths.of(uri)), uri, answer -> Responses.json(answer.get()));
+  }
+
+  /** Writes a batch. The result builds the answer, so that the caller's thread does that work. */
+  static CompletionStage<Supplier<JsonObjectBuilder>> write(
+      Node node, byte[] body, @Nullable String key, boolean atomic, String instance) {
     if (key != null) {
-      List<Value> payloads = lines(body, headers, line -> BatchLine.readPayload(line, node));
-      responses.when(node.log().append(payloads, key), uri, BatchResource::answer);
-      return;
+      List<Value> payloads =
+          lines(node.settings(), body, line -> BatchLine.readPayload(line, node));
+      return node.log().append(payloads, key).thenApply(appended -> () -> answer(appended));
     }
-    List<BatchLine<?>> lines = lines(body, headers, line -> BatchLine.read(line, node));
+    List<BatchLine<?>> lines = lines(node.settings(), body, line -> BatchLine.read(line, node));
     List<Part<?>> parts = new ArrayList<>();
     lines.forEach(line -> parts.add(line.part()));
-    String instance = Paths.of(uri);
-    responses.when(
-        all ? node.batches().writeAll(parts) : node.batches().write(parts),
-        uri,
-        done -> answer(lines, instance));
+    return (atomic ? node.batches().writeAll(parts) : node.batches().write(parts))
+        .thenApply(done -> () -> answer(lines, instance));
   }
 
   private static boolean flag(String text) {
@@ -82,10 +93,8 @@ public class BatchResource {
   }
 
   /** Parses all lines first, so nothing is written if one is invalid. */
-  private <T> List<T> lines(InputStream body, HttpHeaders headers, Function<byte[], T> read) {
-    Settings settings = node.settings();
+  private static <T> List<T> lines(Settings settings, byte[] bytes, Function<byte[], T> read) {
     int max = settings.get(Settings.MAX_LINES_BYTES);
-    byte[] bytes = RequestBody.read(body, headers, max, "parley.max-lines-bytes");
     List<T> lines = new ArrayList<>();
     for (byte[] line : Lines.split(bytes, settings.get(Settings.MAX_LINES), max)) {
       try {
@@ -98,7 +107,7 @@ public class BatchResource {
     return lines;
   }
 
-  private static Response answer(Appended appended) {
+  private static JsonObjectBuilder answer(Appended appended) {
     JsonArrayBuilder items = Json.array();
     appended
         .each()
@@ -108,12 +117,12 @@ public class BatchResource {
                     Json.object()
                         .add("status", Response.Status.CREATED.getStatusCode())
                         .add("body", EntryJson.one(one))));
-    return Responses.json(Json.object().add("items", items));
+    return Json.object().add("items", items);
   }
 
-  private static Response answer(List<BatchLine<?>> lines, String instance) {
+  private static JsonObjectBuilder answer(List<BatchLine<?>> lines, String instance) {
     JsonArrayBuilder items = Json.array();
     lines.forEach(line -> items.add(line.answer(instance)));
-    return Responses.json(Json.object().add("items", items));
+    return Json.object().add("items", items);
   }
 }

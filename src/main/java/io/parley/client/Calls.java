@@ -16,8 +16,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLHandshakeException;
 
@@ -33,13 +36,32 @@ final class Calls {
   private static final int OVERLOADED = 503;
   private static final int TOO_MANY = 429;
 
+  /**
+   * Java's default executor starts a thread for each task on two processors. Idle threads end by
+   * themselves.
+   */
+  private final Executor threads = Executors.newCachedThreadPool(Calls::daemon);
+
   private final HttpClient client;
+  private final LocalTransport local;
   private final Supplier<String> authorization;
   private final SessionCursor session = new SessionCursor();
 
-  Calls(HttpClient client, Supplier<String> authorization) {
-    this.client = client;
+  Calls(HttpClient.Builder client, Supplier<String> authorization) {
+    this.client = client.executor(threads).build();
+    this.local = new LocalTransport(threads, this::status);
     this.authorization = authorization;
+  }
+
+  private static Thread daemon(Runnable work) {
+    Thread thread = new Thread(null, work, "parley-client", 0, false);
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  /** Runs the client's own work. */
+  Executor threads() {
+    return threads;
   }
 
   /** Nothing was sent, because the application gave no usable token. */
@@ -52,12 +74,24 @@ final class Calls {
   }
 
   CompletableFuture<HttpResponse<byte[]>> batch(URI node, Batch batch, Duration patience) {
+    byte[] body = batch.body();
     HttpRequest.Builder request =
         request(node, "batch", patience)
             .header("Content-Type", "application/x-ndjson")
-            .POST(BodyPublishers.ofByteArray(batch.body()));
+            .POST(BodyPublishers.ofByteArray(body));
     batch.key().ifPresent(key -> request.header("Idempotency-Key", key));
-    return send(request);
+    return authorised(
+        request,
+        ready ->
+            local.serves(node)
+                ? within(patience, local.send(node, ready, body))
+                    .thenCompose(
+                        answer ->
+                            answer
+                                .map(CompletableFuture::completedFuture)
+                                .orElseGet(
+                                    () -> client.sendAsync(ready, BodyHandlers.ofByteArray())))
+                : client.sendAsync(ready, BodyHandlers.ofByteArray()));
   }
 
   /** Reads from a node that has what this application has seen. */
@@ -132,13 +166,19 @@ final class Calls {
 
   private CompletableFuture<HttpResponse<byte[]>> send(
       HttpRequest.Builder request, BodyHandler<byte[]> handler) {
+    return authorised(request, ready -> client.sendAsync(ready, handler));
+  }
+
+  private CompletableFuture<HttpResponse<byte[]>> authorised(
+      HttpRequest.Builder request,
+      Function<HttpRequest, CompletableFuture<HttpResponse<byte[]>>> sender) {
     HttpRequest ready;
     try {
       ready = request.header("Authorization", authorization.get()).build();
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(new NobodyException(e));
     }
-    return client.sendAsync(ready, handler);
+    return sender.apply(ready);
   }
 
   /** The body of an answer that is JSON. */

@@ -76,7 +76,6 @@ public final class Connection {
     if (tls != null) {
       client.sslContext(tls);
     }
-    return new Parley(
-        new Nodes(nodes, new Calls(client.build(), authorization), timeout, CAPACITY));
+    return new Parley(new Nodes(nodes, new Calls(client, authorization), timeout, CAPACITY));
   }
 }

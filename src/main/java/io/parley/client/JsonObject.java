@@ -61,6 +61,9 @@ final class JsonObject {
 
   /** The name of the charset of text, in capitals; UTF-8 if the media type names none. */
   static String charset(String mediaType) {
+    if (mediaType.indexOf(';') < 0) {
+      return StandardCharsets.UTF_8.name();
+    }
     Matcher charset = CHARSET.matcher(mediaType);
     return charset.find()
         ? charset.group(1).toUpperCase(Locale.ROOT)

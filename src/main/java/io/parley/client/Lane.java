@@ -27,8 +27,8 @@ final class Lane {
   /** A node that only paused answers within this. */
   private static final Duration GRACE = Duration.ofSeconds(5);
 
-  /** Long enough for hundreds of callers to get their answers and write again. */
-  private static final Duration LINGER = Duration.ofMillis(1);
+  /** Longer than hundreds of callers take to get their answers and write again. */
+  private static final Duration LINGER = Duration.ofMillis(5);
 
   private final URI node;
   private final Calls calls;
@@ -37,10 +37,13 @@ final class Lane {
   private final SendQueue queue = new SendQueue();
   private final AtomicLong requests = new AtomicLong();
 
-  /** When the last answer came, and to how many writes. */
+  /** When the last answer came. */
   private long answered = System.nanoTime();
 
-  private int lastLines;
+  /** How many writes were open then: about as many as there are callers. */
+  private int callers;
+
+  private int linesUnderWay;
 
   /** The number of requests begun. The next field is its value when lingering began, or -1. */
   private int begun;
@@ -137,6 +140,7 @@ final class Lane {
       Batch batch = queue.next().sentTo(node);
       if (!batch.isEmpty()) {
         begun++;
+        linesUnderWay += batch.lines().size();
         return new Sending(batch, life);
       }
       health.end(life);
@@ -150,14 +154,14 @@ final class Lane {
    */
   private boolean lingers() {
     if (queue.repeats()
-        || queue.size() >= lastLines / 2
+        || queue.size() >= Math.min(callers / 2, SendQueue.MAX_LINES)
         || System.nanoTime() - answered > LINGER.toNanos()) {
       return false;
     }
     if (lingersSince != begun) {
       lingersSince = begun;
       int now = begun;
-      CompletableFuture.delayedExecutor(LINGER.toNanos(), TimeUnit.NANOSECONDS)
+      CompletableFuture.delayedExecutor(LINGER.toNanos(), TimeUnit.NANOSECONDS, calls.threads())
           .execute(() -> lingerNoMore(now));
     }
     return true;
@@ -177,7 +181,8 @@ final class Lane {
 
   private synchronized void hasAnswered(int lines) {
     answered = System.nanoTime();
-    lastLines = lines;
+    callers = linesUnderWay + queue.size();
+    linesUnderWay -= lines;
   }
 
   private void send(Batch batch, int life) {

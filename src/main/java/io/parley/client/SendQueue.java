@@ -13,7 +13,7 @@ import java.util.UUID;
  */
 final class SendQueue {
   /** Beyond either limit, writes wait for the next request. */
-  private static final int MAX_LINES = 512;
+  static final int MAX_LINES = 512;
 
   private static final int MAX_BYTES = 1 << 20;
 

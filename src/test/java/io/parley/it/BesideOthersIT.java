@@ -93,6 +93,19 @@ class BesideOthersIT {
       assertEquals("1", call("POST", orders, "{\"apples\":3}"));
       assertEquals("2", call("POST", orders, "{\"apples\":4}"));
       assertEquals(4, server.client().entries().size());
+      eventually(
+          "the client writes without HTTP",
+          () -> {
+            String offer = "pears " + System.nanoTime();
+            call("PUT", orders + "/offer", offer);
+            assertEquals(offer, call("GET", orders + "/offer", ""));
+            return localBatches(server);
+          },
+          batches -> batches > 0);
+      double before = localBatches(server);
+      assertEquals("3", call("POST", orders, "{\"pears\":1}"));
+      assertEquals(before + 2, localBatches(server));
+      assertEquals(5, server.client().entries().size());
       deployments.undeploy("parley-example.war");
       ordersAreBilledOnce(server, deployments);
       client.keySet().forEach(deployments::clearProperty);
@@ -124,6 +137,10 @@ class BesideOthersIT {
         () -> call("GET", orders + "/seen", ""),
         "{offer=pears, orders=3}"::equals);
     deployments.undeploy("ledger.war");
+  }
+
+  private static double localBatches(Server server) {
+    return new CheckpointClient(server).metrics().getOrDefault("parley_local_batches_total", 0.0);
   }
 
   private String post(String url) throws IOException, InterruptedException {

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 public record Problem(
     String type, String title, int status, String detail, Map<String, String> headers) {
   /** The media type of a problem's JSON. */
-  static final String MEDIA_TYPE = "application/problem+json";
+  public static final String MEDIA_TYPE = "application/problem+json";
 
   /** How many seconds a client should wait before it retries after a 503. */
   static final String RETRY_AFTER = "1";

@@ -60,7 +60,7 @@ public class Sessions {
    * @param session whether the caller sent a cursor; only then is it worth waiting for a commit
    *     that a read may already have shown
    */
-  String now(boolean session) {
+  public String now(boolean session) {
     ReplicaState state = session ? node.settledState() : node.state();
     StringBuilder cursor = new StringBuilder();
     List<OriginState> origins = new ArrayList<>(state.origins().values());

@@ -1,0 +1,122 @@
+package io.parley.api;
+
+import io.parley.access.Login;
+import io.parley.access.Permissions;
+import io.parley.api.http.MediaTypes;
+import io.parley.api.problem.Problem;
+import io.parley.api.problem.Problems;
+import io.parley.api.session.Sessions;
+import io.parley.api.text.Json;
+import io.parley.node.Node;
+import io.parley.node.admin.Access;
+import io.parley.node.config.Settings;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.error.UnconfirmedException;
+import jakarta.ejb.ConcurrencyManagement;
+import jakarta.ejb.ConcurrencyManagementType;
+import jakarta.ejb.Local;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObjectBuilder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code POST /batch} for the client in another application of the same server, at {@code
+ * java:global/parley/LocalBatches}. The view is local, so no network port leads here. Only maps of
+ * strings cross it, so the applications share no class.
+ *
+ * <p>A call has {@code origin}, {@code authorization}, {@code body} and perhaps {@code key}. The
+ * answer has {@code status}, {@code mediaType}, {@code cursor} and {@code body}. It is empty if the
+ * call is for another node or is not admitted. The client then uses HTTP, where a refusal is
+ * explained and audited.
+ */
+@Singleton
+@Local(Function.class)
+@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
+@TransactionManagement(TransactionManagementType.BEAN)
+public class LocalBatches implements Function<Object, Object> {
+  private static final String INSTANCE = "/parley/api/v1/batch";
+
+  @Inject private Node node;
+
+  @Inject private Sessions sessions;
+
+  @Override
+  public Object apply(Object request) {
+    if (!(request instanceof Map<?, ?> call
+        && call.get("authorization") instanceof String authorization
+        && call.get("body") instanceof String text
+        && node.started()
+        && node.state().current().toString().equals(call.get("origin")))) {
+      return Map.of();
+    }
+    byte[] body = text.getBytes(StandardCharsets.UTF_8);
+    Access access = node.access();
+    if (!(access.authenticator().login(List.of(authorization), "127.0.0.1")
+            instanceof Login.Accepted login
+        && login.caller().may(Permissions.needed("POST", List.of("batch")))
+        && body.length <= node.settings().get(Settings.MAX_LINES_BYTES)
+        && access.quotas().entered(login.caller().name(), System.nanoTime()).isEmpty())) {
+      return Map.of();
+    }
+    try {
+      return write(
+          body, call.get("key") instanceof String key ? LogResource.requireKey(key) : null);
+    } catch (RuntimeException e) {
+      Problem problem = Problems.of(e);
+      return answer(problem.status(), Problem.MEDIA_TYPE, problem.body(INSTANCE));
+    } finally {
+      access.quotas().left(login.caller().name(), System.nanoTime());
+    }
+  }
+
+  private Map<String, String> write(byte[] body, @Nullable String key) {
+    node.metrics().counter("parley.local.batches").increment();
+    try {
+      JsonObjectBuilder answer =
+          BatchResource.write(node, body, key, false, INSTANCE)
+              .toCompletableFuture()
+              .get(AsyncResponses.WAIT.toSeconds(), TimeUnit.SECONDS)
+              .get();
+      return answer(200, MediaTypes.JSON, Json.bytes(answer));
+    } catch (ExecutionException e) {
+      throw new CompletionException(e);
+    } catch (TimeoutException e) {
+      throw new UnconfirmedException("answer: got none within " + AsyncResponses.WAIT, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new UnconfirmedException("answer: the wait for it was interrupted", e);
+    }
+  }
+
+  private Map<String, String> answer(int status, String mediaType, byte[] body) {
+    return Map.of(
+        "status",
+        Integer.toString(status),
+        "mediaType",
+        mediaType,
+        "cursor",
+        cursor(),
+        "body",
+        new String(body, StandardCharsets.UTF_8));
+  }
+
+  private String cursor() {
+    try {
+      return sessions.now(false);
+    } catch (ReplicationException e) {
+      // The node is stopping. That must not turn a committed write into a refusal.
+      return "";
+    }
+  }
+}

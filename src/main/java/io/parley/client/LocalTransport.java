@@ -1,0 +1,149 @@
+package io.parley.client;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.net.ssl.SSLSession;
+
+/**
+ * Sends batches to a node on the same server through its EJB, without HTTP. The node at an address
+ * must first have named its origin over HTTP. The EJB takes only batches for its own origin, so
+ * both ways lead to one node with one set of keys. Thread-safe.
+ */
+final class LocalTransport {
+  private static final String NAME = "java:global/parley/LocalBatches";
+
+  /** How often an address is checked again: Parley may be deployed after the application. */
+  private static final Duration RECHECK = Duration.ofSeconds(10);
+
+  private final Executor threads;
+  private final BiFunction<URI, Duration, CompletableFuture<HttpResponse<byte[]>>> status;
+  private final Map<URI, String> origins = new ConcurrentHashMap<>();
+  private final AtomicLong nextCheck = new AtomicLong(System.nanoTime());
+
+  /**
+   * @param status asks a node for its status over HTTP
+   */
+  LocalTransport(
+      Executor threads, BiFunction<URI, Duration, CompletableFuture<HttpResponse<byte[]>>> status) {
+    this.threads = threads;
+    this.status = status;
+  }
+
+  /** Whether this way is worth trying for a node. Never waits. */
+  boolean serves(URI node) {
+    if (origins.containsKey(node)) {
+      return true;
+    }
+    long due = nextCheck.get();
+    long now = System.nanoTime();
+    if (now - due >= 0 && nextCheck.compareAndSet(due, now + RECHECK.toNanos())) {
+      threads.execute(() -> check(node));
+    }
+    return false;
+  }
+
+  private void check(URI node) {
+    if (bean().isPresent()) {
+      var unused =
+          status
+              .apply(node, RECHECK)
+              .thenAccept(answer -> origins.put(node, Calls.object(answer).text("origin")));
+    }
+  }
+
+  /** Looked up for each call, so that a redeployment leaves no stale reference. */
+  @SuppressWarnings("BanJNDI") // The name is a constant, and local.
+  private static Optional<Function<Object, Map<String, String>>> bean() {
+    try {
+      return Optional.of(InitialContext.doLookup(NAME));
+    } catch (NamingException | RuntimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** The answer to a batch; empty if nothing was done, and it has to go over HTTP. */
+  CompletableFuture<Optional<HttpResponse<byte[]>>> send(
+      URI node, HttpRequest request, byte[] body) {
+    Map<String, String> call = new HashMap<>();
+    call.put("origin", origins.getOrDefault(node, ""));
+    call.put("body", new String(body, StandardCharsets.UTF_8));
+    request
+        .headers()
+        .firstValue("Authorization")
+        .ifPresent(value -> call.put("authorization", value));
+    request.headers().firstValue("Idempotency-Key").ifPresent(value -> call.put("key", value));
+    return CompletableFuture.supplyAsync(
+        () -> {
+          Map<String, String> answer = Map.of();
+          try {
+            answer = bean().map(bean -> bean.apply(call)).orElse(answer);
+          } finally {
+            if (answer.isEmpty()) {
+              origins.remove(node);
+            }
+          }
+          return answer.isEmpty()
+              ? Optional.empty()
+              : Optional.of(LocalResponse.of(request, answer));
+        },
+        threads);
+  }
+
+  /** The EJB's answer in the form that the rest of the client reads. */
+  private record LocalResponse(
+      HttpRequest request, int statusCode, HttpHeaders headers, byte[] body)
+      implements HttpResponse<byte[]> {
+    static LocalResponse of(HttpRequest request, Map<String, String> answer) {
+      Function<String, String> part = name -> Objects.requireNonNull(answer.get(name), name);
+      return new LocalResponse(
+          request,
+          Integer.parseInt(part.apply("status")),
+          HttpHeaders.of(
+              Map.of(
+                  "Content-Type",
+                  List.of(part.apply("mediaType")),
+                  SessionCursor.HEADER,
+                  List.of(part.apply("cursor"))),
+              (name, value) -> true),
+          part.apply("body").getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public Optional<HttpResponse<byte[]>> previousResponse() {
+      return Optional.empty();
+    }
+
+    @Override
+    public Optional<SSLSession> sslSession() {
+      return Optional.empty();
+    }
+
+    @Override
+    public URI uri() {
+      return request.uri();
+    }
+
+    @Override
+    public HttpClient.Version version() {
+      return HttpClient.Version.HTTP_1_1;
+    }
+  }
+}
