@@ -49,17 +49,23 @@ export function registers(view) {
     draw();
   }
 
+  function isBeingEdited(name) {
+    const focused = document.activeElement;
+    return open.get(name)?.edited || (focused?.nodeName === 'TEXTAREA' && focused.form.dataset.key === name);
+  }
+
   async function look(name) {
     let shown;
     try {
       const answer = await call('GET', path('registers', name), {signal: view.signal});
       const bytes = new Uint8Array(await answer.arrayBuffer());
       const type = answer.headers.get('Content-Type') ?? '';
-      shown = {name, type, tag: answer.headers.get('ETag'), text: textOf(type, bytes)};
+      const tag = answer.headers.get('ETag');
+      shown = {name, type, tag, read: tag, text: textOf(type, bytes)};
     } catch (failure) {
       shown = {name, failure: failure.message};
     }
-    if (!open.get(name)?.edited) {
+    if (!isBeingEdited(name)) {
       open.set(name, shown);
     }
     draw();
@@ -78,10 +84,11 @@ export function registers(view) {
       return el('p', {class: 'actions'}, 'It is no short text, and not shown here. ', saving);
     }
     const write = async event => {
-      const text = new FormData(event.currentTarget).get('text').replaceAll('\r\n', '\n');
+      const field = event.currentTarget.elements.text;
+      const text = field.value;
       // Only over what is shown: what somebody else wrote meanwhile is not lost.
       const answer = await call('PUT', path('registers', one.name), {body: text, headers: {'Content-Type': one.type, 'If-Match': one.tag}});
-      open.set(one.name, {...one, edited: false, text, tag: answer.headers.get('ETag') ?? one.tag});
+      Object.assign(one, {edited: field.value !== text, text, tag: answer.headers.get('ETag') ?? one.tag});
       list.refresh();
       return 'Written.';
     };
@@ -97,7 +104,7 @@ export function registers(view) {
     return el(
       'form',
       {'data-key': one.name, onsubmit: view.action(write), oninput: () => (one.edited = true)},
-      el('textarea', {'data-key': one.tag, name: 'text', rows: 6, 'aria-label': `Value of ${one.name}`, readonly: !view.user.may('parley-writer')}, one.text),
+      el('textarea', {'data-key': one.read, name: 'text', rows: 6, 'aria-label': `Value of ${one.name}`, readonly: !view.user.may('parley-writer')}, one.text),
       view.user.may('parley-writer') && [
         el('button', {}, 'Write'),
         ' ',
@@ -112,7 +119,7 @@ export function registers(view) {
   view.every(2000, async () => {
     await list.look();
     // A value that is being edited keeps its old tag, so that writing it cannot hide a newer one.
-    const outdated = one => open.has(one.name) && !open.get(one.name).edited && open.get(one.name).tag !== `"${one.stamp}"`;
+    const outdated = one => open.has(one.name) && !isBeingEdited(one.name) && open.get(one.name).tag !== `"${one.stamp}"`;
     await Promise.all(list.items.filter(outdated).map(one => look(one.name)));
   });
 }

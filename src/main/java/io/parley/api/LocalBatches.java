@@ -14,7 +14,6 @@ import io.parley.node.error.ReplicationException;
 import io.parley.node.error.UnconfirmedException;
 import jakarta.ejb.ConcurrencyManagement;
 import jakarta.ejb.ConcurrencyManagementType;
-import jakarta.ejb.Local;
 import jakarta.ejb.Singleton;
 import jakarta.ejb.TransactionManagement;
 import jakarta.ejb.TransactionManagementType;
@@ -23,11 +22,11 @@ import jakarta.json.JsonObjectBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,35 +37,28 @@ import org.jspecify.annotations.Nullable;
  * <p>A call has {@code origin}, {@code authorization}, {@code body} and perhaps {@code key}. The
  * answer has {@code status}, {@code mediaType}, {@code cursor} and {@code body}. It is empty if the
  * call is for another node or is not admitted. The client then uses HTTP, where a refusal is
- * explained and audited.
+ * explained.
  */
 @Singleton
-@Local(Function.class)
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
-public class LocalBatches implements Function<Object, Object> {
+public class LocalBatches {
   private static final String INSTANCE = "/parley/api/v1/batch";
+  private static final String FROM = "127.0.0.1";
 
   @Inject private Node node;
 
   @Inject private Sessions sessions;
 
-  @Override
-  public Object apply(Object request) {
-    if (!(request instanceof Map<?, ?> call
-        && call.get("authorization") instanceof String authorization
-        && call.get("body") instanceof String text
-        && node.started()
-        && node.state().current().toString().equals(call.get("origin")))) {
+  /** Writes a batch, and waits for its commit. The caller's transaction has no part in it. */
+  public Map<String, String> write(Map<?, ?> call) {
+    if (!(call.get("authorization") instanceof String authorization
+        && call.get("body") instanceof String text)) {
       return Map.of();
     }
     byte[] body = text.getBytes(StandardCharsets.UTF_8);
-    Access access = node.access();
-    if (!(access.authenticator().login(List.of(authorization), "127.0.0.1")
-            instanceof Login.Accepted login
-        && login.caller().may(Permissions.needed("POST", List.of("batch")))
-        && body.length <= node.settings().get(Settings.MAX_LINES_BYTES)
-        && access.quotas().entered(login.caller().name(), System.nanoTime()).isEmpty())) {
+    Optional<Runnable> leave = admit(call.get("origin"), authorization, body.length);
+    if (leave.isEmpty()) {
       return Map.of();
     }
     try {
@@ -76,8 +68,38 @@ public class LocalBatches implements Function<Object, Object> {
       Problem problem = Problems.of(e);
       return answer(problem.status(), Problem.MEDIA_TYPE, problem.body(INSTANCE));
     } finally {
-      access.quotas().left(login.caller().name(), System.nanoTime());
+      leave.get().run();
     }
+  }
+
+  /** What gives the call's place in its user's quota back; empty if it is not admitted. */
+  private Optional<Runnable> admit(@Nullable Object origin, String authorization, int bytes) {
+    try {
+      if (!node.state().current().toString().equals(origin)
+          || bytes > node.settings().get(Settings.MAX_LINES_BYTES)) {
+        return Optional.empty();
+      }
+      Access access = node.access();
+      if (!(access.authenticator().login(List.of(authorization), FROM)
+          instanceof Login.Accepted login)) {
+        return refused("", 401);
+      }
+      String user = login.caller().name();
+      if (!login.caller().may(Permissions.needed("POST", List.of("batch")))) {
+        return refused(user, 403);
+      }
+      return access.quotas().entered(user, System.nanoTime()).isPresent()
+          ? refused(user, 429)
+          : Optional.of(() -> access.quotas().left(user, System.nanoTime()));
+    } catch (ReplicationException e) {
+      // The node has not started, or is stopping.
+      return Optional.empty();
+    }
+  }
+
+  private Optional<Runnable> refused(String user, int status) {
+    node.audit().refused(user, FROM, "POST", INSTANCE, status);
+    return Optional.empty();
   }
 
   private Map<String, String> write(byte[] body, @Nullable String key) {

@@ -1,7 +1,9 @@
 package io.parley.client;
 
+import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -9,10 +11,15 @@ import org.jspecify.annotations.Nullable;
  * Repeats a write that has run out of time, even if a node may have taken it.
  *
  * @param attempt makes the write, and gives it this much time
+ * @param avoid sends new writes past a node
  * @param turn the time of one attempt, in nanoseconds
  * @param end the deadline, by {@link System#nanoTime}
  */
-record AtLeastOnce(Function<Duration, CompletableFuture<String>> attempt, long turn, long end) {
+record AtLeastOnce(
+    Function<Duration, CompletableFuture<String>> attempt,
+    Consumer<URI> avoid,
+    long turn,
+    long end) {
   /** The answer. A failure is unconfirmed if any attempt was. */
   CompletableFuture<String> write() {
     return write(null);
@@ -27,6 +34,9 @@ record AtLeastOnce(Function<Duration, CompletableFuture<String>> attempt, long t
               Throwable cause = Calls.cause(failure);
               UnconfirmedException doubt =
                   cause instanceof UnconfirmedException latest ? latest : earlier;
+              if (cause instanceof UnconfirmedException silent) {
+                avoid.accept(silent.node());
+              }
               long now = System.nanoTime();
               // An attempt that ends early was refused, and another one would be too.
               return now - begin >= turn && end - now > 0

@@ -64,6 +64,13 @@ final class Calls {
     return threads;
   }
 
+  /** Completes after a pause. */
+  CompletableFuture<Void> after(Duration pause) {
+    return CompletableFuture.runAsync(
+        () -> {},
+        CompletableFuture.delayedExecutor(pause.toNanos(), TimeUnit.NANOSECONDS, threads));
+  }
+
   /** Nothing was sent, because the application gave no usable token. */
   private static final class NobodyException extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -95,8 +102,9 @@ final class Calls {
   }
 
   /** Reads from a node that has what this application has seen. */
-  CompletableFuture<HttpResponse<byte[]>> get(URI node, String path, Duration patience) {
-    return inSession(request(node, path, patience), patience);
+  CompletableFuture<HttpResponse<byte[]>> get(
+      URI node, String path, Duration forHeaders, Duration forAll) {
+    return inSession(request(node, path, forHeaders), forAll);
   }
 
   /** Writes to a node that has what this application has seen. */

@@ -115,7 +115,7 @@ public final class Checkpoints {
 
   /** As {@link #state}, without waiting. */
   public CompletableFuture<byte[]> stateAsync(String id, String node) {
-    return nodes.read(path(id, node) + "/state").thenApply(HttpResponse::body);
+    return nodes.download(path(id, node) + "/state").thenApply(HttpResponse::body);
   }
 
   private static String path(String id, String node) {

@@ -89,7 +89,7 @@ final class Lane {
   }
 
   /** Marks the node as down after an unanswered read. Writes may not have noticed the failure. */
-  void hasNotRead() {
+  void failedToAnswer() {
     health.fail();
   }
 

@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import java.lang.reflect.InvocationTargetException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -71,7 +73,7 @@ final class LocalTransport {
 
   /** Looked up for each call, so that a redeployment leaves no stale reference. */
   @SuppressWarnings("BanJNDI") // The name is a constant, and local.
-  private static Optional<Function<Object, Map<String, String>>> bean() {
+  private static Optional<Object> bean() {
     try {
       return Optional.of(InitialContext.doLookup(NAME));
     } catch (NamingException | RuntimeException e) {
@@ -94,7 +96,7 @@ final class LocalTransport {
         () -> {
           Map<String, String> answer = Map.of();
           try {
-            answer = bean().map(bean -> bean.apply(call)).orElse(answer);
+            answer = bean().map(bean -> write(bean, call)).orElse(answer);
           } finally {
             if (answer.isEmpty()) {
               origins.remove(node);
@@ -105,6 +107,18 @@ final class LocalTransport {
               : Optional.of(LocalResponse.of(request, answer));
         },
         threads);
+  }
+
+  /** By reflection, because the applications share no interface. */
+  @SuppressWarnings("unchecked")
+  private static Map<String, String> write(Object bean, Map<String, String> call) {
+    try {
+      return (Map<String, String>) bean.getClass().getMethod("write", Map.class).invoke(bean, call);
+    } catch (NoSuchMethodException | IllegalAccessException e) {
+      return Map.of();
+    } catch (InvocationTargetException e) {
+      throw new CompletionException(e.getCause());
+    }
   }
 
   /** The EJB's answer in the form that the rest of the client reads. */

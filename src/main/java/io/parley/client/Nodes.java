@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Chooses the node for each call: the first one that is up, in the order in which they were named.
@@ -28,7 +27,7 @@ final class Nodes {
   /** How often the read timeout may double in later rounds. */
   private static final int MAX_DOUBLINGS = 10;
 
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  static final Duration PAUSE = Duration.ofMillis(100);
 
   private final Calls calls;
   private final List<Lane> lanes;
@@ -94,20 +93,28 @@ final class Nodes {
 
   /** Like {@link #write}, but each node gets only a part of the time to confirm it. */
   CompletableFuture<String> writeAtLeastOnce(String json, Line.Repetition repetition) {
+    if (lanes.size() == 1) {
+      return write(json, repetition);
+    }
     long turn = Math.min(READ.toNanos(), timeout.toNanos() / lanes.size());
     return new AtLeastOnce(
             patience -> write(json, repetition, patience),
+            this::avoid,
             turn,
             System.nanoTime() + timeout.toNanos())
         .write();
+  }
+
+  private void avoid(URI node) {
+    lanes.stream().filter(lane -> lane.node().equals(node)).forEach(Lane::failedToAnswer);
   }
 
   /** Makes a call that only one node may take. */
   CompletableFuture<HttpResponse<byte[]>> call(SingleCall.Request request) {
     return closed
         ? CompletableFuture.failedFuture(new UnavailableException("it was closed", null))
-        : new SingleCall(calls, request, System.nanoTime() + timeout.toNanos())
-            .to(choice().stream().map(Lane::node).toList());
+        : new SingleCall(calls, request, this::choice, System.nanoTime() + timeout.toNanos())
+            .make();
   }
 
   private CompletableFuture<String> write(
@@ -173,7 +180,12 @@ final class Nodes {
 
   /** Reads from the first node that answers. */
   CompletableFuture<HttpResponse<byte[]>> read(String path) {
-    return read(path, choice(), 0, System.nanoTime() + timeout.toNanos());
+    return read(path, false, choice(), 0, System.nanoTime() + timeout.toNanos());
+  }
+
+  /** Like {@link #read(String)}, but an answer that has begun may take the rest of the time. */
+  CompletableFuture<HttpResponse<byte[]>> download(String path) {
+    return read(path, true, choice(), 0, System.nanoTime() + timeout.toNanos());
   }
 
   /**
@@ -181,21 +193,22 @@ final class Nodes {
    * @param attempt how many attempts came before
    */
   private CompletableFuture<HttpResponse<byte[]>> read(
-      String path, List<Lane> choice, int attempt, long end) {
+      String path, boolean large, List<Lane> choice, int attempt, long end) {
     Lane lane = choice.get(attempt % choice.size());
     int round = Math.min(attempt / choice.size(), MAX_DOUBLINGS);
     // A silent node must leave time for the others. Later rounds allow more, for slow links.
     long turn = Math.min(READ.toNanos() << round, timeout.toNanos() / lanes.size());
     long left = end - System.nanoTime();
+    Duration patience = Duration.ofNanos(Math.max(1_000_000, Math.min(turn, left)));
     return calls
-        .get(lane.node(), path, Duration.ofNanos(Math.max(1_000_000, Math.min(turn, left))))
+        .get(lane.node(), path, patience, large ? Duration.ofNanos(left) : patience)
         .handle(
             (answer, failure) -> {
               if (answer != null) {
                 calls.shown(answer);
                 lane.hasRead();
               } else if (left >= turn || Calls.neverArrived(failure)) {
-                lane.hasNotRead();
+                lane.failedToAnswer();
               }
               return new Read(answer, failure);
             })
@@ -212,11 +225,9 @@ final class Nodes {
               if (all && read.isBehind()) {
                 calls.forget();
               }
-              return CompletableFuture.runAsync(
-                      () -> {},
-                      CompletableFuture.delayedExecutor(
-                          all ? PAUSE.toMillis() : 0, TimeUnit.MILLISECONDS))
-                  .thenCompose(later -> read(path, choice, attempt + 1, end));
+              return calls
+                  .after(all ? PAUSE : Duration.ZERO)
+                  .thenCompose(later -> read(path, large, choice, attempt + 1, end));
             });
   }
 

@@ -59,6 +59,11 @@ public final class Parley implements AutoCloseable {
     return new Register<>(nodes, name, codec);
   }
 
+  /** A named value that is stored as JSON; see {@link Codec#json(Class)}. */
+  public <T> Register<T> register(String name, Class<T> type) {
+    return register(name, Codec.json(type));
+  }
+
   /** Checkpoints of the application's own state. */
   public Checkpoints checkpoints() {
     return new Checkpoints(nodes);

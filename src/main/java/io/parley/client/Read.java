@@ -24,7 +24,7 @@ record Read(@Nullable HttpResponse<byte[]> answer, @Nullable Throwable failure) 
   /** Whether the result is final, so that asking another node would not help. */
   boolean isOver() {
     RefusedException refusal = refusal();
-    return (answer != null && answer.statusCode() == 200)
+    return (answer != null && answer.statusCode() / 100 == 2)
         || (refusal != null && !Calls.isPassing(refusal));
   }
 

@@ -1,61 +1,81 @@
 package io.parley.client;
 
-import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * A write outside of batches. It goes to the next node only if the one before has surely not taken
  * it.
  *
+ * @param choice the nodes to try in the next round
  * @param end the deadline, by {@link System#nanoTime}
  */
-record SingleCall(Calls calls, Request request, long end) {
+record SingleCall(Calls calls, Request request, Supplier<List<Lane>> choice, long end) {
   /** What is sent; the path is relative to the API. */
   record Request(String method, String path, String mediaType, HttpRequest.BodyPublisher body) {}
 
-  /** Tries each of these nodes once, in order. */
-  CompletableFuture<HttpResponse<byte[]>> to(List<URI> nodes) {
+  /** Tries the nodes in rounds, until one takes or refuses it, or the time is over. */
+  CompletableFuture<HttpResponse<byte[]>> make() {
+    return to(choice.get(), false);
+  }
+
+  /**
+   * @param behind whether a node of this round lacked what the application has seen
+   */
+  private CompletableFuture<HttpResponse<byte[]>> to(List<Lane> lanes, boolean behind) {
+    Lane lane = lanes.get(0);
     return calls
-        .call(nodes.get(0), request, Duration.ofNanos(Math.max(1, end - System.nanoTime())))
-        .handle(
-            (answer, failure) ->
-                answer == null
-                    ? failed(nodes, Calls.neverArrived(failure), Calls.cause(failure))
-                    : answered(nodes, answer))
-        .thenCompose(outcome -> outcome);
+        .call(lane.node(), request, Duration.ofNanos(Math.max(1, end - System.nanoTime())))
+        .handle(Read::new)
+        .thenCompose(
+            read ->
+                outcome(lane, read)
+                    .orElseGet(
+                        () ->
+                            next(lanes.subList(1, lanes.size()), read, behind || read.isBehind())));
   }
 
-  private CompletableFuture<HttpResponse<byte[]>> answered(
-      List<URI> nodes, HttpResponse<byte[]> answer) {
-    calls.shown(answer);
-    if (answer.statusCode() / 100 == 2) {
-      return CompletableFuture.completedFuture(answer);
+  /** How the call ends; empty if this node has surely not taken it, and another one may. */
+  private Optional<CompletableFuture<HttpResponse<byte[]>>> outcome(Lane lane, Read read) {
+    HttpResponse<byte[]> answer = read.answer();
+    boolean notTaken;
+    if (answer == null) {
+      lane.failedToAnswer();
+      notTaken = Calls.neverArrived(Objects.requireNonNull(read.failure()));
+    } else {
+      calls.shown(answer);
+      if (read.isOver()) {
+        return Optional.of(read.outcome());
+      }
+      notTaken =
+          Calls.refusal(answer)
+              .map(refusal -> !Calls.isDoubtful(refusal))
+              .orElse(Calls.isFromBefore(answer));
     }
-    RefusedException refusal = Calls.refusal(answer).orElse(null);
-    if (refusal == null) {
-      return failed(
-          nodes,
-          Calls.isFromBefore(answer),
-          new IOException(nodes.get(0) + " answered " + answer.statusCode()));
-    }
-    return Calls.isPassing(refusal)
-        ? failed(nodes, !Calls.isDoubtful(refusal), refusal)
-        : CompletableFuture.failedFuture(refusal);
+    return notTaken
+        ? Optional.empty()
+        : Optional.of(
+            CompletableFuture.failedFuture(new UnconfirmedException(lane.node(), read.trouble())));
   }
 
-  private CompletableFuture<HttpResponse<byte[]>> failed(
-      List<URI> nodes, boolean notTaken, Throwable why) {
-    if (!notTaken) {
-      return CompletableFuture.failedFuture(new UnconfirmedException(nodes.get(0), why));
+  private CompletableFuture<HttpResponse<byte[]>> next(List<Lane> rest, Read last, boolean behind) {
+    // An attempt without time for its answer could only end unconfirmed.
+    if (end - System.nanoTime() < 2 * Nodes.PAUSE.toNanos()) {
+      return CompletableFuture.failedFuture(
+          new UnavailableException("no node has taken the call in time", last.trouble()));
     }
-    return nodes.size() > 1 && end - System.nanoTime() > 0
-        ? to(nodes.subList(1, nodes.size()))
-        : CompletableFuture.failedFuture(
-            new UnavailableException("no node has taken the call", why));
+    if (!rest.isEmpty()) {
+      return to(rest, behind);
+    }
+    if (behind) {
+      calls.forget();
+    }
+    return calls.after(Nodes.PAUSE).thenCompose(later -> make());
   }
 }

@@ -284,6 +284,7 @@ class ParleyTest {
                 UnconfirmedException.class, () -> parley.checkpoints().open("c", Set.of("n1")));
         assertEquals(frozen.uri(), doubt.node());
         assertEquals(0, other.asked());
+        assertEquals("r", parley.checkpoints().submit("c", "n1", 1, new byte[1]), "the next call");
       }
     }
   }

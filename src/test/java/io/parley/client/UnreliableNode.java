@@ -141,7 +141,7 @@ final class UnreliableNode implements AutoCloseable {
       return;
     }
     if (!exchange.getRequestURI().getPath().endsWith("/batch")) {
-      send(exchange, 200, "application/json", "{\"ready\":true,\"value\":\"7\"}");
+      send(exchange, 200, "application/json", "{\"ready\":true,\"root\":\"r\",\"value\":\"7\"}");
       return;
     }
     List<String> lines = body.lines().toList();

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
+import java.util.List;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
@@ -15,6 +16,9 @@ import javax.crypto.spec.PBEKeySpec;
 final class Admin {
   static final String HEADER = "Authorization";
   static final String NAME = "admin";
+
+  /** A user of {@link #users} with the same password, who may only read. */
+  static final String READER = "reader";
 
   private static final class Credentials {
     static final String BASIC = basic(NAME, password());
@@ -56,11 +60,11 @@ final class Admin {
       byte[] hash =
           SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256").generateSecret(key).getEncoded();
       Base64.Encoder base64 = Base64.getEncoder();
-      Files.writeString(
-          users,
-          "%s parley-admin pbkdf2-sha256$%d$%s$%s%n"
-              .formatted(
-                  NAME, ITERATIONS, base64.encodeToString(salt), base64.encodeToString(hash)));
+      String hashed =
+          "pbkdf2-sha256$%d$%s$%s"
+              .formatted(ITERATIONS, base64.encodeToString(salt), base64.encodeToString(hash));
+      Files.write(
+          users, List.of(NAME + " parley-admin " + hashed, READER + " parley-reader " + hashed));
       // Else the node refuses it.
       users.toFile().setReadable(false, false);
       users.toFile().setReadable(true, true);

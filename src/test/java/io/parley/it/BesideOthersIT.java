@@ -136,6 +136,13 @@ class BesideOthersIT {
         "its beans hear of changes",
         () -> call("GET", orders + "/seen", ""),
         "{offer=pears, orders=3}"::equals);
+
+    String own = orders + "/directly/" + server.client().origin();
+    assertEquals("200", call("POST", own, Admin.authorization()));
+    assertEquals("declined", call("POST", own, Admin.basic(Admin.NAME, "a wrong password")));
+    assertEquals("declined", call("POST", own, Admin.basic(Admin.READER, Admin.password())));
+    assertEquals("declined", call("POST", orders + "/directly/another", Admin.authorization()));
+    assertEquals(1, server.client().counter("direct"));
     deployments.undeploy("ledger.war");
   }
 

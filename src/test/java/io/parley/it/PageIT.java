@@ -141,6 +141,29 @@ class PageIT extends ClusterTest {
   }
 
   @Test
+  void anOpenRegisterFollowsItsValueButKeepsWhatIsTyped() {
+    NodeClient other = cluster.client(1);
+    other.put("0-edited", "first");
+    logIn(cluster.server(0), Admin.password());
+    see("registers", "0-edited");
+    browser.findElement(By.cssSelector("li[data-key='0-edited'] summary")).click();
+    By field = By.tagName("textarea");
+    eventually(
+        "its value", () -> browser.findElement(field).getDomProperty("value"), "first"::equals);
+    other.put("0-edited", "second");
+    eventually(
+        "the next", () -> browser.findElement(field).getDomProperty("value"), "second"::equals);
+
+    browser.findElement(field).sendKeys(" thoughts");
+    other.put("0-edited", "the third");
+    see("9 B written by n2");
+    see("5 B written by n2");
+    browser.findElement(By.cssSelector("form[data-key='0-edited'] button")).click();
+    see("exists at this node with stamp");
+    assertEquals("second thoughts", browser.findElement(field).getDomProperty("value"));
+  }
+
+  @Test
   void aNodeThatIsKilledIsNamedAndComesBackByItself() {
     Server victim = cluster.server(2);
     logIn(cluster.server(0), Admin.password());

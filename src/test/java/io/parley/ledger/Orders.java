@@ -28,6 +28,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import javax.naming.InitialContext;
 import javax.sql.DataSource;
 
 /** Takes orders in one transaction, and bills each in another. */
@@ -136,5 +137,18 @@ public class Orders {
       row.next();
       return row.getInt(1) + " taken; " + row.getString(2);
     }
+  }
+
+  /** Calls Parley's EJB without the client; the status of its answer. */
+  @POST
+  @Path("directly/{origin}")
+  @SuppressWarnings("BanJNDI") // The name is a constant, and local.
+  public String directly(@PathParam("origin") String origin, String authorization)
+      throws Exception {
+    Object bean = InitialContext.doLookup("java:global/parley/LocalBatches");
+    String body = "{\"op\":\"increment\",\"name\":\"direct\"}";
+    Object call = Map.of("origin", origin, "authorization", authorization, "body", body);
+    Map<?, ?> answer = (Map<?, ?>) bean.getClass().getMethod("write", Map.class).invoke(bean, call);
+    return answer.isEmpty() ? "declined" : answer.get("status").toString();
   }
 }

@@ -76,7 +76,7 @@ class JpaStoreTest extends StoreContract {
       // One origin, the one that is the current one, and the last commit's number; of checkpoints
       // there are none.
       assertEquals(3, database.statistics().getEntityLoadCount());
-      assertEquals(7, database.statistics().getPrepareStatementCount());
+      assertEquals(6, database.statistics().getPrepareStatementCount());
       assertEquals(batches * size / TileRow.WIDTH, StoreContract.checkTiles(database, replica));
     }
   }

@@ -15,7 +15,7 @@ final class CatchUp {
   private boolean done;
 
   /**
-   * How many writes are still to be fetched. Once that is 0, it stays so.
+   * How many writes are still to be fetched. Once that is 0 beside a live peer, it stays so.
    *
    * @param peers as they are known after this node has joined
    */
@@ -24,12 +24,15 @@ final class CatchUp {
       return 0;
     }
     VersionVector goal = VersionVector.EMPTY;
+    boolean heard = false;
     for (Peer peer : peers) {
-      if (peer.state() == Peer.State.LIVE && !peer.known().asMap().isEmpty()) {
+      if (peer.state() == Peer.State.LIVE
+          && (peer.report().isPresent() || !peer.known().asMap().isEmpty())) {
+        heard = true;
         goal = goal.merge(goals.computeIfAbsent(peer.node(), node -> peer.known()));
       }
     }
-    done = here.covers(goal);
+    done = heard && here.covers(goal);
     if (done) {
       goals.clear();
     }

@@ -33,5 +33,6 @@ class CatchUpTest {
   void aPeerThatHasGoneIsNotWaitedFor() {
     assertEquals(90, catchUp.lacking(at(10), peer(Peer.State.LIVE, 100)));
     assertEquals(0, catchUp.lacking(at(10), peer(Peer.State.STALE, 100)));
+    assertEquals(90, catchUp.lacking(at(10), peer(Peer.State.LIVE, 100)), "until it is back");
   }
 }
