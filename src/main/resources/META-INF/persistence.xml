@@ -30,6 +30,8 @@
       <!-- The migrations make the schema; the unit is built before they run. -->
       <property name="jakarta.persistence.schema-generation.database.action" value="none"/>
       <property name="hibernate.hbm2ddl.auto" value="none"/>
+      <!-- The entities are listed above. Hibernate would still read every class of the WAR. -->
+      <property name="hibernate.archive.scanner" value="org.hibernate.boot.archive.scan.internal.DisabledScanner"/>
       <property name="hibernate.jdbc.batch_size" value="64"/>
       <property name="hibernate.order_inserts" value="true"/>
       <!-- Lists of names come in few lengths, so that their statements are found prepared. -->

@@ -38,9 +38,9 @@ public record ReplicaState(
 
   /** The version vector of this state. */
   public VersionVector version() {
-    TreeMap<Origin, Long> versions = new TreeMap<>();
-    origins.forEach((origin, state) -> versions.put(origin, state.version()));
-    return VersionVector.of(versions);
+    VersionVector.Builder versions = VersionVector.EMPTY.toBuilder();
+    origins.forEach((origin, state) -> versions.set(origin, state.version()));
+    return versions.build();
   }
 
   /** The version of an origin; 0 if nothing of it is here. */

@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 class PasswordLoginTest {
@@ -158,6 +159,8 @@ class PasswordLoginTest {
             () -> {
               while (!Thread.interrupted()) {
                 login("user" + guesses.incrementAndGet(), "guess", "evil");
+                // Far more often than a check ends, without taking its processor.
+                LockSupport.parkNanos(1_000_000);
               }
             });
       }
@@ -193,6 +196,8 @@ class PasswordLoginTest {
             () -> {
               while (!Thread.interrupted()) {
                 login("user" + guesses.incrementAndGet(), "guess", address);
+                // Far more often than a check ends, without taking its processor.
+                LockSupport.parkNanos(1_000_000);
               }
             });
       }

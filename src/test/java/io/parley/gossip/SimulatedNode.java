@@ -49,6 +49,8 @@ final class SimulatedNode implements Transport {
   private boolean up;
   private boolean turnDue;
   private int life;
+  private ReplicaState vectorOf;
+  private VersionVector vector = VersionVector.empty();
   private Optional<PushMessage> lingering = Optional.empty();
   private int dieAfterSends;
   private ProtocolVersions versions = ProtocolVersions.ALL;
@@ -96,8 +98,13 @@ final class SimulatedNode implements Transport {
     return durable;
   }
 
+  @SuppressWarnings("ReferenceEquality") // Checks ask for it many times between two commits.
   VersionVector vector() {
-    return durable == null ? VersionVector.empty() : durable.version();
+    if (vectorOf != durable) {
+      vectorOf = durable;
+      vector = durable == null ? VersionVector.empty() : durable.version();
+    }
+    return vector;
   }
 
   /** What this node must have before its registers and counters are as its version vector says. */

@@ -113,6 +113,7 @@ class SimulatorCanFailTest {
    */
   private void assertNoticed(String violation, int first) throws Exception {
     String noticed = core.run(SimulatedWorld.class, first, SEEDS);
+    System.out.println("Noticed with " + noticed.lines().findFirst().orElse(""));
     assertTrue(noticed.matches("(?s).*(" + violation + ").*"), noticed);
   }
 }
