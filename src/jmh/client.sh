@@ -1,35 +1,23 @@
 #!/usr/bin/env bash
-# Appends of 200 bytes by the callers of one client, on three nodes of this machine.
+# Appends of 200 bytes by the callers of one client to three nodes, beside publishes to a stream of NATS JetStream with three replicas.
 #
 #   bash src/jmh/client.sh [seconds of warming, 60] [seconds of each measurement, 10]
 #
-# Uses this checkout's target folder, as the run command does, and the ports 18080 to 18082, 19990 to 19992 and 15701 to 15703. The client
-# and the nodes share the processors.
-set -euo pipefail
-cd "$(dirname "$0")/../.."
+# Clients and servers share the processors. The comparison needs nats-server (in Debian under that name), and the ports 24221 to 24226.
+source "$(dirname "$0")/nodes.sh"
+seconds=${2:-10}
 
-log=$(mktemp)
-nodes=
-finish() {
-  if [ -n "$nodes" ]; then kill "$nodes" 2> /dev/null || true; fi
-  wait
-  rm -f "$log"
-}
-trap finish EXIT
-load=$(cut -d' ' -f1 /proc/loadavg)
-
-mvn -B -Prun package -Dparley.run.http.port=18080 -Dparley.run.management.port=19990 -Dparley.run.port.step=1 \
-  -Dparley.run.hazelcast.port=15701 > "$log" 2>&1 < /dev/null &
-nodes=$!
-for ((i = 0; ; i++)); do
-  if grep -q 'Ready after' "$log"; then break; fi
-  if ((i > 900)) || ! kill -0 "$nodes"; then
-    cat "$log" >&2
-    exit 1
-  fi
-  sleep 1
-done
-echo "$(nproc) processors, load before: $load"
-echo
-java -XX:+UseSerialGC -cp target/parley-client.jar src/jmh/java/io/parley/bench/ClientAppends.java "${1:-60}" "${2:-10}" \
+start_nodes
+printf '%s\n\n' "$machine"
+java -XX:+UseSerialGC -cp target/parley-client.jar src/jmh/java/io/parley/bench/ClientAppends.java "${1:-60}" "$seconds" \
   http://127.0.0.1:18080 http://127.0.0.1:18081 http://127.0.0.1:18082 < target/cluster/admin-password
+stop_all
+
+if command -v nats-server > /dev/null; then
+  for i in 1 2 3; do
+    nats-server --jetstream --store_dir "$scratch/nats$i" --name "s$i" --addr 127.0.0.1 --port "2422$i" --cluster_name bench \
+      --cluster "nats://127.0.0.1:2422$((i + 3))" --routes nats://127.0.0.1:24224,nats://127.0.0.1:24225 > "$scratch/nats$i.log" 2>&1 &
+    started+=($!)
+  done
+  java -XX:+UseSerialGC src/jmh/java/io/parley/bench/NatsPublishes.java 24221 "$seconds"
+fi

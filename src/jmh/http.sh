@@ -3,10 +3,8 @@
 #
 #   bash src/jmh/http.sh [seconds of warming, 60]
 #
-# Needs wrk, and etcd to compare with (Debian: wrk, etcd-server). Uses this checkout's target folder, as the run command does, and the ports
-# 18080 to 18092, 19990 to 19992, 15701 to 15703 and 23791 to 23796. On a machine that does nothing else: the table says what it had to do before.
-set -euo pipefail
-cd "$(dirname "$0")/../.."
+# Needs wrk, and etcd to compare with (Debian: wrk, etcd-server). etcd uses the ports 23791 to 23796.
+source "$(dirname "$0")/nodes.sh"
 warming=${1:-60}
 seconds=10
 connections=(1 16 64 256)
@@ -14,15 +12,6 @@ connections=(1 16 64 256)
 for program in wrk curl mvn; do
   command -v "$program" > /dev/null || { echo "$program: not found, want it to be installed" >&2; exit 1; }
 done
-scratch=$(mktemp -d)
-started=()
-finish() {
-  for process in "${started[@]}"; do kill "$process" 2> /dev/null || true; done
-  wait
-  rm -rf "$scratch"
-}
-trap finish EXIT
-load=$(cut -d' ' -f1 /proc/loadavg)
 
 # Prints the rate and the median time of an answer; fails when one was an error.
 measure() { # connections seconds script url
@@ -35,18 +24,8 @@ measure() { # connections seconds script url
 }
 
 echo "Starting three nodes" >&2
-mvn -B -q -Prun package -Dparley.run.http.port=18080 -Dparley.run.management.port=19990 -Dparley.run.port.step=1 \
-  -Dparley.run.hazelcast.port=15701 > "$scratch/run.log" 2>&1 < /dev/null &
-started+=($!)
+start_nodes
 node=http://127.0.0.1:18080/parley
-for ((i = 0; ; i++)); do
-  if curl -sf -o /dev/null http://127.0.0.1:19990/health/ready; then break; fi
-  if ((i > 900)) || ! kill -0 "${started[0]}"; then
-    cat "$scratch/run.log" >&2
-    exit 1
-  fi
-  sleep 1
-done
 cat > "$scratch/append.lua" << END
 wrk.method = "POST"
 wrk.body = string.rep("x", 200)
@@ -58,9 +37,13 @@ measure 1 2 "$scratch/append.lua" "$append" > /dev/null
 measure 64 "$warming" "$scratch/append.lua" "$append" > /dev/null
 ours=()
 for c in "${connections[@]}"; do ours+=("$(measure "$c" "$seconds" "$scratch/append.lua" "$append")"); done
-kill "${started[0]}"
-wait "${started[0]}" || true
-started=()
+cat "$scratch/append.lua" - > "$scratch/lines.lua" << 'END'
+wrk.body = string.rep('"' .. string.rep("x", 198) .. '"\n', 100)
+wrk.headers["Content-Type"] = "application/x-ndjson"
+END
+measure 8 "$seconds" "$scratch/lines.lua" "$append" > /dev/null
+lines=$(measure 8 "$seconds" "$scratch/lines.lua" "$append")
+stop_all
 
 theirs=()
 if command -v etcd > /dev/null; then
@@ -93,7 +76,7 @@ END
   for c in "${connections[@]}"; do theirs+=("$(measure "$c" "$seconds" "$scratch/put.lua" "$put")"); done
 fi
 
-echo "After $warming s of warming with 64 connections; $(nproc) processors, load before: $load"
+echo "After $warming s of warming with 64 connections; $machine"
 echo
 echo "| Connections | Parley | etcd | Ratio |"
 echo "| ---: | ---: | ---: | ---: |"
@@ -101,3 +84,5 @@ for i in "${!connections[@]}"; do
   echo "${connections[i]}|${ours[i]}|${theirs[i]:-}" |
     awk -F'|' '{ ratio = $3 == "" ? "" : sprintf("%.2f", $2 / $3); printf "| %s | %s | %s | %s |\n", $1, $2, $3, ratio }'
 done
+echo
+echo "Requests of 100 lines, 8 connections: $lines"
