@@ -962,6 +962,30 @@
         </executions>
       </plugin>
 
+      <!-- The client as an artifact of its own, so that an application gets none of the WAR's dependencies. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>client</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/parley-client.jar</file>
+              <sources>${project.build.directory}/parley-client-sources.jar</sources>
+              <javadoc>${project.build.directory}/parley-client-javadoc.jar</javadoc>
+              <groupId>${project.groupId}</groupId>
+              <artifactId>parley-client</artifactId>
+              <version>${project.version}</version>
+              <packaging>jar</packaging>
+              <generatePom>true</generatePom>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>

@@ -12,6 +12,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
 
 /** The orders of a shop that runs on several servers. */
 @Path("orders")
@@ -34,9 +35,17 @@ public class Orders {
     return orders.add(1).toString();
   }
 
+  /** The dashboard: what all servers have taken, and what they offer. */
+  @GET
+  @Produces("text/plain")
+  public String dashboard() {
+    return orders.value() + " orders; on offer: " + offer();
+  }
+
   /** What all servers offer. */
   @GET
   @Path("offer")
+  @Produces("text/plain")
   public String offer() {
     return offer.get().map(Stored::value).orElse("nothing today");
   }
