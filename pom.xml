@@ -907,7 +907,7 @@
                 <javadoc destdir="${project.build.directory}/core-javadoc" classpath="${org.jspecify:jspecify:jar}" failonerror="true"
                          windowtitle="Parley's core">
                   <fileset dir="src/main/java"><patternset refid="core.packages"/></fileset>
-                  <arg line="-quiet -Xdoclint:none -notimestamp --release 17"/>
+                  <arg line="-J-XX:TieredStopAtLevel=1 -quiet -Xdoclint:none -notimestamp --release 17"/>
                 </javadoc>
                 <jar destfile="${project.build.directory}/parley-core-javadoc.jar" basedir="${project.build.directory}/core-javadoc" update="false"/>
               </target>
@@ -935,7 +935,7 @@
                 <javadoc destdir="${project.build.directory}/client-javadoc" failonerror="true" windowtitle="Parley's client"
                          classpath="${org.jspecify:jspecify:jar}:${jakarta.platform:jakarta.jakartaee-api:jar}:${org.eclipse.microprofile.config:microprofile-config-api:jar}">
                   <fileset dir="src/main/java" includes="io/parley/client/**"/>
-                  <arg line="-quiet -Xdoclint:none -notimestamp --release 17"/>
+                  <arg line="-J-XX:TieredStopAtLevel=1 -quiet -Xdoclint:none -notimestamp --release 17"/>
                 </javadoc>
                 <jar destfile="${project.build.directory}/parley-client-javadoc.jar" basedir="${project.build.directory}/client-javadoc" update="false"/>
               </target>

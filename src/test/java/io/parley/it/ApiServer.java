@@ -7,7 +7,7 @@ import org.jboss.arquillian.container.test.api.ContainerController;
 
 /** One node, alone, with an empty database: shared by the tests of the API. */
 final class ApiServer {
-  static final String READ_PATIENCE = "PT10S";
+  private static final String READ_PATIENCE = "PT10S";
 
   /** The proxy that the node trusts: another address of this machine, which no other test uses. */
   static final String PROXY = "127.0.0.9";

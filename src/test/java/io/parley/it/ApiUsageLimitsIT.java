@@ -195,11 +195,8 @@ class ApiUsageLimitsIT extends ApiTest {
       holdAsManyAsOneMay(open);
       othersAreServed();
     } finally {
+      // The setting stays: the tests of patience have run before this class.
       close(open);
-      deployments.undeploy("parley.war");
-      deployments.clearProperty(patience);
-      deployments.setProperty(patience, ApiServer.READ_PATIENCE);
-      server.deploy();
     }
   }
 

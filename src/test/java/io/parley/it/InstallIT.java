@@ -79,7 +79,9 @@ class InstallIT {
   private static String sh(String commands) throws IOException, InterruptedException {
     ProcessBuilder command = new ProcessBuilder("sh", "-euc", commands).redirectErrorStream(true);
     // Whatever JVM it starts lives for a minute or two.
-    command.environment().put("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1");
+    command
+        .environment()
+        .put("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m");
     Process process = command.start();
     process.getOutputStream().close();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -53,6 +53,14 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
       List.of(
           "-XX:+UseSerialGC",
           "-XX:MetaspaceSize=256m",
+          // Simple code has a small cache by default, which each redeployment would fill and sweep.
+          "-XX:ReservedCodeCacheSize=240m",
+          "-XX:-MethodFlushing",
+          // Not every system and JDK has the next ones.
+          "-XX:+IgnoreUnrecognizedVMOptions",
+          "-XX:+UseTransparentHugePages",
+          "-XX:+UnlockExperimentalVMOptions",
+          "-XX:SymbolTableSize=1048576",
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:-BytecodeVerificationRemote");
 
