@@ -1138,6 +1138,15 @@
       </build>
     </profile>
     <profile>
+      <!-- Puts the client into the local repository, without tests or servers: mvn -Pclient install -->
+      <id>client</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <wildfly.skip>true</wildfly.skip>
+        <payara.skip>true</payara.skip>
+      </properties>
+    </profile>
+    <profile>
       <!-- Runs the benchmarks and prints their table: mvn -Pbench package -->
       <id>bench</id>
       <properties>

@@ -48,3 +48,6 @@ export function size(bytes) {
 
 /** An origin in short: the node, and enough of the incarnation to tell it from another. */
 export const origin = text => text.replace(/~(.{4}).*/, '~$1');
+
+/** A sentence of a node, with its hashes cut to what people can compare. */
+export const sentence = text => text.replace(/\b([0-9a-f]{8})[0-9a-f]{56}\b/g, '$1…');

@@ -1,7 +1,7 @@
 import {Chart} from '../chart.js';
 import {get} from '../client.js';
 import {el, own} from '../dom.js';
-import {count, number, origin, seconds, since, span, time} from '../text.js';
+import {count, number, origin, seconds, sentence, since, span, time} from '../text.js';
 import {eventList} from './events.js';
 
 /** Shorter than this a node that lacks something is only waiting for the next message. */
@@ -79,7 +79,7 @@ export function cluster(view) {
     );
 
   draw();
-  view.every(1000, async () => {
+  view.every(500, async () => {
     now = await get('cluster', {signal: view.signal, patience: 3000});
     draw();
   });
@@ -128,7 +128,7 @@ function summary({node: here, nodes, warnings}) {
       'section',
       {class: 'summary bad', role: 'status'},
       el('h1', {}, 'Somebody needs to look'),
-      wrong.map(text => el('p', {}, text)),
+      wrong.map(text => el('p', {}, sentence(text))),
     );
   }
   const ready = live.length - quiet.length;
@@ -166,7 +166,7 @@ const HOW = {
   gone: node => ['gone', `gone${node.heard ? ` since ${time(node.heard)}` : ''}`],
   silent: node => ['gone', `silent${node.heard ? ` since ${time(node.heard)}` : ''}`],
   live: node =>
-    node.ready === undefined ? ['waiting', 'has said nothing of itself yet'] : node.ready ? ['good', 'ready'] : ['bad', node.problem],
+    node.ready === undefined ? ['waiting', 'has said nothing of itself yet'] : node.ready ? ['good', 'ready'] : ['bad', sentence(node.problem)],
 };
 
 function tile(node) {
@@ -184,7 +184,7 @@ function tile(node) {
         {},
         pair('Writes', `${number(node.writes)}/s`),
         pair('Waiting', number(node.queued)),
-        pair('Lacks', node.lacks === 0 ? 'nothing' : `${number(node.lacks)}, ${span(seconds(node.behind))}`),
+        pair('Lacks', node.lacks === 0 ? 'nothing' : `${number(node.lacks)} for ${span(seconds(node.behind))}`),
         pair('Up for', since(node.started)),
         pair('Release', node.release),
       ),

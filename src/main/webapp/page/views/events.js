@@ -1,7 +1,7 @@
 import {get} from '../client.js';
 import {el} from '../dom.js';
 import {List} from '../list.js';
-import {time} from '../text.js';
+import {sentence, time} from '../text.js';
 
 const SIGNS = {info: '·', warning: '!', error: '✕'};
 
@@ -16,7 +16,7 @@ export function eventList(items) {
         {class: event.severity},
         el('span', {class: 'sign', title: event.severity}, SIGNS[event.severity]),
         el('time', {datetime: event.time}, time(event.time)),
-        el('span', {}, event.text),
+        el('span', {}, sentence(event.text)),
       ),
     ),
   );

@@ -13,11 +13,14 @@ final class Membership implements MembershipObserver {
 
   private final Supplier<Writer> writer;
   private final PeerRegistry peers;
+  private final Runnable departed;
 
   /**
    * @param writer available before the transport starts listening
+   * @param departed runs once the writer's status shows that a node has left
    */
-  Membership(Supplier<Writer> writer, PeerRegistry peers) {
+  Membership(Supplier<Writer> writer, PeerRegistry peers, Runnable departed) {
+    this.departed = departed;
     this.writer = writer;
     this.peers = peers;
   }
@@ -30,6 +33,8 @@ final class Membership implements MembershipObserver {
   @Override
   public void nodeDown(String node) {
     tell(gossip -> peers.down(gossip, node));
+    // A control request refreshes the status before it is answered.
+    var unused = writer.get().control(gossip -> true).thenRun(departed);
   }
 
   @Override

@@ -145,7 +145,7 @@ final class RunningNode implements AutoCloseable {
             settings.hazelcast(),
             MemberCredentials.identity(settings, clock::instant),
             executor,
-            new Membership(this::writer, peers),
+            new Membership(this::writer, peers, this::showDeparture),
             () -> writer().mail(),
             () -> checkpoints().mail());
     Map<String, String> changed = storedSettings.all();
@@ -277,6 +277,10 @@ final class RunningNode implements AutoCloseable {
   /** Gives late access to the writer for components that are created before it. */
   private Writer writer() {
     return writer;
+  }
+
+  private void showDeparture() {
+    monitor.beat();
   }
 
   private NodeCheckpoints checkpoints() {
