@@ -72,6 +72,7 @@ export class Chart {
     return {
       width: this.element.clientWidth,
       height: HEIGHT,
+      legend: {markers: {dash: (plot, i) => (plot.series[i].dash ? 'dashed' : 'solid')}},
       cursor: {drag: {x: false, y: false}},
       scales: {y: {range: (plot, low, high) => [0, Math.max(high * 1.1, 1)]}},
       axes: [

@@ -7,6 +7,10 @@ import {eventList} from './events.js';
 /** Shorter than this a node that lacks something is only waiting for the next message. */
 const CATCHING_UP = 5;
 
+const FORK =
+  'A fork mostly means that a node was started with an old copy of its database while it reached no peer. It does not heal by itself: ' +
+  'keep the databases of both sides, and see Backup in operating.md.';
+
 const KEPT = 720;
 
 /** Short enough for an axis: "2.5", "25". */
@@ -120,7 +124,9 @@ function joined(before, latest) {
 
 /** All is well, or what is not, in sentences. */
 function summary({node: here, nodes, warnings}) {
-  const wrong = [...nodes.flatMap(problem), ...warnings.map(text => `${here} says: ${text}`)];
+  const causes = [...nodes.flatMap(problem), ...warnings.map(text => `${here} says: ${text}`)];
+  // After a fork every node lacks writes of the other side, and none is to blame for that.
+  const wrong = [...causes, ...(causes.some(text => text.includes('fork: ')) ? [FORK] : nodes.flatMap(lagging))];
   const live = nodes.filter(node => node.state === 'live');
   const quiet = live.filter(node => node.ready === undefined).map(node => node.node);
   if (wrong.length > 0) {
@@ -148,17 +154,15 @@ function summary({node: here, nodes, warnings}) {
 }
 
 function problem(node) {
-  const lag = seconds(node.behind);
   if (node.state === 'gone' || node.state === 'silent') {
     return [`${node.node} is ${node.state}${node.heard ? `, last heard of ${since(node.heard)} ago` : ''}.`];
   }
-  if (node.state !== 'live') {
-    return [];
-  }
-  if (node.ready === false) {
-    return [`${node.node} is not ready: ${node.problem}`];
-  }
-  return lag > CATCHING_UP ? [`${node.node} lacks ${count(node.lacks, 'write')}, the first of them for ${span(lag)}.`] : [];
+  return node.state === 'live' && node.ready === false ? [`${node.node} is not ready: ${node.problem}`] : [];
+}
+
+function lagging(node) {
+  const lag = seconds(node.behind);
+  return node.ready !== false && lag > CATCHING_UP ? [`${node.node} lacks ${count(node.lacks, 'write')}, the first of them for ${span(lag)}.`] : [];
 }
 
 const HOW = {

@@ -15,9 +15,9 @@ export function counters(view) {
   const shares = new Map();
 
   async function look(name) {
-    const {byNode} = await get(path('counters', name), {signal: view.signal});
+    const counter = await get(path('counters', name), {signal: view.signal});
     if (shares.has(name)) {
-      shares.set(name, byNode);
+      shares.set(name, counter);
       draw();
     }
   }
@@ -25,7 +25,7 @@ export function counters(view) {
   function toggle(name, open) {
     shares.delete(name);
     if (open) {
-      shares.set(name, {});
+      shares.set(name, {byNode: {}});
       // The next look reports a failure.
       look(name).catch(() => {});
     }
@@ -37,16 +37,18 @@ export function counters(view) {
       'details',
       {ontoggle: event => toggle(name, event.target.open)},
       el('summary', {}, name),
-      shares.has(name) && [el('ul', {class: 'changes'}, Object.entries(shares.get(name)).map(share)), changes.of(name)],
+      shares.has(name) && [el('ul', {class: 'changes'}, Object.entries(shares.get(name).byNode).map(share)), changes.of(name)],
     );
 
   function draw() {
-    changes.see(counted.items);
+    // A value and its shares come from one answer, so that they add up.
+    const items = counted.items.map(one => ({...one, ...shares.get(one.name)}));
+    changes.see(items);
     view.show(
       el('h1', {}, 'Counters'),
       el('p', {class: 'tools'}, counted.search()),
       view.user.may('parley-writer') && change(view, counted, 'Count', 'increments', name => ['counters', name, 'increments'], 'by', '1'),
-      table(counted.items, 'Counter', details),
+      table(items, 'Counter', details),
       counted.more(),
       el('h2', {}, 'Maxima'),
       el('p', {class: 'hint'}, 'The greatest number that any node was given.'),

@@ -28,7 +28,7 @@ const AUDITED = 20;
 /** An audited call as an event. */
 function call({time: at, caller, from, method, path, status, times}) {
   const refused = status >= 400;
-  const what = `${method} ${path.replace(/^.*?\/api\/v1/, '')}${times > 1 ? `, ${times} times` : ''}`;
+  const what = `${method} ${path.replace(/^.*?\/api\/v1/, '')}${times > 1 ? `, and ${times - 1} more like it` : ''}`;
   const who = caller?.replace(/^\?/, 'Somebody who claims to be ') ?? 'Somebody';
   return {time: at, severity: refused ? 'warning' : 'info', text: `${who} at ${from} ${refused ? `was refused (${status}):` : 'called'} ${what}`};
 }

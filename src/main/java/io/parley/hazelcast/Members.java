@@ -2,6 +2,7 @@ package io.parley.hazelcast;
 
 import com.hazelcast.cluster.Member;
 import io.parley.gossip.ProtocolVersions;
+import io.parley.replica.Limits;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ final class Members {
   private final MembershipObserver observer;
   private Map<String, Map<UUID, String>> addresses = Map.of();
   private volatile Map<String, ProtocolVersions> others = Map.of();
+  private volatile Map<String, ProtocolVersions> stated = Map.of();
   private Set<String> duplicates = Set.of();
   private boolean second;
 
@@ -44,9 +46,12 @@ final class Members {
     return others.keySet();
   }
 
-  /** The protocol versions of another member. */
+  /**
+   * The protocol versions of another member. They outlast its departure, which the observer handles
+   * later.
+   */
   ProtocolVersions versions(String node) {
-    return others.getOrDefault(node, ProtocolVersions.UNSTATED);
+    return stated.getOrDefault(node, ProtocolVersions.UNSTATED);
   }
 
   /** The node ids that several members state now. */
@@ -93,6 +98,10 @@ final class Members {
             .map(first -> !first.localMember())
             .orElse(false);
     speaking.remove(self);
+    Map<String, ProtocolVersions> known =
+        new HashMap<>(stated.size() < Limits.MAX_EXPECTED_NODES ? stated : others);
+    known.putAll(speaking);
+    stated = known;
     others = Map.copyOf(speaking);
     before.keySet().stream()
         .filter(node -> !node.equals(self) && !now.containsKey(node))

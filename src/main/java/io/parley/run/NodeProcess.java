@@ -31,13 +31,10 @@ final class NodeProcess {
     READY
   }
 
-  /** Answers as soon as the node takes requests. */
-  static final String READY_PATH = "/parley/api/v1/replica";
-
   /**
-   * The status for a call without credentials. It shows that Parley is up and has loaded its users.
+   * Answers once the node has started. It needs no login, so asking leaves no refusal in the audit.
    */
-  private static final int ANSWERED = 401;
+  private static final String READY_PATH = "/parley/index.html";
 
   private static final int PROBE_TIMEOUT_MILLIS = 2_000;
   private static final int TAIL_BYTES = 6_000;
@@ -123,7 +120,7 @@ final class NodeProcess {
       return State.STARTING;
     }
     int api = get(spec.http(), READY_PATH);
-    if (api == ANSWERED) {
+    if (api == 200) {
       return health == 200 ? State.READY : State.JOINING;
     }
     return State.DEPLOYING;

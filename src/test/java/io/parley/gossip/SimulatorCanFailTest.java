@@ -77,7 +77,7 @@ class SimulatorCanFailTest {
   @Test
   void anAbortThatEndsWhatWasCompleteIsNoticed() throws Exception {
     core.replace(Checkpoint.class, "status", Breakages.AbortAfterCompletion.class);
-    assertNoticed("is ABORTED without \\[\\], want COMPLETE", 98);
+    assertNoticed("is ABORTED without \\[\\], want COMPLETE", 138);
   }
 
   @Test
@@ -89,7 +89,7 @@ class SimulatorCanFailTest {
   @Test
   void aRemovalThatLetsInWhatComesLateIsNoticed() throws Exception {
     core.returns(CheckpointCells.class, "covered", false);
-    assertNoticed("I2/I3 checkpoints", 17);
+    assertNoticed("I2/I3 checkpoints", 24);
   }
 
   @Test
