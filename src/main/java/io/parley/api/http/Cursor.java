@@ -65,7 +65,7 @@ public final class Cursor {
 
   public static RequestException notOne(String text) {
     return RequestException.invalid(
-        "after: got %s, want what an earlier answer of this call gave as next"
+        "after: got %s, want what an earlier page of this list or feed gave as next"
             .formatted(Quoted.of(text)));
   }
 }
