@@ -37,8 +37,7 @@ public class ClusterResource {
   @GET
   public Response cluster() {
     List<OriginState> origins =
-        node.state().origins().values().stream()
-            .sorted(Comparator.comparingLong(OriginState::timestamp).reversed())
+        node.state().latestWritten().stream()
             .limit(MAX_ORIGINS)
             .sorted(Comparator.comparing(OriginState::origin))
             .toList();
@@ -62,7 +61,7 @@ public class ClusterResource {
             .add("warnings", warnings)
             .add("nodes", nodes)
             .add("origins", rows)
-            .add("otherOrigins", node.state().origins().size() - origins.size()));
+            .add("otherOrigins", node.state().states().size() - origins.size()));
   }
 
   private static JsonObjectBuilder json(NodeView view, List<Origin> origins) {

@@ -2,7 +2,6 @@ package io.parley.api;
 
 import io.parley.api.guard.Scheduler;
 import io.parley.api.session.ReplicationLevel;
-import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.Peer;
 import io.parley.node.Node;
@@ -16,9 +15,7 @@ import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -74,12 +71,11 @@ public class Replication {
     ReplicaState state = node.state();
     String self = state.current().node();
     // Include all incarnations: a retried append may belong to an earlier one.
-    Map<Origin, Long> written = new TreeMap<>(state.version().asMap());
-    written.keySet().removeIf(origin -> !origin.node().equals(self));
+    VersionVector written = state.version().ofNode(self);
     Waiting one =
         new Waiting(
             self,
-            VersionVector.of(written),
+            written,
             level,
             System.nanoTime() + level.patience().toNanos(),
             new CompletableFuture<>());

@@ -1,8 +1,7 @@
 package io.parley.crdt;
 
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -11,23 +10,28 @@ import org.jspecify.annotations.Nullable;
  * What a replica has: for each origin the version up to which all of its cells are here. An origin
  * that is absent has version 0.
  *
- * <p>Immutable; no version in it is below 1. Merges by the maximum of each origin. A change copies
- * the vector, so its cost is linear in the number of origins; several changes at once go through a
- * {@link Builder}.
+ * <p>Immutable; no version in it is below 1. Merges by the maximum of each origin. A changed copy
+ * shares most of its memory with the original.
  *
  * <p>Source: Parker et al., "Detection of Mutual Inconsistency in Distributed Systems", 1983.
  */
 public final class VersionVector {
 
-  public static final VersionVector EMPTY = new VersionVector(new TreeMap<>());
+  public static final VersionVector EMPTY = new VersionVector(OriginMap.of(Map.of()));
 
-  private final SortedMap<Origin, Long> versions;
+  private static final OriginMap.Fold<Long, Long> LOWEST =
+      OriginMap.Fold.of(Long.MAX_VALUE, version -> version, Math::min);
 
-  /** Takes ownership of {@code versions}, which holds no version below 1. */
-  private VersionVector(SortedMap<Origin, Long> versions) {
-    this.versions = Collections.unmodifiableSortedMap(versions);
+  private final OriginMap<Long> versions;
+
+  /** Computed on demand. Racing threads compute the same value. */
+  private @Nullable SortedMap<Origin, Long> sorted;
+
+  private VersionVector(OriginMap<Long> versions) {
+    this.versions = versions;
   }
 
+  /** The vector of a replica that has nothing. */
   public static VersionVector empty() {
     return EMPTY;
   }
@@ -38,9 +42,34 @@ public final class VersionVector {
    * @throws IllegalArgumentException if a version is negative
    */
   public static VersionVector of(Map<Origin, Long> versions) {
-    Builder builder = EMPTY.toBuilder();
-    versions.forEach(builder::set);
-    return builder.build();
+    Map<Origin, Long> present = new HashMap<>();
+    versions.forEach(
+        (origin, version) -> {
+          requireFrom(origin, version, 0);
+          if (version > 0) {
+            present.put(origin, version);
+          }
+        });
+    return new VersionVector(OriginMap.of(present));
+  }
+
+  /** As {@link #of(Map)}, sharing the map's memory. */
+  public static VersionVector of(OriginMap<Long> versions) {
+    return versions.fold(Bucket.ALL, LOWEST) > 0
+        ? new VersionVector(versions)
+        : of(versions.sorted(Bucket.ALL));
+  }
+
+  private static void requireFrom(Origin origin, long version, long present) {
+    if (version < present) {
+      throw new IllegalArgumentException(
+          "version of %s: got %d, want >= %d".formatted(origin, version, present));
+    }
+  }
+
+  /** The number of origins. */
+  public int size() {
+    return versions.size();
   }
 
   /** The version of {@code origin}, 0 when it is absent. */
@@ -55,23 +84,34 @@ public final class VersionVector {
    * @throws IllegalArgumentException if {@code version} is negative or below the present one
    */
   public VersionVector with(Origin origin, long version) {
-    return version == get(origin) ? this : toBuilder().set(origin, version).build();
+    long present = get(origin);
+    requireFrom(origin, version, present);
+    return version == present ? this : new VersionVector(versions.with(origin, version));
   }
 
   /** The least vector that covers both. */
   public VersionVector merge(VersionVector other) {
-    if (covers(other)) {
-      return this;
+    if (other.covers(this)) {
+      return other;
     }
-    Builder builder = toBuilder();
-    other.versions.forEach(
-        (origin, version) -> builder.set(origin, Math.max(version, builder.get(origin))));
-    return builder.build();
+    Map<Origin, Long> higher = other.above(this);
+    return higher.isEmpty() ? this : new VersionVector(versions.withAll(higher));
+  }
+
+  /** The versions that are higher here than in the other vector, as a new map. */
+  public SortedMap<Origin, Long> above(VersionVector other) {
+    SortedMap<Origin, Long> higher = new TreeMap<>();
+    for (Map.Entry<Origin, Long> entry : versions.differences(other.versions)) {
+      if (entry.getValue() > other.get(entry.getKey())) {
+        higher.put(entry.getKey(), entry.getValue());
+      }
+    }
+    return higher;
   }
 
   /** Whether this vector is at or above {@code other} for every origin. */
   public boolean covers(VersionVector other) {
-    for (Map.Entry<Origin, Long> entry : other.versions.entrySet()) {
+    for (Map.Entry<Origin, Long> entry : other.versions.differences(versions)) {
       if (get(entry.getKey()) < entry.getValue()) {
         return false;
       }
@@ -82,7 +122,7 @@ public final class VersionVector {
   /** How many versions {@code other} has that this vector lacks. */
   public long lacks(VersionVector other) {
     long lacking = 0;
-    for (Map.Entry<Origin, Long> entry : other.versions.entrySet()) {
+    for (Map.Entry<Origin, Long> entry : other.versions.differences(versions)) {
       lacking += Math.max(0, entry.getValue() - get(entry.getKey()));
     }
     return lacking;
@@ -90,12 +130,24 @@ public final class VersionVector {
 
   /** The versions of the origins that are present, in the origins' order; unmodifiable. */
   public SortedMap<Origin, Long> asMap() {
-    return versions;
+    SortedMap<Origin, Long> known = sorted;
+    if (known == null) {
+      known = versions.sorted(Bucket.ALL);
+      sorted = known;
+    }
+    return known;
   }
 
-  /** A builder that begins with this vector. */
-  public Builder toBuilder() {
-    return new Builder(new TreeMap<>(versions));
+  /** The versions of one node's incarnations. */
+  public VersionVector ofNode(String node) {
+    Map<Origin, Long> own = new HashMap<>();
+    versions.forEach(
+        (origin, version) -> {
+          if (origin.node().equals(node)) {
+            own.put(origin, version);
+          }
+        });
+    return of(own);
   }
 
   @Override
@@ -111,52 +163,5 @@ public final class VersionVector {
   @Override
   public String toString() {
     return versions.toString();
-  }
-
-  /**
-   * Several changes to one vector at the cost of one copy; builds once. Not safe for use by several
-   * threads.
-   */
-  public static final class Builder {
-
-    private @Nullable SortedMap<Origin, Long> versions;
-
-    private Builder(SortedMap<Origin, Long> versions) {
-      this.versions = versions;
-    }
-
-    /** The version that {@code origin} has so far, 0 when it is absent. */
-    public long get(Origin origin) {
-      return open().getOrDefault(origin, 0L);
-    }
-
-    /**
-     * Sets {@code origin} to {@code version}.
-     *
-     * @throws IllegalArgumentException if {@code version} is negative or below the present one
-     */
-    public Builder set(Origin origin, long version) {
-      Objects.requireNonNull(origin, "origin");
-      long present = get(origin);
-      if (version < present) {
-        throw new IllegalArgumentException(
-            "version of %s: got %d, want >= %d".formatted(origin, version, present));
-      }
-      if (version > 0) {
-        open().put(origin, version);
-      }
-      return this;
-    }
-
-    private SortedMap<Origin, Long> open() {
-      return Objects.requireNonNull(versions, "the builder is used up");
-    }
-
-    /** Builds the vector. The builder hands over its map and cannot be used again. */
-    public VersionVector build() {
-      SortedMap<Origin, Long> built = open();
-      versions = null;
-      return built.isEmpty() ? EMPTY : new VersionVector(built);
-    }
   }
 }

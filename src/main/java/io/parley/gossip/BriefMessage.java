@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The sender's digest, shortened for a receiver that probably has nearly the same state. A receiver
- * that cannot expand it answers with its own full digest, and the exchange continues from there.
+ * that cannot expand it fetches the buckets that differ.
  *
  * <p>Parameters are those of {@link DigestMessage}.
  */

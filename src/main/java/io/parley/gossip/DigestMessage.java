@@ -70,6 +70,6 @@ public record DigestMessage(
   }
 
   static long weight(Digest digest, @Nullable NodeReport report) {
-    return (long) SUMMARY_BYTES * digest.origins().size() + (report == null ? 0 : report.weight());
+    return (long) SUMMARY_BYTES * digest.size() + (report == null ? 0 : report.weight());
   }
 }

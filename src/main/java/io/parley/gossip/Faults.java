@@ -95,18 +95,19 @@ final class Faults {
             (was, is) -> new Suspect(fork, was.firstRound(), round));
   }
 
-  /** Records that a peer has the same state of an origin. */
+  /** Records that a peer has the same state of a {@link #doubted} origin. */
   void agrees(String peer, Origin origin) {
-    if (isDoubted(origin)) {
-      suspects.getOrDefault(peer, new TreeMap<>()).remove(origin);
-      agreeing.computeIfAbsent(origin, o -> new TreeSet<>()).add(peer);
-    }
+    suspects.getOrDefault(peer, new TreeMap<>()).remove(origin);
+    agreeing.computeIfAbsent(origin, o -> new TreeSet<>()).add(peer);
   }
 
-  private boolean isDoubted(Origin origin) {
-    return Stream.of(forks, claims, suspects)
+  /** The origins of which some peer has, or seems to have, another history. */
+  Set<Origin> doubted() {
+    Set<Origin> doubted = new TreeSet<>();
+    Stream.of(forks, claims, suspects)
         .flatMap(byPeer -> byPeer.values().stream())
-        .anyMatch(byOrigin -> byOrigin.containsKey(origin));
+        .forEach(byOrigin -> doubted.addAll(byOrigin.keySet()));
+    return doubted;
   }
 
   /** Forks by peer. A suspected fork counts only once it has lasted for {@code rounds} rounds. */

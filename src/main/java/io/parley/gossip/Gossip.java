@@ -3,6 +3,7 @@ package io.parley.gossip;
 import io.parley.crdt.Origin;
 import io.parley.gossip.DigestMessage.Answer;
 import io.parley.gossip.DigestMessage.Want;
+import io.parley.replica.Limits;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Restamping;
@@ -37,6 +38,7 @@ public final class Gossip {
   private final Peers peers;
   private final Faults faults;
   private final CommitHooks hooks = new CommitHooks();
+  private final Turn turn = new Turn(hooks);
   private final LossRecovery recovery;
   private final Clocks clocks;
   private final Incarnations incarnations;
@@ -65,7 +67,7 @@ public final class Gossip {
     this.recovery = group.recovery;
     this.outgoing =
         new Outgoing(replica, transport, random, faults, sendPause, settings.maxMessageBytes());
-    this.incoming = new Incoming(replica, group, joining, incarnations, sendPause, outgoing, hooks);
+    this.incoming = new Incoming(replica, group, joining, incarnations, sendPause, outgoing, turn);
   }
 
   /** Whether this node may take writes: it has joined (I7). */
@@ -103,6 +105,7 @@ public final class Gossip {
   public void peerUp(String node, String address) {
     if (!isSelf(node)) {
       faults.restarted(node);
+      group.digests.forget(node);
       peers.up(Origin.requireNodeId(node), address, transport.versions(node).highest(), round);
       if (version(node).isEmpty()) {
         peers.unheard(node);
@@ -200,7 +203,7 @@ public final class Gossip {
     now = reading;
     sendPause.expire(reading.elapsed());
     WriteBatch batch = replica.begin(clocks.time(reading), this::without);
-    incoming.turn(reading);
+    turn.begin(reading, round);
     incarnations.begin(batch);
     return batch;
   }
@@ -294,7 +297,8 @@ public final class Gossip {
     now = reading;
     sendPause.expire(reading.elapsed());
     round++;
-    incoming.round(round, reading);
+    outgoing.round();
+
     group.round(round, reading, settings.staleRounds());
     List<String> members = peers.members();
     joining.round(members, reading.elapsed());
@@ -309,9 +313,8 @@ public final class Gossip {
 
   private void exchange(UnaryOperator<Want> wish) {
     for (String node : peers.targets(settings, round, random)) {
-      outgoing.compare(
+      outgoing.digest(
           node,
-          peers.known(node),
           random.nextLong(),
           now,
           wish.apply(recovery.want(node, now.elapsed())),
@@ -354,7 +357,14 @@ public final class Gossip {
   /** The current status. */
   public GossipStatus status() {
     return new GossipStatus(
-        writable(), statistics(), peers(), incompatible(), forks(), contradicted(), clock());
+        writable(),
+        statistics(),
+        peers(),
+        incompatible(),
+        forks(),
+        contradicted(),
+        clock(),
+        Limits.maxOrigins(state().states().size(), this::without));
   }
 
   /** The statistics so far. */
@@ -366,7 +376,7 @@ public final class Gossip {
         incoming.syncs(),
         incarnations.started(),
         hooks.failed(),
-        incoming.held(),
-        incoming.refused());
+        recovery.holdback().size(),
+        turn.refused());
   }
 }

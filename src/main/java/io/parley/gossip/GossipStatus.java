@@ -2,7 +2,6 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
-import io.parley.replica.Limits;
 import io.parley.replica.ReplicaState;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import java.util.Set;
  * @param contradicted origins on which more live nodes contradict this node than agree with it,
  *     unless they all belong to one other node
  * @param clock how this node's clock compares with the others'
+ * @param maxOrigins the bound on origins that applies now
  */
 public record GossipStatus(
     boolean writable,
@@ -25,7 +25,8 @@ public record GossipStatus(
     List<Incompatible> incompatible,
     Map<String, List<Fork>> forks,
     Set<Origin> contradicted,
-    ClockStatus clock) {
+    ClockStatus clock,
+    int maxOrigins) {
   /** Copies the collections. */
   public GossipStatus {
     peers = List.copyOf(peers);
@@ -42,23 +43,19 @@ public record GossipStatus(
     String self = here.current().node();
     return peers.stream()
         .filter(peer -> peer.state() != Peer.State.REMOVED)
-        .flatMap(peer -> peer.known().asMap().entrySet().stream())
-        .anyMatch(
-            known ->
-                known.getKey().node().equals(self)
-                    && here.version(known.getKey()) < known.getValue());
+        .anyMatch(peer -> !here.version().covers(peer.known().ofNode(self)));
   }
 
   /**
-   * Whether most live nodes hold {@link Limits#MAX_ORIGINS} other origins, and so refuse this one
-   * for good. This node counts as one that has room, so a single peer cannot stop its writes (I12).
+   * Whether most live nodes hold {@link #maxOrigins} other origins, and so refuse this one for
+   * good. This node counts as one that has room, so a single peer cannot stop its writes (I12).
    */
   public boolean hasNoRoomFor(Origin own) {
     int margin = -1;
     for (Peer peer : peers) {
       if (peer.state() == Peer.State.LIVE) {
         VersionVector known = peer.known();
-        margin += known.asMap().size() >= Limits.MAX_ORIGINS && known.get(own) == 0 ? 1 : -1;
+        margin += known.size() >= maxOrigins && known.get(own) == 0 ? 1 : -1;
       }
     }
     return margin > 0;

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 final class Group {
   final Peers peers = new Peers(this::forget);
   final Faults faults = new Faults();
+  final PeerDigests digests = new PeerDigests();
   final Clocks clocks;
   final Trust trust;
   final LossRecovery recovery = new LossRecovery();
@@ -26,13 +27,16 @@ final class Group {
     faults.forget(node);
     clocks.forget(node);
     trust.forget(node);
+    digests.forget(node);
     recovery.forget(node);
   }
 
-  /** Begins a round and forgets outdated clock samples and refusals. */
+  /** Begins a round and forgets outdated clock samples, refusals, fetches and held pushes. */
   void round(long round, ClockReading reading, int staleRounds) {
     clocks.time(reading);
     clocks.round(round, staleRounds);
     faults.round(round, staleRounds);
+    digests.expire(reading.elapsed());
+    recovery.holdback().expire(reading.elapsed());
   }
 }

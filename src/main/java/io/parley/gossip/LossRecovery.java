@@ -48,6 +48,7 @@ final class LossRecovery {
     private long asked = NEVER;
     private VersionVector pageFor = VersionVector.EMPTY;
     private long page = NEVER;
+    private long declined = NEVER;
   }
 
   private static final long NEVER = Long.MIN_VALUE / 2;
@@ -59,6 +60,7 @@ final class LossRecovery {
   private long quietUntil = NEVER;
   private long news = NEVER;
   private long fed = NEVER;
+  private long accepted = NEVER;
 
   /** Whether peers were asked in a round, and no useless answer has arrived yet. */
   private boolean asked;
@@ -92,6 +94,25 @@ final class LossRecovery {
     }
     asked = true;
     return Want.LOST;
+  }
+
+  /**
+   * Whether to ask a peer that offers a page. Several peers usually offer the same cells, so the
+   * first one wins. A peer that still has something to offer a while later is asked in any case. So
+   * one that offers and never sends cannot starve this node.
+   */
+  boolean accepts(String peer, long elapsed) {
+    Last last = last(peer);
+    long waited = elapsed - last.declined;
+    if (elapsed - accepted >= LOST_MICROS || (waited >= LOST_MICROS && waited < MAX_QUIET_MICROS)) {
+      accepted = elapsed;
+      last.declined = NEVER;
+      return true;
+    }
+    if (waited >= MAX_QUIET_MICROS) {
+      last.declined = elapsed;
+    }
+    return false;
   }
 
   /** Whether a peer is sending page after page. */

@@ -4,7 +4,13 @@ import io.parley.crdt.Origin;
 
 /** A message between nodes. Each kind validates itself; none is trusted before that. */
 public sealed interface Message
-    permits DigestMessage, BriefMessage, PageMessage, PushMessage, ForkMessage {
+    permits DigestMessage,
+        BriefMessage,
+        BucketRequest,
+        BucketAnswer,
+        PageMessage,
+        PushMessage,
+        ForkMessage {
   /** The origin under which the sending node writes now. */
   Origin sender();
 

@@ -11,14 +11,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Limits how many new origins each peer may introduce (I12). Places for origins are few and are
+ * Limits how many new origins each peer may introduce (I12). Places for origins are bounded and are
  * never freed, and inventing an origin costs nothing.
  *
  * <p>A peer that received many invented origins passes them on. Some places are reserved for the
  * peer's own origins, so that it can still deliver its own writes.
  */
 final class NewOrigins {
-  /** More than the number of databases that a cluster ever loses; an eighth of all places. */
+  /** More than the number of databases that most clusters ever lose. */
   static final int BURST = 256;
 
   /**

@@ -1,14 +1,19 @@
 package io.parley.gossip;
 
+import io.parley.crdt.Bucket;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.DigestMessage.Answer;
 import io.parley.gossip.DigestMessage.Want;
-import io.parley.replica.BriefDigest;
+import io.parley.merkle.Hash;
 import io.parley.replica.Delta;
+import io.parley.replica.Digest;
+import io.parley.replica.Limits;
 import io.parley.replica.Page;
 import io.parley.replica.Replica;
+import io.parley.replica.ReplicaState;
 import io.parley.replica.WriteBatch;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +25,17 @@ final class Outgoing {
    */
   private static final int PAGE_BYTES = 512 * 1024;
 
+  /**
+   * A digest of up to this many origins is sent in full. It fits 2 KiB even with the longest node
+   * ids.
+   */
+  private static final int MAX_FULL_ORIGINS = 10;
+
+  /** A smaller page is sent without an offer, because a duplicate costs less than asking. */
+  private static final int OFFER_BYTES = 2048;
+
   private final Replica replica;
+  private final SentDigests digests;
   private final Transport transport;
   private final Random random;
   private final Faults faults;
@@ -28,6 +43,9 @@ final class Outgoing {
   private int maxMessageBytes;
   private @Nullable NodeReport report;
   private long sent;
+
+  /** The state after the last write that was pushed. */
+  private @Nullable ReplicaState pushed;
 
   Outgoing(
       Replica replica,
@@ -37,6 +55,7 @@ final class Outgoing {
       SendPause sendPause,
       int maxMessageBytes) {
     this.replica = replica;
+    this.digests = new SentDigests(replica.digest());
     this.transport = transport;
     this.random = random;
     this.faults = faults;
@@ -62,7 +81,12 @@ final class Outgoing {
         .written()
         .ifPresent(
             delta -> {
-              VersionVector seen = batch.seen();
+              VersionVector seen = batch.seenAbove(impliedBy(delta));
+              pushed = replica.state();
+              if (seen.size() > Limits.MAX_MESSAGE_ORIGINS) {
+                // Peers pull this write.
+                return;
+              }
               int room = maxMessageBytes - Message.ENVELOPE_BYTES;
               for (Delta piece : delta.cut(room - PushMessage.vectorBytes(seen))) {
                 PushMessage push = new PushMessage(replica.state().current(), piece, seen);
@@ -74,62 +98,111 @@ final class Outgoing {
             });
   }
 
+  /** What a peer has already if it can apply this delta without a gap. */
+  private VersionVector impliedBy(Delta delta) {
+    return pushed != null
+            && pushed.current().equals(delta.origin())
+            && pushed.version(delta.origin()) == delta.from()
+        ? pushed.version()
+        : VersionVector.EMPTY;
+  }
+
+  /** A round begins. */
+  void round() {
+    digests.round(replica.digest());
+  }
+
+  /** Whether this node and the other one both exchange digests by buckets. */
+  boolean speaksBuckets(String node) {
+    return transport.versions().common(transport.versions(node)).orElse(0) >= Limits.BUCKETS_SINCE;
+  }
+
+  /** A digest that this node sent in brief; empty if that was long ago. */
+  Optional<Digest> sentDigest(Hash root) {
+    return digests.find(root);
+  }
+
+  void requestBuckets(String node, Hash digest, List<Bucket> buckets) {
+    send(node, new BucketRequest(replica.state().current(), digest, buckets));
+  }
+
+  void answer(BucketRequest request) {
+    sentDigest(request.digest())
+        .ifPresent(
+            digest ->
+                send(
+                    request.sender().node(),
+                    BucketAnswer.of(replica.state().current(), digest, request.buckets())));
+  }
+
   /**
-   * Sends this node's digest, in brief form if possible.
+   * Asks a node for all that is missing here.
    *
-   * @param known what the other node has said it has
+   * @param known as for {@link SentDigests#brief}
    */
-  void compare(
-      String node, VersionVector known, long exchange, ClockReading now, Want want, Answer answer) {
-    Optional<BriefDigest> brief = replica.brief(known);
-    if (brief.isPresent()) {
-      Origin self = replica.state().current();
-      send(node, new BriefMessage(self, exchange, now.wall(), brief.get(), want, answer, report));
-    } else {
-      digest(node, exchange, now, want, answer);
+  void ask(String node, ClockReading now, @Nullable Digest known) {
+    digest(node, random.nextLong(), now, Want.ALL, Answer.NEVER, known);
+  }
+
+  /** Sends this node's digest, in brief if it is long. */
+  void digest(String node, long exchange, ClockReading now, Want want, Answer answer) {
+    digest(node, exchange, now, want, answer, null);
+  }
+
+  private void digest(
+      String node,
+      long exchange,
+      ClockReading now,
+      Want want,
+      Answer answer,
+      @Nullable Digest known) {
+    Origin self = replica.state().current();
+    Digest digest = replica.digest();
+    if (digest.size() > MAX_FULL_ORIGINS && speaksBuckets(node)) {
+      send(
+          node,
+          new BriefMessage(
+              self, exchange, now.wall(), digests.brief(digest, known), want, answer, report));
+    } else if (digest.size() <= Limits.MAX_MESSAGE_ORIGINS) {
+      send(node, new DigestMessage(self, exchange, now.wall(), digest, want, answer, report));
     }
   }
 
-  /** Asks a node for all that is missing here. */
-  void ask(String node, ClockReading now) {
-    digest(node, random.nextLong(), now, Want.ALL, Answer.NEVER);
-  }
-
-  /** Sends this node's full digest. */
-  void digest(String node, long exchange, ClockReading now, Want want, Answer answer) {
-    send(
-        node,
-        new DigestMessage(
-            replica.state().current(),
-            exchange,
-            now.wall(),
-            replica.digest(),
-            want,
-            answer,
-            report));
-  }
-
   /**
-   * Sends the next page to a node that has {@code have}; false if it lacks nothing or sending is
-   * paused.
+   * Sends the next page to the sender of a digest, and returns whether it did. A round asks several
+   * peers for what was lost, so a large page is only offered then.
+   *
+   * @param kept whether the sender keeps that digest, so that its hash can stand for it
    */
-  boolean page(String node, VersionVector have) {
+  boolean page(DigestMessage asked, boolean kept) {
     if (sendPause.on()) {
       return false;
     }
+    String node = asked.sender().node();
+    VersionVector has = asked.digest().vector();
+    VersionVector listed = kept ? VersionVector.EMPTY : has;
+    boolean offers = asked.want() == Want.LOST && speaksBuckets(node);
+    int room = maxMessageBytes - Message.ENVELOPE_BYTES - PushMessage.vectorBytes(listed);
     Page page =
         Page.read(
             replica.store(),
             replica.state(),
-            have,
+            has,
             faults.apart(node),
-            Math.min(
-                PAGE_BYTES,
-                maxMessageBytes - Message.ENVELOPE_BYTES - PushMessage.vectorBytes(have)));
+            offers ? OFFER_BYTES : Math.min(PAGE_BYTES, room));
     if (page.deltas().isEmpty()) {
       return false;
     }
-    send(node, new PageMessage(replica.state().current(), have, page.deltas(), page.more()));
+    Origin self = replica.state().current();
+    if (offers
+        && (page.more() || page.deltas().stream().mapToLong(Delta::weight).sum() > OFFER_BYTES)) {
+      send(node, PageMessage.offer(self));
+      return false;
+    }
+    send(
+        node,
+        new PageMessage(
+            self, listed, kept ? asked.digest().root() : null, page.deltas(), page.more()));
     return true;
   }
 

@@ -2,19 +2,28 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.merkle.Hash;
 import io.parley.replica.Delta;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Some of what the receiver lacks, cut at a timestamp over all origins.
  *
  * @param have what the receiver had when it asked. The page omits those cells, so it applies only
  *     if the receiver still has them all. The receiver may have lost its database since.
+ * @param basis stands in for {@code have} if the receiver asked in brief: its root then
  * @param more whether the sender has still more; the receiver asks for it when this page is stored
  */
-public record PageMessage(Origin sender, VersionVector have, List<Delta> deltas, boolean more)
+public record PageMessage(
+    Origin sender, VersionVector have, @Nullable Hash basis, List<Delta> deltas, boolean more)
     implements Message {
+  /** A page for a receiver that asked with its full digest. */
+  public PageMessage(Origin sender, VersionVector have, List<Delta> deltas, boolean more) {
+    this(sender, have, null, deltas, more);
+  }
+
   /** Refuses nulls. */
   public PageMessage {
     Objects.requireNonNull(sender, "sender");
@@ -25,5 +34,14 @@ public record PageMessage(Origin sender, VersionVector have, List<Delta> deltas,
   @Override
   public long weight() {
     return deltas.stream().mapToLong(Delta::weight).sum() + PushMessage.vectorBytes(have);
+  }
+
+  /** An empty page that only says that the sender has more. */
+  static PageMessage offer(Origin sender) {
+    return new PageMessage(sender, VersionVector.EMPTY, List.of(), true);
+  }
+
+  boolean isOffer() {
+    return more && deltas.isEmpty();
   }
 }

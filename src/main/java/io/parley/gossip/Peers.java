@@ -228,11 +228,6 @@ final class Peers {
     entry.touched = ++touches;
   }
 
-  /** What this peer has said it has. */
-  VersionVector known(String node) {
-    return entry(node).known;
-  }
-
   void knows(String node, VersionVector known) {
     entry(node).known = known;
   }

@@ -3,6 +3,7 @@ package io.parley.gossip;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Delta;
+import io.parley.replica.Limits;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -11,7 +12,9 @@ import java.util.Optional;
  *
  * @param delta of the sender's own origin
  * @param seen what the sender had of other origins when it wrote it; the delta is applied only
- *     where all of it is present
+ *     where all of it is present. It may omit what has not changed since the origin's last write,
+ *     because the delta waits for that write anyway (Singhal and Kshemkalyani, "An efficient
+ *     implementation of vector clocks", 1992)
  */
 public record PushMessage(Origin sender, Delta delta, VersionVector seen) implements Message {
   /** Refuses nulls. */
@@ -30,12 +33,12 @@ public record PushMessage(Origin sender, Delta delta, VersionVector seen) implem
   }
 
   static int vectorBytes(VersionVector vector) {
-    return VECTOR_ENTRY_BYTES * vector.asMap().size();
+    return VECTOR_ENTRY_BYTES * vector.size();
   }
 
   /**
-   * One push that does what this one and the next one do. It waits for all that the next one has
-   * seen, which covers what this one has seen (I10).
+   * One push that does what this one and the next one do. It waits for all that either has seen
+   * (I10).
    *
    * @param maxWeight the most that it may weigh
    * @return empty if the next one does not continue this one, or if they are too large together
@@ -43,7 +46,8 @@ public record PushMessage(Origin sender, Delta delta, VersionVector seen) implem
   public Optional<PushMessage> followedBy(PushMessage next, long maxWeight) {
     return delta
         .followedBy(next.delta)
-        .map(both -> new PushMessage(sender, both, next.seen))
+        .map(both -> new PushMessage(sender, both, seen.merge(next.seen)))
+        .filter(both -> both.seen.size() <= Limits.MAX_MESSAGE_ORIGINS)
         .filter(both -> both.weight() <= maxWeight);
   }
 }

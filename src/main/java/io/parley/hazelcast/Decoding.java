@@ -19,14 +19,12 @@ import io.parley.hazelcast.wire.ForkBody;
 import io.parley.hazelcast.wire.PageBody;
 import io.parley.hazelcast.wire.PushBody;
 import io.parley.hazelcast.wire.Report;
-import io.parley.hazelcast.wire.Summary;
 import io.parley.hazelcast.wire.VectorEntry;
 import io.parley.merkle.Hash;
 import io.parley.replica.BriefDigest;
 import io.parley.replica.Cell;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Delta;
-import io.parley.replica.Digest;
 import io.parley.replica.Entry;
 import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
@@ -69,6 +67,9 @@ final class Decoding {
     return switch (envelope.getBodyCase()) {
       case DIGEST -> new Arrived(decoding.digest(envelope.getDigest()));
       case BRIEF -> new Arrived(decoding.brief(envelope.getBrief()));
+      case BUCKET_REQUEST ->
+          new Arrived(DigestEncoding.request(sender, envelope.getBucketRequest()));
+      case BUCKET_ANSWER -> new Arrived(DigestEncoding.answer(sender, envelope.getBucketAnswer()));
       case PAGE -> new Arrived(decoding.page(envelope.getPage()));
       case PUSH -> new Arrived(decoding.push(envelope.getPush()));
       case FORK -> new Arrived(decoding.fork(envelope.getFork()));
@@ -85,25 +86,11 @@ final class Decoding {
   }
 
   private DigestMessage digest(DigestBody body) {
-    TreeMap<Origin, Digest.Summary> origins = new TreeMap<>();
-    for (Summary summary : body.getOriginsList()) {
-      require("summary's origin", summary.hasOrigin());
-      require("summary's log", summary.hasLog());
-      Origin origin = origin(summary.getOrigin());
-      Digest.Summary previous =
-          origins.put(
-              origin,
-              new Digest.Summary(
-                  summary.getVersion(), head(summary.getLog()), hash(summary.getCells())));
-      if (previous != null) {
-        throw twice(origin);
-      }
-    }
     return new DigestMessage(
         sender,
         body.getExchange(),
         body.getWall(),
-        new Digest(origins),
+        DigestEncoding.digest(body.getOriginsList()),
         switch (body.getWant()) {
           case NOTHING -> Want.NOTHING;
           case LOST -> Want.LOST;
@@ -138,14 +125,14 @@ final class Decoding {
         sender,
         listed.exchange(),
         listed.wall(),
-        new BriefDigest(listed.digest(), hash(body.getOthers())),
+        new BriefDigest(listed.digest(), hash(body.getHash())),
         listed.want(),
         listed.answer(),
         listed.report());
   }
 
   private PageMessage page(PageBody body) {
-    atMost("deltas", body.getDeltasCount(), Limits.MAX_ORIGINS);
+    atMost("deltas", body.getDeltasCount(), Limits.MAX_MESSAGE_ORIGINS);
     List<Delta> deltas = new ArrayList<>(body.getDeltasCount());
     Set<Origin> once = new HashSet<>();
     for (io.parley.hazelcast.wire.Delta delta : body.getDeltasList()) {
@@ -155,7 +142,12 @@ final class Decoding {
       }
       deltas.add(decoded);
     }
-    return new PageMessage(sender, vector("have", body.getHaveList()), deltas, body.getMore());
+    return new PageMessage(
+        sender,
+        vector("have", body.getHaveList()),
+        body.getBasis().isEmpty() ? null : hash(body.getBasis()),
+        deltas,
+        body.getMore());
   }
 
   private PushMessage push(PushBody body) {
@@ -164,7 +156,7 @@ final class Decoding {
   }
 
   private static VersionVector vector(String what, List<VectorEntry> entries) {
-    atMost(what, entries.size(), Limits.MAX_ORIGINS);
+    atMost(what, entries.size(), Limits.MAX_MESSAGE_ORIGINS);
     TreeMap<Origin, Long> vector = new TreeMap<>();
     for (VectorEntry one : entries) {
       require(what + "'s origin", one.hasOrigin());
@@ -238,11 +230,11 @@ final class Decoding {
     };
   }
 
-  private static Origin origin(io.parley.hazelcast.wire.Origin origin) {
+  static Origin origin(io.parley.hazelcast.wire.Origin origin) {
     return new Origin(origin.getNode(), origin.getIncarnation());
   }
 
-  private static LogHead head(io.parley.hazelcast.wire.LogHead head) {
+  static LogHead head(io.parley.hazelcast.wire.LogHead head) {
     return new LogHead(head.getSize(), hash(head.getRoot()));
   }
 
@@ -253,7 +245,7 @@ final class Decoding {
     return Hash.of(bytes.toByteArray());
   }
 
-  private static void require(String what, boolean present) {
+  static void require(String what, boolean present) {
     if (!present) {
       throw new IllegalArgumentException(what + ": got none, want one");
     }
@@ -265,7 +257,7 @@ final class Decoding {
     }
   }
 
-  private static IllegalArgumentException twice(Origin origin) {
+  static IllegalArgumentException twice(Origin origin) {
     return new IllegalArgumentException("origin: got " + origin + " twice, want it once");
   }
 }

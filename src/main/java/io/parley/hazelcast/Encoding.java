@@ -6,6 +6,8 @@ import io.parley.checkpoint.TransferMessage;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.BriefMessage;
+import io.parley.gossip.BucketAnswer;
+import io.parley.gossip.BucketRequest;
 import io.parley.gossip.DigestMessage;
 import io.parley.gossip.ForkMessage;
 import io.parley.gossip.Message;
@@ -19,7 +21,6 @@ import io.parley.hazelcast.wire.ForkBody;
 import io.parley.hazelcast.wire.PageBody;
 import io.parley.hazelcast.wire.PushBody;
 import io.parley.hazelcast.wire.Report;
-import io.parley.hazelcast.wire.Summary;
 import io.parley.hazelcast.wire.VectorEntry;
 import io.parley.merkle.Hash;
 import io.parley.replica.Cell;
@@ -45,11 +46,18 @@ final class Encoding {
       envelope.setBrief(
           BriefBody.newBuilder()
               .setListed(digest(brief.with(brief.digest().listed())))
-              .setOthers(hash(brief.digest().others())));
+              .setHash(hash(brief.digest().hash())));
+    } else if (message instanceof BucketRequest request) {
+      envelope.setBucketRequest(DigestEncoding.request(request));
+    } else if (message instanceof BucketAnswer answer) {
+      envelope.setBucketAnswer(DigestEncoding.answer(answer));
     } else if (message instanceof PageMessage page) {
       PageBody.Builder body =
           PageBody.newBuilder().addAllHave(vector(page.have())).setMore(page.more());
       page.deltas().forEach(delta -> body.addDeltas(delta(delta, sender)));
+      if (page.basis() != null) {
+        body.setBasis(hash(page.basis()));
+      }
       envelope.setPage(body);
     } else if (message instanceof ForkMessage fork) {
       envelope.setFork(
@@ -110,17 +118,7 @@ final class Encoding {
                   case IF_BEHIND -> DigestBody.Answer.IF_BEHIND;
                   case ALWAYS -> DigestBody.Answer.ALWAYS;
                 });
-    digest
-        .digest()
-        .origins()
-        .forEach(
-            (origin, summary) ->
-                body.addOrigins(
-                    Summary.newBuilder()
-                        .setOrigin(origin(origin))
-                        .setVersion(summary.version())
-                        .setLog(head(summary.log()))
-                        .setCells(hash(summary.cells()))));
+    body.addAllOrigins(DigestEncoding.summaries(digest.digest()));
     if (digest.report() != null) {
       body.setReport(report(digest.report()));
     }
@@ -181,14 +179,14 @@ final class Encoding {
     return built;
   }
 
-  private static io.parley.hazelcast.wire.LogHead head(LogHead head) {
+  static io.parley.hazelcast.wire.LogHead head(LogHead head) {
     return io.parley.hazelcast.wire.LogHead.newBuilder()
         .setSize(head.size())
         .setRoot(hash(head.root()))
         .build();
   }
 
-  private static io.parley.hazelcast.wire.Origin origin(Origin origin) {
+  static io.parley.hazelcast.wire.Origin origin(Origin origin) {
     return io.parley.hazelcast.wire.Origin.newBuilder()
         .setNode(origin.node())
         .setIncarnation(origin.incarnation())

@@ -26,7 +26,7 @@ final class FieldBudget {
   }
 
   /** The fields of the largest page, with the most cells and origins, plus its envelope. */
-  static final int MAX = FIELDS * (Limits.MAX_PAGE_CELLS + Limits.MAX_ORIGINS + 1);
+  static final int MAX = FIELDS * (Limits.MAX_PAGE_CELLS + Limits.MAX_MESSAGE_ORIGINS + 1);
 
   /** Refuses an envelope of more fields than {@link #MAX}. */
   static void check(CodedInputStream input) throws IOException, MalformedMessageException {

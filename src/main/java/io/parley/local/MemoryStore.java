@@ -262,4 +262,11 @@ public final class MemoryStore implements Store {
       throw new StoreException("the store cannot be read", null);
     }
   }
+
+  @Override
+  public long earliest(Origin origin, long after) {
+    TreeMap<Long, Cell> of = cells.get(origin);
+    Map.Entry<Long, Cell> next = of == null ? null : of.higherEntry(after);
+    return next == null ? Long.MAX_VALUE : next.getValue().timestamp();
+  }
 }

@@ -100,7 +100,8 @@ public final class SetHash {
     }
     short[] lanes = new short[LANES];
     ByteBuffer.wrap(bytes).asShortBuffer().get(lanes);
-    return new SetHash(lanes);
+    // Many origins have only entries, and they can share one empty hash.
+    return Arrays.equals(lanes, EMPTY.lanes) ? EMPTY : new SetHash(lanes);
   }
 
   @Override

@@ -98,7 +98,7 @@ final class Metrics {
         "Nodes with entries",
         state,
         ReplicaState::contributingNodes);
-    gauge("parley.origins", "Origins that are known", state, s -> s.origins().size());
+    gauge("parley.origins", "Origins that are known", state, s -> s.states().size());
     count("parley.gossip.rounds", "Rounds", gossip, GossipStatistics::rounds);
     count(
         "parley.gossip.syncs",

@@ -1,8 +1,8 @@
 package io.parley.persistence;
 
 import io.parley.crdt.Origin;
+import io.parley.crdt.OriginMap;
 import io.parley.merkle.SetHash;
-import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -12,22 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param current the origin under which the database was last written; null if not known
  * @param hashes the set hash of some origins
  */
-record CommittedState(@Nullable Origin current, Map<Origin, SetHash> hashes) {
-  static final CommittedState UNKNOWN = new CommittedState(null, Map.of());
+record CommittedState(@Nullable Origin current, OriginMap<SetHash> hashes) {
+  static final CommittedState UNKNOWN = new CommittedState(null, OriginMap.of(Map.of()));
 
   boolean has(Origin origin, SetHash hash) {
     return hash.equals(hashes.get(origin));
   }
 
   CommittedState with(Origin newCurrent, Map<Origin, SetHash> newHashes) {
-    boolean same =
-        newCurrent.equals(current)
-            && newHashes.entrySet().stream().allMatch(e -> has(e.getKey(), e.getValue()));
-    if (same) {
-      return this;
-    }
-    Map<Origin, SetHash> all = new HashMap<>(hashes);
-    all.putAll(newHashes);
-    return new CommittedState(newCurrent, all);
+    return new CommittedState(newCurrent, hashes.withAll(newHashes));
   }
 }

@@ -47,6 +47,7 @@ public final class JpaStore implements Store {
   private final Origins origins;
   private final Commits commits;
   private final IdempotentAnswers answers;
+  private final CellBounds bounds = new CellBounds();
 
   /**
    * Uses the persistence unit {@code parley}, whose schema is {@link Migration}'s.
@@ -110,6 +111,7 @@ public final class JpaStore implements Store {
       states.add(row.state());
       origins.add(row.origin(), row.originNo);
     }
+    bounds.load(em);
     var current = Optional.ofNullable(em.find(SettingRow.class, SettingRow.CURRENT_ORIGIN));
     List<CheckpointCell> checkpoints =
         em
@@ -168,9 +170,19 @@ public final class JpaStore implements Store {
 
   @Override
   public List<Cell> cells(Origin origin, long after, long upTo, int max, long bytes) {
-    return reads.read(
-        "cells",
-        em -> reader(em, origin, after).map(r -> r.cells(upTo, max, bytes)).orElse(List.of()));
+    List<Cell> cells =
+        reads.read(
+            "cells",
+            em -> reader(em, origin, after).map(r -> r.cells(upTo, max, bytes)).orElse(List.of()));
+    if (cells.isEmpty()) {
+      bounds.emptied(origin, after, upTo);
+    }
+    return cells;
+  }
+
+  @Override
+  public long earliest(Origin origin, long after) {
+    return bounds.earliest(origin, after);
   }
 
   @Override
@@ -212,6 +224,8 @@ public final class JpaStore implements Store {
    */
   public void write(
       Changes changes, List<IdempotentAnswer> answers, CheckpointChanges checkpoints) {
+    bounds.include(changes.entries());
+    bounds.include(changes.put());
     commits.write(new Commit(changes, answers, checkpoints));
   }
 
@@ -231,6 +245,7 @@ public final class JpaStore implements Store {
 
   @Override
   public void restamp(Restamping restamping) {
+    bounds.forgetTimestamps(restamping.state().origin());
     commits.run(em -> new TimestampWriter(em, origins).write(restamping));
   }
 

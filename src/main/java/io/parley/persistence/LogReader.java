@@ -22,11 +22,13 @@ public final class LogReader {
   /** Entries in one statement that loads payloads. */
   private static final int CHUNK = 64;
 
+  private final JpaStore store;
   private final Reads reads;
   private final Origins origins;
 
   /** Uses the database of {@code store}. */
   public LogReader(JpaStore store) {
+    this.store = store;
     this.reads = store.reads();
     this.origins = store.origins();
   }
@@ -79,7 +81,7 @@ public final class LogReader {
         "the log",
         em -> {
           LogScan scan = new LogScan(em, origins, state, max, bytes);
-          scan.all(after.orElse(null));
+          scan.all(after.orElse(null), origin -> store.earliest(origin, 0));
           return new LogPage(load(em, scan.chosen()), scan.more());
         });
   }

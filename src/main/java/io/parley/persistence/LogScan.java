@@ -1,7 +1,6 @@
 package io.parley.persistence;
 
 import io.parley.crdt.Origin;
-import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayDeque;
@@ -9,7 +8,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,10 @@ final class LogScan {
       this.number = number;
       this.end = state.of(origin).log().size();
       this.next = from;
+    }
+
+    LogPosition position() {
+      return read.element().at();
     }
 
     boolean hasNext() {
@@ -95,35 +100,51 @@ final class LogScan {
 
   /**
    * @param after exclusive; null: from the beginning
+   * @param earliest a lower bound on the timestamps of an origin
    */
-  void all(@Nullable LogPosition after) {
-    PriorityQueue<Log> logs =
-        new PriorityQueue<>(Comparator.comparing((Log log) -> log.read.element().at()));
-    for (OriginState of : state.origins().values()) {
-      long size = of.log().size();
-      if (size > 0 && (after == null || of.timestamp() >= after.timestamp())) {
-        int number = origins.number(em, of.origin()).orElseThrow();
-        long from =
-            after == null ? 0 : new LogSearch(em, number).fromTimestamp(after.timestamp(), size);
-        Log log = new Log(of.origin(), number, from);
-        // At one timestamp there is one entry of each origin at most.
-        if (after != null && log.hasNext() && log.read.element().at().compareTo(after) <= 0) {
-          log.read.remove();
+  void all(@Nullable LogPosition after, ToLongFunction<Origin> earliest) {
+    PriorityQueue<Map.Entry<Origin, Long>> unopened =
+        new PriorityQueue<>(Map.Entry.comparingByValue());
+    state
+        .states()
+        .forEach(
+            (origin, of) -> {
+              if (of.log().size() > 0 && (after == null || of.timestamp() >= after.timestamp())) {
+                unopened.add(Map.entry(origin, earliest.applyAsLong(origin)));
+              }
+            });
+    PriorityQueue<Log> logs = new PriorityQueue<>(Comparator.comparing(Log::position));
+    while (!logs.isEmpty() || !unopened.isEmpty()) {
+      Log log;
+      if (!unopened.isEmpty()
+          && (logs.isEmpty()
+              || unopened.element().getValue() <= logs.element().position().timestamp())) {
+        log = open(unopened.remove().getKey(), after);
+      } else {
+        log = logs.remove();
+        if (!take(log.read.remove())) {
+          return;
         }
-        if (log.hasNext()) {
-          logs.add(log);
-        }
-      }
-    }
-    while (!logs.isEmpty()) {
-      Log log = logs.remove();
-      if (!take(log.read.remove())) {
-        return;
       }
       if (log.hasNext()) {
         logs.add(log);
       }
     }
+  }
+
+  private Log open(Origin origin, @Nullable LogPosition after) {
+    int number = origins.number(em, origin).orElseThrow();
+    if (after == null) {
+      return new Log(origin, number, 0);
+    }
+    long size = state.of(origin).log().size();
+    Log log =
+        new Log(origin, number, new LogSearch(em, number).fromTimestamp(after.timestamp(), size));
+    // An origin has at most one entry with that timestamp.
+    if (log.hasNext() && log.position().compareTo(after) <= 0) {
+      log.read.remove();
+    }
+    return log;
   }
 
   /** False when the page is full, with the entry left out. */

@@ -1,91 +1,58 @@
 package io.parley.replica;
 
 import io.parley.crdt.Origin;
-import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
- * A digest for a replica with nearly the same state: a few origins in full, and one hash over all
- * others. Its size does not depend on how many origins there ever were.
+ * A digest for a replica with nearly the same state: the origins that changed recently, and one
+ * hash over all. Its size does not depend on how many origins there ever were.
  *
- * <p>It lists the origins whose version probably differs at the other replica. It also lists the
- * origins that wrote most recently, because the other replica may have more of them by now.
- *
- * @param listed at most {@link #MAX_LISTED} origins
- * @param others the state digest of all that is not listed
+ * @param hash the root. Before protocol version 6: a flat hash over the origins that are not listed
  */
-public record BriefDigest(Digest listed, Hash others) {
-  /** This many origins and the rest of a message fit in 2 KiB, even with the longest node ids. */
-  public static final int MAX_LISTED = 10;
-
-  /** Refuses nulls and more origins than {@link #MAX_LISTED}. */
+public record BriefDigest(Digest listed, Hash hash) {
+  /** Refuses nulls. */
   public BriefDigest {
-    Objects.requireNonNull(others, "others");
-    if (listed.origins().size() > MAX_LISTED) {
-      throw new IllegalArgumentException(
-          "listed origins: got " + listed.origins().size() + ", want at most " + MAX_LISTED);
-    }
+    Objects.requireNonNull(listed, "listed");
+    Objects.requireNonNull(hash, "hash");
   }
 
   /**
-   * Shortens a replica's digest. Empty if the result would not be shorter, or if the other replica
-   * could not expand it.
-   *
-   * @param known what the other replica is thought to have
+   * Shortens a digest. It lists what changed since an earlier one, or nothing if that is more than
+   * {@code max} origins.
    */
-  static Optional<BriefDigest> of(ReplicaState state, Digest digest, VersionVector known) {
-    List<Origin> differing = new ArrayList<>();
-    int shared = 0;
-    for (OriginState one : state.origins().values()) {
-      long there = known.get(one.origin());
-      if (there > 0) {
-        shared++;
-      }
-      if (there != one.version()) {
-        differing.add(one.origin());
-      }
+  public static BriefDigest of(Digest digest, Digest earlier, int max) {
+    List<Map.Entry<Origin, Digest.Summary>> changed =
+        digest.summaries().differences(earlier.summaries());
+    Map<Origin, Digest.Summary> listed = new HashMap<>();
+    if (changed.size() <= max) {
+      changed.forEach(one -> listed.put(one.getKey(), one.getValue()));
     }
-    if (digest.origins().size() <= MAX_LISTED
-        || differing.size() > MAX_LISTED
-        || shared < known.asMap().size()) {
-      return Optional.empty();
-    }
-    TreeMap<Origin, Digest.Summary> listed = new TreeMap<>();
-    TreeMap<Origin, Digest.Summary> others = new TreeMap<>(digest.origins());
-    Stream.concat(differing.stream(), latestWritten(state))
-        .distinct()
-        .limit(MAX_LISTED)
-        .forEach(origin -> listed.put(origin, others.remove(origin)));
-    return Optional.of(new BriefDigest(new Digest(listed), new Digest(others).stateDigest()));
+    return new BriefDigest(new Digest(listed), digest.root());
   }
 
-  private static Stream<Origin> latestWritten(ReplicaState state) {
-    return state.origins().values().stream()
-        .sorted(Comparator.comparingLong(OriginState::timestamp).reversed())
-        .map(OriginState::origin);
+  /** The digest that this one would stand for if all unlisted origins were as in {@code base}. */
+  public Digest over(Digest base) {
+    return new Digest(base.summaries().withAll(listed.origins()));
   }
 
-  /**
-   * Expands this to the full digest.
-   *
-   * @param here the digest of the replica that reads it
-   * @return empty if the unlisted origins differ here
-   */
-  public Optional<Digest> inFull(Digest here) {
-    TreeMap<Origin, Digest.Summary> all = new TreeMap<>(here.origins());
-    all.keySet().removeAll(listed.origins().keySet());
-    if (all.size() + listed.origins().size() > Limits.MAX_ORIGINS
-        || !new Digest(all).stateDigest().equals(others)) {
-      return Optional.empty();
-    }
-    all.putAll(listed.origins());
-    return Optional.of(new Digest(all));
+  /** The full digest; empty if the unlisted origins differ in {@code base}. */
+  public Optional<Digest> inFull(Digest base) {
+    return Optional.of(over(base))
+        .filter(all -> all.size() <= Limits.MAX_ORIGINS && all.root().equals(hash));
+  }
+
+  /** As {@link #inFull}, for what a node sent before protocol version 6. */
+  public Optional<Digest> inFullByFlatHash(Digest base) {
+    Map<Origin, Digest.Summary> others = new TreeMap<>(base.origins());
+    others.keySet().removeAll(listed.origins().keySet());
+    return Digest.flatHash(others.entrySet()).equals(hash)
+        ? Optional.of(over(base))
+        : Optional.empty();
   }
 }

@@ -2,6 +2,7 @@ package io.parley.replica;
 
 import io.parley.crdt.Origin;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -30,21 +31,24 @@ final class CellMerge<C extends Cell> {
     private final long upTo;
     private final ArrayDeque<C> chunk = new ArrayDeque<>();
     private long after;
-    private boolean drained;
+    private final long earliest;
 
-    Stream(Origin origin, long after, long upTo) {
+    Stream(Origin origin, long after, long upTo, long earliest) {
+      this.earliest = earliest;
       this.origin = origin;
       this.after = after;
       this.upTo = upTo;
     }
 
     boolean fill() {
-      if (chunk.isEmpty() && !drained) {
+      if (chunk.isEmpty() && after < upTo) {
         chunk.addAll(source.read(origin, after, upTo, chunkCells, chunkBytes));
-        drained = chunk.isEmpty();
-        if (!drained) {
+        if (!chunk.isEmpty()) {
           after = chunk.getLast().version();
         }
+      }
+      if (chunk.isEmpty()) {
+        drained.add(origin);
       }
       return !chunk.isEmpty();
     }
@@ -56,27 +60,50 @@ final class CellMerge<C extends Cell> {
   private final PriorityQueue<Stream> streams =
       new PriorityQueue<>((a, b) -> ORDER.compare(a.chunk.peekFirst(), b.chunk.peekFirst()));
 
+  private final PriorityQueue<Stream> unopened =
+      new PriorityQueue<>(Comparator.comparingLong(stream -> stream.earliest));
+  private final List<Origin> drained = new ArrayList<>();
+
   CellMerge(Source<C> source, int chunkCells, long chunkBytes) {
     this.source = source;
     this.chunkCells = chunkCells;
     this.chunkBytes = chunkBytes;
   }
 
-  /** Adds an origin's cells in ({@code after}, {@code upTo}]. */
-  void add(Origin origin, long after, long upTo) {
-    Stream stream = new Stream(origin, after, upTo);
-    if (after < upTo && stream.fill()) {
-      streams.add(stream);
+  /**
+   * Adds an origin's cells in ({@code after}, {@code upTo}]. They are read only when their time
+   * comes.
+   *
+   * @param earliest as {@link Store#earliest}
+   */
+  void add(Origin origin, long after, long upTo, long earliest) {
+    if (earliest == Long.MAX_VALUE) {
+      drained.add(origin);
+    } else {
+      unopened.add(new Stream(origin, after, upTo, earliest));
     }
+  }
+
+  /** The origins that are known to have no cell left. */
+  List<Origin> drained() {
+    return drained;
   }
 
   /** The next cell, without consuming it; null at the end. */
   @Nullable C peek() {
+    while (!unopened.isEmpty()
+        && (streams.isEmpty()
+            || unopened.element().earliest <= streams.element().chunk.getFirst().timestamp())) {
+      Stream next = unopened.remove();
+      if (next.fill()) {
+        streams.add(next);
+      }
+    }
     Stream first = streams.peek();
     return first == null ? null : first.chunk.peekFirst();
   }
 
-  /** Takes the next cell. */
+  /** Takes the cell that {@link #peek} returned. */
   C take() {
     Stream first = streams.remove();
     C cell = first.chunk.removeFirst();

@@ -3,8 +3,9 @@ package io.parley.replica;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 
 /**
  * A consumer's next entries: each exactly once, in an order that respects causality, at whatever
@@ -34,14 +35,16 @@ public record Feed(List<Entry> entries, VersionVector next, boolean more) {
    */
   public static Feed read(
       Store store, ReplicaState state, VersionVector after, int max, long bytes) {
-    int origins = Math.max(1, state.origins().size());
+    Map<Origin, Long> ahead = state.version().above(after);
+    int origins = Math.max(1, ahead.size());
     CellMerge<Entry> merge =
         new CellMerge<>(
             store::entries, Math.min(max + 1, 256), Math.max(64 * 1024, bytes / origins));
-    TreeMap<Origin, Long> next = new TreeMap<>(after.asMap());
-    for (OriginState origin : state.origins().values()) {
-      merge.add(origin.origin(), after.get(origin.origin()), origin.version());
-    }
+    Map<Origin, Long> next = new HashMap<>();
+    ahead.forEach(
+        (origin, version) ->
+            merge.add(
+                origin, after.get(origin), version, store.earliest(origin, after.get(origin))));
     List<Entry> entries = new ArrayList<>();
     long weight = 0;
     while (merge.peek() != null && entries.size() < max && weight < bytes) {
@@ -50,10 +53,10 @@ public record Feed(List<Entry> entries, VersionVector next, boolean more) {
       weight += entry.weight();
       next.put(entry.origin(), entry.version());
     }
-    boolean more = merge.peek() != null;
-    if (!more) {
-      state.origins().values().forEach(o -> next.merge(o.origin(), o.version(), Math::max));
+    if (merge.peek() == null) {
+      return new Feed(entries, after.merge(state.version()), false);
     }
-    return new Feed(entries, VersionVector.of(next), more);
+    merge.drained().forEach(origin -> next.put(origin, state.version(origin)));
+    return new Feed(entries, after.merge(VersionVector.of(next)), true);
   }
 }

@@ -1,5 +1,8 @@
 package io.parley.replica;
 
+import java.util.Optional;
+import java.util.function.IntFunction;
+
 /**
  * Bounds that every node shares, so that no node has to refuse what another accepted. A character
  * is a code point of Unicode.
@@ -26,11 +29,16 @@ public final class Limits {
    */
   public static final int MAX_VALUE_BYTES = 768 * 1024;
 
+  /** The most origins of a replica. Each lost database adds one. */
+  public static final int MAX_ORIGINS = 65_536;
+
   /**
-   * The most origins in one digest. Each lost database adds one. This many still fit the lowest
-   * message size limit.
+   * The most origins in one list of a message. This many still fit the lowest message size limit.
    */
-  public static final int MAX_ORIGINS = 2048;
+  public static final int MAX_MESSAGE_ORIGINS = 2048;
+
+  /** The protocol version from which no message has to list all origins. */
+  public static final int BUCKETS_SINCE = 6;
 
   /**
    * The lowest {@code gossip.max-message}. It fits the largest cell with the largest version
@@ -63,4 +71,17 @@ public final class Limits {
   public static final long MAX_STATE_BYTES = 1L << 30;
 
   private Limits() {}
+
+  /**
+   * The bound on origins that applies now. Older nodes need every origin in one message, so the
+   * cluster does not outgrow that while one is left.
+   *
+   * @param held the number of origins here
+   * @param without finds a node that does not speak a protocol version
+   */
+  public static int maxOrigins(int held, IntFunction<Optional<String>> without) {
+    return held <= MAX_MESSAGE_ORIGINS && without.apply(BUCKETS_SINCE).isPresent()
+        ? MAX_MESSAGE_ORIGINS
+        : MAX_ORIGINS;
+  }
 }

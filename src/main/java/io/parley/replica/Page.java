@@ -17,7 +17,7 @@ import java.util.TreeMap;
 public record Page(List<Delta> deltas, boolean more) {
 
   /** Cells of one origin that are read ahead at once. */
-  private static final int CHUNK_CELLS = 128;
+  private static final int CHUNK_CELLS = 512;
 
   /** Copies the list. */
   public Page {
@@ -35,9 +35,9 @@ public record Page(List<Delta> deltas, boolean more) {
   public static Page read(
       Store store, ReplicaState state, VersionVector have, Set<Origin> without, long bytes) {
     List<OriginState> ahead = new ArrayList<>();
-    for (OriginState origin : state.origins().values()) {
-      if (origin.version() > have.get(origin.origin()) && !without.contains(origin.origin())) {
-        ahead.add(origin);
+    for (Origin origin : state.version().above(have).keySet()) {
+      if (!without.contains(origin)) {
+        ahead.add(state.of(origin));
       }
     }
     if (ahead.isEmpty()) {
@@ -46,7 +46,8 @@ public record Page(List<Delta> deltas, boolean more) {
     CellMerge<Cell> merge =
         new CellMerge<>(store::cells, CHUNK_CELLS, Math.max(64 * 1024, bytes / ahead.size()));
     for (OriginState origin : ahead) {
-      merge.add(origin.origin(), have.get(origin.origin()), origin.version());
+      long after = have.get(origin.origin());
+      merge.add(origin.origin(), after, origin.version(), store.earliest(origin.origin(), after));
     }
     Map<Origin, List<Cell>> taken = new TreeMap<>();
     long weight = 0;
@@ -54,16 +55,24 @@ public record Page(List<Delta> deltas, boolean more) {
     for (Cell next = merge.peek(); next != null; next = merge.peek()) {
       long added =
           (long) next.weight() + (taken.containsKey(next.origin()) ? 0 : Delta.OVERHEAD_BYTES);
-      if (cells > 0 && (weight + added > bytes || cells >= Limits.MAX_PAGE_CELLS)) {
+      if (cells > 0
+          && (weight + added > bytes
+              || cells >= Limits.MAX_PAGE_CELLS
+              || taken.size() >= Limits.MAX_MESSAGE_ORIGINS)) {
         return new Page(deltas(ahead, have, taken, false), true);
       }
       taken.computeIfAbsent(next.origin(), o -> new ArrayList<>()).add(merge.take());
       weight += added;
       cells++;
     }
+    if (taken.isEmpty()) {
+      // All missing cells were replaced, so the origins can advance in any order.
+      int count = Math.min(ahead.size(), Limits.MAX_MESSAGE_ORIGINS);
+      return new Page(deltas(ahead.subList(0, count), have, taken, true), count < ahead.size());
+    }
     boolean fits =
         weight + (long) Delta.OVERHEAD_BYTES * (ahead.size() - taken.size()) <= bytes
-            || taken.isEmpty();
+            && ahead.size() <= Limits.MAX_MESSAGE_ORIGINS;
     return new Page(deltas(ahead, have, taken, fits), !fits);
   }
 

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
 
 /** Finds how much of a page a batch may take; changes nothing. */
@@ -18,13 +20,16 @@ final class PageCheck {
   private final WriteSet writeSet;
   private final Origin current;
   private final long latest;
+  private final IntFunction<Optional<String>> without;
 
   /**
    * @param writeSet the state to check against
    * @param current the origin of this node's own writes
    * @param latest the greatest timestamp that is accepted (I5)
+   * @param without as for {@link Limits#maxOrigins}
    */
-  PageCheck(WriteSet writeSet, Origin current, long latest) {
+  PageCheck(WriteSet writeSet, Origin current, long latest, IntFunction<Optional<String>> without) {
+    this.without = without;
     this.writeSet = writeSet;
     this.current = current;
     this.latest = latest;
@@ -137,20 +142,23 @@ final class PageCheck {
   }
 
   private void checkOrigins(List<DeltaCheck.Accepted> accepted) throws RefusedException {
-    Set<Origin> all = new TreeSet<>(writeSet.origins().keySet());
+    List<Origin> added =
+        accepted.stream()
+            .map(one -> one.state().origin())
+            .filter(origin -> version(origin) == 0 && !origin.equals(current))
+            .toList();
+    if (added.isEmpty()) {
+      return;
+    }
+    int held = writeSet.origins().size();
+    int max = Limits.maxOrigins(held, without);
     // This node must find room for its own writes, whatever others send first.
-    all.add(current);
-    for (DeltaCheck.Accepted one : accepted) {
-      if (all.add(one.state().origin()) && all.size() > Limits.MAX_ORIGINS) {
-        throw new RefusedException(
-            Refusal.TOO_MANY_ORIGINS,
-            one.state().origin(),
-            "origins: got "
-                + one.state().origin()
-                + " beside "
-                + Limits.MAX_ORIGINS
-                + ", want no more");
-      }
+    if (held + (version(current) == 0 ? 1 : 0) + added.size() > max) {
+      Origin last = added.get(added.size() - 1);
+      throw new RefusedException(
+          Refusal.TOO_MANY_ORIGINS,
+          last,
+          "origins: got " + last + " beside " + max + ", want no more");
     }
   }
 }

@@ -2,15 +2,12 @@ package io.parley.replica;
 
 import io.parley.crdt.HybridClock;
 import io.parley.crdt.Origin;
-import io.parley.crdt.VersionVector;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A node's replica: the committed state in memory, and the hybrid clock. Writes are staged in a
@@ -24,7 +21,6 @@ public final class Replica {
   private HybridClock clock;
   private final long maxAhead;
   private ReplicaState state;
-  private @Nullable Digest digest;
 
   private Replica(Store store, ReplicaState state, Duration maxAhead, RandomGenerator random) {
     this.store = store;
@@ -55,18 +51,16 @@ public final class Replica {
 
   /** Whether at least half of all versions are left. They must last until the next start. */
   private static boolean hasRoom(Origin origin, Store.Contents contents) {
-    return contents.origins().stream()
-        .noneMatch(o -> o.origin().equals(origin) && o.version() > Limits.MAX_VERSION / 2);
+    OriginState state = contents.states().get(origin);
+    return state == null || state.version() <= Limits.MAX_VERSION / 2;
   }
 
   private static ReplicaState restored(Origin current, Store.Contents contents) {
-    TreeMap<Origin, OriginState> origins = new TreeMap<>();
-    contents.origins().forEach(o -> origins.put(o.origin(), o));
-    return new ReplicaState(current, origins, CheckpointCells.of(contents.checkpoints()));
+    return new ReplicaState(current, contents.states(), CheckpointCells.of(contents.checkpoints()));
   }
 
   private static long latest(ReplicaState state) {
-    return state.origins().values().stream().mapToLong(OriginState::timestamp).max().orElse(0);
+    return state.latestWritten().stream().mapToLong(OriginState::timestamp).max().orElse(0);
   }
 
   /**
@@ -82,7 +76,7 @@ public final class Replica {
             .filter(o -> o.node().equals(state.current().node()))
             .orElse(state.current());
     state = restored(current, contents);
-    digest = null;
+
     clock = new HybridClock(latest(state));
   }
 
@@ -93,20 +87,7 @@ public final class Replica {
 
   /** The committed state's digest. */
   public Digest digest() {
-    if (digest == null) {
-      digest = state.digest();
-    }
-    return digest;
-  }
-
-  /**
-   * The committed state's brief digest.
-   *
-   * @param known what the receiving replica is thought to have
-   * @return empty if only the whole digest would do
-   */
-  public Optional<BriefDigest> brief(VersionVector known) {
-    return BriefDigest.of(state, digest(), known);
+    return state.digest();
   }
 
   /** The store that holds the cells. */
@@ -140,7 +121,7 @@ public final class Replica {
   public Restamping restamping(long nowMicros, long latest) {
     OriginState own = state.of(state.current());
     long seen =
-        state.origins().values().stream()
+        state.latestWritten().stream()
             .filter(one -> !one.origin().equals(own.origin()))
             .mapToLong(OriginState::timestamp)
             .max()
@@ -151,6 +132,5 @@ public final class Replica {
   /** Makes a batch visible, after the store has committed its changes. */
   public void install(WriteBatch batch) {
     state = Objects.requireNonNull(batch.result());
-    digest = null;
   }
 }

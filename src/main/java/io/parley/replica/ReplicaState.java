@@ -1,83 +1,116 @@
 package io.parley.replica;
 
+import io.parley.crdt.Bucket;
 import io.parley.crdt.Origin;
+import io.parley.crdt.OriginMap;
+import io.parley.crdt.OriginMap.Fold;
 import io.parley.crdt.VersionVector;
-import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * All of a replica that is in memory, as of one commit. Immutable; any thread may read it.
  *
  * @param current the origin under which this node writes; it may have written nothing yet
- * @param origins each origin with a version above 0
+ * @param states of each origin with a version above 0
  * @param checkpoints the cells of all checkpoints
  */
 public record ReplicaState(
-    Origin current, SortedMap<Origin, OriginState> origins, CheckpointCells checkpoints) {
+    Origin current, OriginMap<OriginState> states, CheckpointCells checkpoints) {
+  /** The most origins that {@link #latestWritten} returns. */
+  public static final int MAX_LATEST = 100;
+
+  private static final Function<OriginState, Long> VERSION = OriginState::version;
+  private static final Function<OriginState, Digest.Summary> SUMMARY =
+      state -> new Digest.Summary(state.version(), state.head(), state.cells().digest());
+  private static final Fold<OriginState, Usage> USAGE =
+      Fold.of(Usage.NONE, OriginState::usage, Usage::plus);
+  private static final Fold<OriginState, Long> ENTRIES =
+      Fold.of(0L, state -> state.log().size(), Long::sum);
+  private static final Fold<OriginState, List<OriginState>> LATEST =
+      new Fold<>(
+          entries -> latest(entries.stream().map(Map.Entry::getValue)),
+          lists -> latest(lists.stream().flatMap(List::stream)));
 
   /** A state without checkpoints. */
-  public ReplicaState(Origin current, SortedMap<Origin, OriginState> origins) {
-    this(current, origins, CheckpointCells.EMPTY);
+  public ReplicaState(Origin current, Map<Origin, OriginState> origins) {
+    this(current, OriginMap.of(origins), CheckpointCells.EMPTY);
   }
 
-  /** Copies the map. */
+  /** Refuses nulls. */
   public ReplicaState {
     Objects.requireNonNull(current, "current");
+    Objects.requireNonNull(states, "states");
     Objects.requireNonNull(checkpoints, "checkpoints");
-    origins = Collections.unmodifiableSortedMap(new TreeMap<>(origins));
+  }
+
+  /** A sorted copy of all states. Unlike most methods here, it takes time for every origin. */
+  public SortedMap<Origin, OriginState> origins() {
+    return states.sorted(Bucket.ALL);
   }
 
   /** The state of an origin; an empty one if nothing of it is here. */
   public OriginState of(Origin origin) {
-    OriginState state = origins.get(origin);
+    OriginState state = states.get(origin);
     return state == null ? OriginState.empty(origin) : state;
   }
 
   /** The version vector of this state. */
   public VersionVector version() {
-    VersionVector.Builder versions = VersionVector.EMPTY.toBuilder();
-    origins.forEach((origin, state) -> versions.set(origin, state.version()));
-    return versions.build();
+    return VersionVector.of(states.map(VERSION));
   }
 
   /** The version of an origin; 0 if nothing of it is here. */
   public long version(Origin origin) {
-    OriginState state = origins.get(origin);
+    OriginState state = states.get(origin);
     return state == null ? 0 : state.version();
   }
 
-  /** The digest that peers compare with theirs; costs a few hashes per origin. */
+  /** The origins that wrote last, the latest first. */
+  public List<OriginState> latestWritten() {
+    return states.fold(Bucket.ALL, LATEST);
+  }
+
+  private static List<OriginState> latest(Stream<OriginState> states) {
+    return states
+        .sorted(Comparator.comparingLong(OriginState::timestamp).reversed())
+        .limit(MAX_LATEST)
+        .toList();
+  }
+
+  /** The digest that peers compare with theirs. */
   public Digest digest() {
-    TreeMap<Origin, Digest.Summary> summaries = new TreeMap<>();
-    for (Map.Entry<Origin, OriginState> one : origins.entrySet()) {
-      OriginState state = one.getValue();
-      summaries.put(
-          one.getKey(), new Digest.Summary(state.version(), state.head(), state.cells().digest()));
-    }
-    return new Digest(summaries);
+    return new Digest(states.map(SUMMARY));
   }
 
   /** The space that all cells take. */
   public Usage usage() {
-    return origins.values().stream().map(OriginState::usage).reduce(Usage.NONE, Usage::plus);
+    return states.fold(Bucket.ALL, USAGE);
   }
 
   /** The number of entries of all logs. */
   public long entries() {
-    return origins.values().stream().mapToLong(s -> s.log().size()).sum();
+    return states.fold(Bucket.ALL, ENTRIES);
   }
 
   /**
    * The number of distinct nodes that have written at least one entry, whatever their incarnations.
    */
   public long contributingNodes() {
-    return origins.values().stream()
-        .filter(s -> s.log().size() > 0)
-        .map(s -> s.origin().node())
-        .distinct()
-        .count();
+    Set<String> nodes = new HashSet<>();
+    states.forEach(
+        (origin, state) -> {
+          if (state.log().size() > 0) {
+            nodes.add(origin.node());
+          }
+        });
+    return nodes.size();
   }
 }

@@ -1,8 +1,11 @@
 package io.parley.replica;
 
+import io.parley.crdt.Bucket;
 import io.parley.crdt.Origin;
+import io.parley.crdt.OriginMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Port: where a node's cells are kept. Reads see committed data only and may be called by several
@@ -17,11 +20,25 @@ public interface Store {
    * @param checkpoints all cells of checkpoints
    */
   record Contents(
-      Optional<Origin> current, List<OriginState> origins, List<CheckpointCell> checkpoints) {
-    /** Copies the lists. */
+      Optional<Origin> current, OriginMap<OriginState> states, List<CheckpointCell> checkpoints) {
+    /** Copies the list. */
     public Contents {
-      origins = List.copyOf(origins);
       checkpoints = List.copyOf(checkpoints);
+    }
+
+    /** Takes the origins' states in any order. */
+    public Contents(
+        Optional<Origin> current, List<OriginState> origins, List<CheckpointCell> checkpoints) {
+      this(
+          current,
+          OriginMap.of(
+              origins.stream().collect(Collectors.toMap(OriginState::origin, state -> state))),
+          checkpoints);
+    }
+
+    /** The states, sorted by origin. */
+    public List<OriginState> origins() {
+      return List.copyOf(states.sorted(Bucket.ALL).values());
     }
   }
 
@@ -43,12 +60,20 @@ public interface Store {
    * An origin's cells of all kinds in version order, from the lowest.
    *
    * @param after exclusive
-   * @param upTo inclusive
+   * @param upTo inclusive; while the writer runs, at most a committed version
    * @param max the maximum number of cells
    * @param bytes stops after the first cell with which their weights reach this sum; so one cell at
    *     least, if any
    */
   List<Cell> cells(Origin origin, long after, long upTo, int max, long bytes);
+
+  /**
+   * A lower bound on the timestamps of an origin's cells after a version; {@code Long.MAX_VALUE} if
+   * there are none. It must cost no query. Readers use it to skip origins whose turn has not come.
+   */
+  default long earliest(Origin origin, long after) {
+    return 0;
+  }
 
   /** As {@link #cells}, but only entries. */
   List<Entry> entries(Origin origin, long after, long upTo, int max, long bytes);

@@ -9,7 +9,6 @@ import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -302,10 +301,7 @@ public final class WriteBatch {
 
   /** A counter, including staged writes. */
   public PnCounter counter(String name) {
-    return Counters.of(
-        name,
-        writeSet.named(CounterCell.KIND, name),
-        new ReplicaState(current, writeSet.origins()));
+    return Counters.of(name, writeSet.named(CounterCell.KIND, name), result());
   }
 
   /**
@@ -333,7 +329,8 @@ public final class WriteBatch {
   public Applied apply(List<Delta> deltas, Set<Origin> forked, ToLongFunction<Origin> max)
       throws RefusedException {
     long latest = now > Long.MAX_VALUE - maxAhead ? Long.MAX_VALUE : now + maxAhead;
-    PageCheck.Taken taken = new PageCheck(writeSet, current, latest).check(deltas, forked, max);
+    PageCheck.Taken taken =
+        new PageCheck(writeSet, current, latest, without).check(deltas, forked, max);
     taken.accepted().forEach(this::apply);
     return taken.applied();
   }
@@ -384,7 +381,12 @@ public final class WriteBatch {
 
   /** The versions of other origins that this batch's local writes may depend on. */
   public VersionVector seen() {
-    Map<Origin, Long> seen = new HashMap<>(result().version().asMap());
+    return seenAbove(VersionVector.EMPTY);
+  }
+
+  /** The part of {@link #seen} that is above an earlier vector. */
+  public VersionVector seenAbove(VersionVector earlier) {
+    Map<Origin, Long> seen = result().version().above(earlier);
     seen.remove(current);
     return VersionVector.of(seen);
   }

@@ -1,12 +1,12 @@
 package io.parley.replica;
 
 import io.parley.crdt.Origin;
+import io.parley.crdt.OriginMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -57,10 +57,8 @@ final class WriteSet {
   }
 
   /** The states of all origins, committed or staged. */
-  SortedMap<Origin, OriginState> origins() {
-    TreeMap<Origin, OriginState> all = new TreeMap<>(base.origins());
-    all.putAll(origins);
-    return all;
+  OriginMap<OriginState> origins() {
+    return base.states().withAll(origins);
   }
 
   /** As {@link Store#named(CellKind, String)}. */

@@ -45,11 +45,10 @@ class VersionVectorTest {
   }
 
   @Test
-  void aBuilderIsUsedUpByBuilding() {
-    VersionVector.Builder builder = VersionVector.EMPTY.toBuilder().set(A, 1);
-    VersionVector built = builder.build();
-    assertThrows(RuntimeException.class, () -> builder.set(A, 2));
-    assertEquals(1, built.get(A));
+  void aChangeLeavesTheOriginalAsItWas() {
+    VersionVector first = VersionVector.EMPTY.with(A, 1);
+    assertEquals(2, first.with(A, 2).get(A));
+    assertEquals(1, first.get(A));
   }
 
   @Test

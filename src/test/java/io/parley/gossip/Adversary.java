@@ -68,7 +68,7 @@ final class Adversary {
   private static Message renamed(Message message, SimulatedNode by) {
     Origin sender = by.state().current();
     if (message instanceof PageMessage page) {
-      return new PageMessage(sender, page.have(), page.deltas(), page.more());
+      return new PageMessage(sender, page.have(), page.basis(), page.deltas(), page.more());
     } else if (message instanceof PushMessage push) {
       return new PushMessage(sender, push.delta(), push.seen());
     } else if (message instanceof DigestMessage digest) {

@@ -2,7 +2,9 @@ package io.parley.gossip;
 
 import io.parley.checkpoint.Checkpoint;
 import io.parley.checkpoint.NodeHeader;
+import io.parley.crdt.Bucket;
 import io.parley.crdt.Origin;
+import io.parley.crdt.OriginMap;
 import io.parley.merkle.Hash;
 import io.parley.replica.BriefDigest;
 import io.parley.replica.CanonicalBytes;
@@ -37,10 +39,12 @@ public final class Breakages {
 
   /** A restart forgets how far the node's own origin was. */
   public static final class OwnOriginForgotten {
-    public static List<OriginState> origins(
+    public static OriginMap<OriginState> states(
         @FieldValue("current") Optional<Origin> current,
-        @FieldValue("origins") List<OriginState> origins) {
-      return origins.stream().filter(one -> !current.equals(Optional.of(one.origin()))).toList();
+        @FieldValue("states") OriginMap<OriginState> states) {
+      TreeMap<Origin, OriginState> others = new TreeMap<>(states.sorted(Bucket.ALL));
+      current.ifPresent(others::remove);
+      return OriginMap.of(others);
     }
   }
 
@@ -48,9 +52,7 @@ public final class Breakages {
   public static final class CheckpointsForgotten {
     public static ReplicaState restored(
         @Argument(0) Origin current, @Argument(1) Store.Contents contents) {
-      TreeMap<Origin, OriginState> origins = new TreeMap<>();
-      contents.origins().forEach(one -> origins.put(one.origin(), one));
-      return new ReplicaState(current, origins, CheckpointCells.EMPTY);
+      return new ReplicaState(current, contents.states(), CheckpointCells.EMPTY);
     }
   }
 

@@ -38,7 +38,7 @@ class GossipSimulationTest {
                   CheckpointChecker.REACHED,
                   Adversary.ACTS,
                   TakenOverNode.ACTS,
-                  List.of("BriefMessage", "upgrades"))
+                  List.of("BriefMessage", "BucketAnswer", "upgrades"))
               .flatMap(List::stream)
               .toList()) {
         assertTrue(counted.containsKey(what), () -> "never seen: " + what + " in " + counted);

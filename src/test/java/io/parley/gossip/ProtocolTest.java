@@ -6,7 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
 import io.parley.local.MemoryStore;
+import io.parley.merkle.Hash;
+import io.parley.replica.BriefDigest;
+import io.parley.replica.Delta;
+import io.parley.replica.Digest;
+import io.parley.replica.Replicas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +111,7 @@ class ProtocolTest {
   }
 
   @Test
-  void whatDiffersAmongOriginsThatAreNotListedIsToldInFullInTheSameRound() {
+  void whatDiffersAmongOriginsThatAreNotListedIsFetchedInTheSameRound() {
     grow();
     MemoryStore older = c.store.copy();
     write(b, 20);
@@ -152,7 +158,7 @@ class ProtocolTest {
   @Test
   void i7AmongMembersThatItCannotAskANodeTakesNoWritesAndNamesThem() {
     Server late = new Server("n3", new MemoryStore(), 9);
-    late.versions = new ProtocolVersions(6, 7);
+    late.versions = new ProtocolVersions(7, 8);
     List<Server> all = new ArrayList<>(group);
     all.add(late);
     Server.connect(all);
@@ -171,5 +177,84 @@ class ProtocolTest {
     assertEquals(
         List.of(new Incompatible("n3", late.versions, ProtocolVersions.ALL)),
         a.gossip.status().incompatible());
+  }
+
+  @Test
+  void theBriefDigestOfAnOlderNodeIsUnderstoodOrAnsweredInFull() {
+    grow();
+    a.append();
+    Server.settle(group);
+    a.versions = ProtocolVersions.upTo(5);
+    Server.connect(group);
+    Digest all = a.replica.digest();
+
+    b.receive(older(all.root()));
+    assertEquals(all, b.take(DigestMessage.class).get(0).digest());
+    assertNotEquals(all.vector(), b.peer(a).known());
+
+    b.receive(older(all.stateDigest()));
+    assertEquals(List.of(), b.take());
+    assertEquals(all.vector(), b.peer(a).known());
+  }
+
+  private Message older(Hash hash) {
+    return new BriefMessage(
+        a.replica.state().current(),
+        1,
+        Replicas.NOW,
+        new BriefDigest(Digest.EMPTY, hash),
+        DigestMessage.Want.LOST,
+        DigestMessage.Answer.IF_BEHIND);
+  }
+
+  @Test
+  void i10APushNamesOnlyTheCausesThatAreNewSinceTheLastOne() {
+    grow();
+    b.append();
+    Server.settle(group);
+    a.append();
+    PushMessage cause = a.take(PushMessage.class).get(0);
+    b.receive(cause);
+    b.append();
+    PushMessage first = b.take(PushMessage.class).get(0);
+    b.append();
+    PushMessage second = b.take(PushMessage.class).get(0);
+    assertEquals(List.of(1, 0), List.of(first.seen().size(), second.seen().size()));
+
+    c.receive(second, first.followedBy(second, Long.MAX_VALUE).orElseThrow());
+    assertEquals(2, c.gossip.statistics().held());
+    c.receive(cause);
+    assertEquals(b.replica.digest(), c.replica.digest());
+  }
+
+  @Test
+  void i10APageForABriefDigestOfAnEarlierProcessIsNotApplied() {
+    grow();
+    b.append();
+    Delta delta = b.take(PushMessage.class).get(0).delta();
+    Message page =
+        new PageMessage(
+            delta.origin(), VersionVector.EMPTY, c.replica.digest().root(), List.of(delta), false);
+    Server wiped = new Server("n2", new MemoryStore(), 9);
+    Server.connect(List.of(b, wiped));
+
+    wiped.receive(page);
+    c.receive(page);
+
+    assertEquals(0, wiped.replica.state().entries());
+    assertEquals(b.replica.digest(), c.replica.digest());
+  }
+
+  @Test
+  void aPeerThatOffersAndNeverSendsCannotStarveANode() {
+    List<String> asked = new ArrayList<>();
+    for (int i = 0; i < 2; i++) {
+      c.elapsed += LossRecovery.LOST_MICROS;
+      c.receive(
+          PageMessage.offer(a.replica.state().current()),
+          PageMessage.offer(b.replica.state().current()));
+      c.take().forEach(sent -> asked.add(sent.to()));
+    }
+    assertEquals(List.of("n0", "n0", "n1"), asked);
   }
 }

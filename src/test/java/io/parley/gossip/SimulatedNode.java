@@ -61,6 +61,9 @@ final class SimulatedNode implements Transport {
   /** What this process was told that the others speak. */
   private final Map<String, ProtocolVersions> told = new HashMap<>();
 
+  /** What the senders of brief digests had. A fetch of buckets must not end with more. */
+  private final List<VersionVector> briefs = new ArrayList<>();
+
   private long skew;
 
   /** What is known the moment that the disk has a batch, before anything can be sent. */
@@ -284,13 +287,18 @@ final class SimulatedNode implements Transport {
   }
 
   private void receive(Envelope envelope, WriteBatch batch) {
+    if (envelope.message() instanceof BriefMessage) {
+      briefs.add(envelope.vector());
+    }
     VersionVector before = known(envelope.from());
     gossip.receive(envelope.message(), batch);
     VersionVector known = known(envelope.from());
     Violation.unless(
         known.equals(before)
             || envelope.from().equals(TakenOverNode.ID)
-            || envelope.vector().covers(known),
+            || (envelope.message() instanceof BucketAnswer
+                ? briefs.stream().anyMatch(had -> had.covers(known))
+                : envelope.vector().covers(known)),
         "%s takes %s to have %s, it had %s",
         id,
         envelope.from(),

@@ -28,13 +28,13 @@ class SimulatorCanFailTest {
 
   @Test
   void aDeltaWithAGapThatIsAcceptedIsNoticed() throws Exception {
-    core.returns(Delta.class, "joins", true).returns(Incoming.class, "hasAll", true);
+    core.returns(Delta.class, "joins", true).returns(DeltaHandler.class, "hasAll", true);
     assertNoticed("I2|I3/I4|I10");
   }
 
   @Test
   void aVersionThatIsIssuedAgainAfterACrashIsNoticed() throws Exception {
-    core.replace(Store.Contents.class, "origins", Breakages.OwnOriginForgotten.class);
+    core.replace(Store.Contents.class, "states", Breakages.OwnOriginForgotten.class);
     assertNoticed("I1");
   }
 

@@ -8,6 +8,7 @@ import io.parley.merkle.Hash;
 import io.parley.replica.BriefDigest;
 import io.parley.replica.Delta;
 import io.parley.replica.Digest;
+import io.parley.replica.DigestPart;
 import io.parley.replica.Entry;
 import io.parley.replica.LogHead;
 import io.parley.replica.Stamp;
@@ -54,7 +55,8 @@ final class TakenOverNode {
       recorded.set(random.nextInt(RECORDED), envelope);
     }
     heard++;
-    if (envelope.message() instanceof DigestMessage digest && digest.answer() == Answer.ALWAYS) {
+    if ((envelope.message() instanceof DigestMessage digest && digest.answer() == Answer.ALWAYS)
+        || (envelope.message() instanceof BriefMessage brief && brief.answer() == Answer.ALWAYS)) {
       swap(any(recorded), envelope); // who starts waits for every member's answer
     } else if (heard % (2 * EVERY) == 0) {
       swap(any(recorded), any(recorded));
@@ -94,9 +96,13 @@ final class TakenOverNode {
       return new BriefMessage(
           SELF, exchange, brief.wall(), brief.digest(), brief.want(), brief.answer());
     } else if (said instanceof PageMessage page) {
-      return new PageMessage(SELF, page.have(), page.deltas(), page.more());
+      return new PageMessage(SELF, page.have(), page.basis(), page.deltas(), page.more());
     } else if (said instanceof PushMessage push) {
       return page(push, push.delta());
+    } else if (said instanceof BucketRequest request) {
+      return new BucketRequest(SELF, request.digest(), request.buckets());
+    } else if (said instanceof BucketAnswer answer) {
+      return new BucketAnswer(SELF, answer.parts());
     }
     return new ForkMessage(SELF, ((ForkMessage) said).fork());
   }
@@ -117,8 +123,14 @@ final class TakenOverNode {
       return new DigestMessage(
           SELF, digest.exchange(), wall(), bent(digest.digest()), want(), answer());
     } else if (said instanceof BriefMessage brief) {
-      BriefDigest bent = new BriefDigest(bent(brief.digest().listed()), brief.digest().others());
+      BriefDigest bent = new BriefDigest(bent(brief.digest().listed()), brief.digest().hash());
       return new BriefMessage(SELF, brief.exchange(), wall(), bent, want(), answer());
+    } else if (said instanceof BucketAnswer answer) {
+      return new BucketAnswer(
+          SELF,
+          answer.parts().stream()
+              .map(part -> new DigestPart(part.bucket(), part.children(), bent(part.origins())))
+              .toList());
     } else if (said instanceof PushMessage push
         && push.delta().head() != null
         && push.delta().cells().size() == 1

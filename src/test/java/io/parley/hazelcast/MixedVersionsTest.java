@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Members of several versions of the protocol. */
 class MixedVersionsTest {
-  private static final ProtocolVersions LATER = new ProtocolVersions(6, 7);
+  private static final ProtocolVersions LATER = new ProtocolVersions(7, 8);
 
   @Test
   void eachGetsWhatItCanReadAndWhoSharesNoVersionGetsNothing() {

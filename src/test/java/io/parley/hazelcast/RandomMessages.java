@@ -6,9 +6,12 @@ import io.parley.checkpoint.TransferMessage.ChunkAnswer;
 import io.parley.checkpoint.TransferMessage.ChunkRequest;
 import io.parley.checkpoint.TransferMessage.ListAnswer;
 import io.parley.checkpoint.TransferMessage.ListRequest;
+import io.parley.crdt.Bucket;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.BriefMessage;
+import io.parley.gossip.BucketAnswer;
+import io.parley.gossip.BucketRequest;
 import io.parley.gossip.DigestMessage;
 import io.parley.gossip.Fork;
 import io.parley.gossip.ForkMessage;
@@ -50,10 +53,19 @@ final class RandomMessages {
 
   Message next() {
     Origin sender = origin();
-    return switch (random.nextInt(5)) {
+    return switch (random.nextInt(7)) {
+      case 5 ->
+          new BucketRequest(
+              sender, hash(), List.of(Bucket.ALL, new Bucket(3, random.nextInt(4096))));
+      case 6 -> {
+        Digest digest = digest(random.nextInt(24));
+        yield new BucketAnswer(
+            sender,
+            List.of(digest.part(Bucket.ALL), digest.part(new Bucket(1, random.nextInt(16)))));
+      }
       case 0 -> digest(sender, random.nextInt(5));
       case 3 -> {
-        DigestMessage listed = digest(sender, random.nextInt(BriefDigest.MAX_LISTED + 1));
+        DigestMessage listed = digest(sender, random.nextInt(11));
         yield new BriefMessage(
             sender,
             listed.exchange(),
@@ -130,7 +142,11 @@ final class RandomMessages {
       pieces.put(origin, delta(origin, random.nextInt(cells + 1)));
     }
     return new PageMessage(
-        sender, vector(random.nextInt(4)), List.copyOf(pieces.values()), random.nextBoolean());
+        sender,
+        vector(random.nextInt(4)),
+        random.nextBoolean() ? null : hash(),
+        List.copyOf(pieces.values()),
+        random.nextBoolean());
   }
 
   Digest digest(int origins) {

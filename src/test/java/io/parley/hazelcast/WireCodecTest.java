@@ -13,10 +13,13 @@ import io.parley.checkpoint.TransferMessage.ChunkAnswer;
 import io.parley.checkpoint.TransferMessage.ChunkRequest;
 import io.parley.checkpoint.TransferMessage.ListAnswer;
 import io.parley.checkpoint.TransferMessage.ListRequest;
+import io.parley.crdt.Bucket;
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.BriefMessage;
+import io.parley.gossip.BucketAnswer;
+import io.parley.gossip.BucketRequest;
 import io.parley.gossip.DigestMessage;
 import io.parley.gossip.Message;
 import io.parley.gossip.PageMessage;
@@ -41,6 +44,7 @@ import io.parley.replica.BarrierCell;
 import io.parley.replica.BriefDigest;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Digest;
+import io.parley.replica.DigestPart;
 import io.parley.replica.Entry;
 import io.parley.replica.HeaderCell;
 import io.parley.replica.Limits;
@@ -91,7 +95,7 @@ class WireCodecTest {
     TreeMap<Origin, Digest.Summary> summaries = new TreeMap<>();
     Map<Origin, Long> versions = new HashMap<>();
     List<io.parley.replica.Delta> deltas = new ArrayList<>();
-    for (int i = 1; i <= Limits.MAX_ORIGINS; i++) {
+    for (int i = 1; i <= Limits.MAX_MESSAGE_ORIGINS; i++) {
       summaries.put(longest(i), new Digest.Summary(Long.MAX_VALUE, head(), RANDOM.hash()));
       versions.put(longest(i), Long.MAX_VALUE);
       deltas.add(
@@ -107,6 +111,7 @@ class WireCodecTest {
             DigestMessage.Want.LOST,
             DigestMessage.Answer.ALWAYS),
         new PageMessage(SENDER, VersionVector.of(versions), deltas, true),
+        greatestBuckets(new Digest(summaries)),
         new PageMessage(
             SENDER,
             VersionVector.of(versions),
@@ -204,7 +209,7 @@ class WireCodecTest {
             "😀".repeat(Limits.MAX_MEDIA_TYPE_CHARS),
             new byte[Limits.MAX_VALUE_BYTES]);
     Map<Origin, Long> versions = new HashMap<>();
-    for (int i = 1; i <= Limits.MAX_ORIGINS; i++) {
+    for (int i = 1; i <= Limits.MAX_MESSAGE_ORIGINS; i++) {
       versions.put(longest(i), Long.MAX_VALUE);
     }
     Message page =
@@ -310,9 +315,9 @@ class WireCodecTest {
   }
 
   @Test
-  void aDigestInBriefIsShorterThan2KiBWhateverItStandsFor() {
+  void aDigestThatListsTenOriginsIsShorterThan2KiB() {
     TreeMap<Origin, Digest.Summary> listed = new TreeMap<>();
-    for (int i = 1; i <= BriefDigest.MAX_LISTED; i++) {
+    for (int i = 1; i <= 10; i++) {
       listed.put(longest(i), new Digest.Summary(Long.MAX_VALUE, head(), RANDOM.hash()));
     }
     int length = codec.encode(brief(new Digest(listed))).length;
@@ -591,5 +596,13 @@ class WireCodecTest {
 
   private static void assertRefused(Reason reason, Decode decode) {
     assertEquals(reason, assertThrows(MalformedMessageException.class, decode::run).reason());
+  }
+
+  private static Message greatestBuckets(Digest digest) {
+    List<DigestPart> parts =
+        new ArrayList<>(
+            Collections.nCopies(BucketRequest.MAX_BUCKETS - 1, digest.part(Bucket.ALL)));
+    parts.add(new DigestPart(new Bucket(3, 4095), List.of(), digest));
+    return new BucketAnswer(SENDER, parts);
   }
 }

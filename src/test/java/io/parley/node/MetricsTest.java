@@ -8,6 +8,7 @@ import io.parley.gossip.ClockStatus;
 import io.parley.gossip.GossipStatistics;
 import io.parley.gossip.GossipStatus;
 import io.parley.hazelcast.TransportStatistics;
+import io.parley.replica.Limits;
 import io.parley.replica.ReplicaState;
 import java.lang.ref.WeakReference;
 import java.util.List;
@@ -45,7 +46,8 @@ class MetricsTest {
                 List.of(),
                 Map.of(),
                 Set.of(),
-                new ClockStatus(seven, false, OptionalLong.empty())));
+                new ClockStatus(seven, false, OptionalLong.empty()),
+                Limits.MAX_ORIGINS));
     metrics.watchTransport(() -> new TransportStatistics(seven, 0, 0, 0, Map.of(), 0, 0, Set.of()));
   }
 }

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -256,10 +257,7 @@ class WriteBatchTest {
 
   @Test
   void i8MoreOriginsThanADigestHoldsAreRefusedAndTheOwnOneAlwaysFits() throws RefusedException {
-    for (int i = 0; i < Limits.MAX_ORIGINS - 1; i++) {
-      Origin other = new Origin("x", i);
-      apply(b, new Delta(other, 0, 1, List.of(entry(other)), null));
-    }
+    apply(b, newOrigins(Limits.MAX_ORIGINS - 1).toArray(Delta[]::new));
     Origin last = new Origin("y", 0);
     refused(b, Refusal.TOO_MANY_ORIGINS, new Delta(last, 0, 1, List.of(entry(last)), null));
     Replicas.write(b, batch -> batch.append("text/plain", VALUE));
@@ -541,5 +539,24 @@ class WriteBatchTest {
     long to = a.state().version(origin());
     return new Delta(
         origin(), from, to, a.store().cells(origin(), from, to, 1000, 1L << 30), head());
+  }
+
+  private static List<Delta> newOrigins(int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> new Delta(new Origin("x", i), 0, 1, List.of(), null))
+        .toList();
+  }
+
+  @Test
+  void besideAnOlderNodeAllOriginsMustFitOneMessage() throws RefusedException {
+    WriteBatch batch = b.begin(Replicas.NOW, version -> Optional.of("older"));
+    batch.apply(newOrigins(Limits.MAX_MESSAGE_ORIGINS - 1), Set.of(), origin -> Long.MAX_VALUE);
+    RefusedException refused =
+        assertThrows(
+            RefusedException.class,
+            () ->
+                batch.apply(
+                    newOrigins(Limits.MAX_MESSAGE_ORIGINS), Set.of(), origin -> Long.MAX_VALUE));
+    assertEquals(Refusal.TOO_MANY_ORIGINS, refused.reason());
   }
 }

@@ -15,9 +15,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -38,9 +36,6 @@ public class Sessions {
    * kept.
    */
   private static final int MAX_CHARS = 2000;
-
-  private static final Comparator<OriginState> LATEST_FIRST =
-      Comparator.comparingLong(OriginState::timestamp).reversed();
 
   private static final String VERSION = "[1-9][0-9]{0,17}";
 
@@ -63,9 +58,7 @@ public class Sessions {
   public String now(boolean session) {
     ReplicaState state = session ? node.settledState() : node.state();
     StringBuilder cursor = new StringBuilder();
-    List<OriginState> origins = new ArrayList<>(state.origins().values());
-    origins.sort(LATEST_FIRST);
-    for (OriginState origin : origins) {
+    for (OriginState origin : state.latestWritten()) {
       String item = origin.origin() + "=" + origin.version();
       if (cursor.length() + item.length() >= MAX_CHARS) {
         break;

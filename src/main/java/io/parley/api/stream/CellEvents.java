@@ -5,17 +5,17 @@ import io.parley.crdt.VersionVector;
 import io.parley.node.state.CellService;
 import io.parley.persistence.NamedPage;
 import io.parley.replica.NamedCell;
-import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -89,11 +89,9 @@ final class CellEvents implements EventSource {
    * they arrive here.
    */
   private static VersionVector known(VersionVector after, ReplicaState here) {
-    VersionVector.Builder known = VersionVector.EMPTY.toBuilder();
-    after
-        .asMap()
-        .forEach((origin, version) -> known.set(origin, Math.min(version, here.version(origin))));
-    return known.build();
+    Map<Origin, Long> known = new HashMap<>(after.asMap());
+    known.replaceAll((origin, version) -> Math.min(version, here.version(origin)));
+    return VersionVector.of(known);
   }
 
   @Override
@@ -143,33 +141,26 @@ final class CellEvents implements EventSource {
       entries = now.entries();
       watched.forEach(one -> one.kind().ofTheLog().forEach(name -> add(one, name)));
     }
-    VersionVector.Builder next = position.toBuilder();
     int reads = 0;
-    for (OriginState origin : inTurn(now.origins())) {
-      long version = next.get(origin.origin());
-      while (version < origin.version()) {
+    for (Origin origin : inTurn(now.version().above(position).keySet())) {
+      while (position.get(origin) < now.version(origin)) {
         if (reads == MAX_READS || changed.size() >= MAX_CHANGED) {
-          position = next.build();
-          stopped = origin.origin();
+          stopped = origin;
           return true;
         }
-        version = read(origin.origin(), version, origin.version());
-        next.set(origin.origin(), version);
+        position = position.with(origin, read(origin, position.get(origin), now.version(origin)));
         reads++;
       }
     }
-    position = next.build();
+    // The same versions, but the next comparison skips what has not changed.
+    position = position.merge(now.version());
     return false;
   }
 
   /** Rotates the origins, so that a busy one cannot starve the others. */
-  private List<OriginState> inTurn(SortedMap<Origin, OriginState> origins) {
-    if (stopped == null) {
-      return List.copyOf(origins.values());
-    }
-    List<OriginState> turn = new ArrayList<>(origins.tailMap(stopped).values());
-    turn.addAll(origins.headMap(stopped).values());
-    Collections.rotate(turn, -1);
+  private List<Origin> inTurn(Set<Origin> sorted) {
+    List<Origin> turn = new ArrayList<>(sorted);
+    Collections.rotate(turn, -(turn.indexOf(stopped) + 1));
     return turn;
   }
 

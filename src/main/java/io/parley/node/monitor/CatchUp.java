@@ -27,7 +27,7 @@ final class CatchUp {
     boolean heard = false;
     for (Peer peer : peers) {
       if (peer.state() == Peer.State.LIVE
-          && (peer.report().isPresent() || !peer.known().asMap().isEmpty())) {
+          && (peer.report().isPresent() || peer.known().size() > 0)) {
         heard = true;
         goal = goal.merge(goals.computeIfAbsent(peer.node(), node -> peer.known()));
       }

@@ -88,7 +88,7 @@ final class PeerWatch {
 
   private Lag lag(VersionVector known, VersionVector here, long elapsed) {
     // A peer that has not said anything yet is not called behind.
-    long lacks = known.asMap().isEmpty() ? 0 : known.lacks(here);
+    long lacks = known.size() == 0 ? 0 : known.lacks(here);
     return lacks == 0
         ? Lag.NONE
         : new Lag(lacks, progress.behind(known, elapsed).orElse(Duration.ZERO));

@@ -157,4 +157,9 @@ public final class NodeStore implements Store {
   public List<NamedCell> named(Origin origin, long after, long upTo, int max, long bytes) {
     return store.named(origin, after, upTo, max, bytes);
   }
+
+  @Override
+  public long earliest(Origin origin, long after) {
+    return store.earliest(origin, after);
+  }
 }

@@ -46,9 +46,7 @@ public final class Writer {
 
   /** Why a node takes no writes that its peers would refuse. */
   public static final String NO_ROOM =
-      "origins: got this node's beside "
-          + Limits.MAX_ORIGINS
-          + " that its peers hold, want no more; write to a node with an older database";
+      "origins: its peers have no room for this node's; write to a node with an older database";
 
   /** A task yields its thread after this many turns, so that a busy writer does not look hung. */
   private static final int TURNS = 256;

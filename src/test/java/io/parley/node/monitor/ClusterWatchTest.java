@@ -16,6 +16,7 @@ import io.parley.persistence.LocalTransactions;
 import io.parley.persistence.admin.ClusterEvent;
 import io.parley.persistence.admin.ClusterEvent.Kind;
 import io.parley.persistence.admin.StoredClusterEvents;
+import io.parley.replica.Limits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +62,8 @@ class ClusterWatchTest {
         List.of(),
         forks,
         Set.of(),
-        new ClockStatus(0, false, OptionalLong.empty()));
+        new ClockStatus(0, false, OptionalLong.empty()),
+        Limits.MAX_ORIGINS);
   }
 
   private static List<NodeView> n2(Presence presence) {

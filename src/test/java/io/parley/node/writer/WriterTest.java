@@ -332,7 +332,7 @@ class WriterTest {
   @Test
   void i7WhoCannotAskTheOthersRefusesWritesAndNamesThemWithBothRanges() {
     writer = writer(new WriterSettings(8, 10_000, 4, 2_000));
-    others = new ProtocolVersions(6, 7);
+    others = new ProtocolVersions(7, 8);
     writer.tell(gossip -> gossip.peerUp("n2", "192.0.2.2:5701"));
     for (int round = 0; round < 60; round++) {
       writer.roundDue();
@@ -341,7 +341,7 @@ class WriterTest {
     }
     CompletableFuture<Entry> refused = append("a");
     runTasks();
-    String why = "n2 speaks version 6 to 7, this node 4 to 5, and they exchange nothing";
+    String why = "n2 speaks version 7 to 8, this node 4 to 6, and they exchange nothing";
     assertTrue(failure(refused).getMessage().endsWith(why), failure(refused).getMessage());
   }
 

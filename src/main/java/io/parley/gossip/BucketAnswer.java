@@ -1,0 +1,45 @@
+package io.parley.gossip;
+
+import io.parley.crdt.Bucket;
+import io.parley.crdt.Origin;
+import io.parley.replica.Digest;
+import io.parley.replica.DigestPart;
+import io.parley.replica.Limits;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The parts that a {@link BucketRequest} asked for, or as many of the first ones as fit. */
+public record BucketAnswer(Origin sender, List<DigestPart> parts) implements Message {
+  /** An upper bound of what a hash takes in a message or in memory. */
+  private static final int HASH_BYTES = 64;
+
+  /** Copies the list. */
+  public BucketAnswer {
+    parts = List.copyOf(parts);
+  }
+
+  static BucketAnswer of(Origin sender, Digest digest, List<Bucket> buckets) {
+    List<DigestPart> parts = new ArrayList<>();
+    int origins = 0;
+    for (Bucket bucket : buckets) {
+      DigestPart part = digest.part(bucket);
+      origins += part.origins().size();
+      if (origins > Limits.MAX_MESSAGE_ORIGINS) {
+        break;
+      }
+      parts.add(part);
+    }
+    return new BucketAnswer(sender, parts);
+  }
+
+  @Override
+  public long weight() {
+    return parts.stream()
+        .mapToLong(
+            part ->
+                BucketRequest.BUCKET_BYTES
+                    + (long) HASH_BYTES * part.children().size()
+                    + DigestMessage.weight(part.origins(), null))
+        .sum();
+  }
+}

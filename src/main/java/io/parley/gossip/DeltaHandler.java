@@ -1,0 +1,209 @@
+package io.parley.gossip;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.merkle.Hash;
+import io.parley.replica.Cell;
+import io.parley.replica.Delta;
+import io.parley.replica.Digest;
+import io.parley.replica.Refusal;
+import io.parley.replica.RefusedException;
+import io.parley.replica.WriteBatch;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Applies the cells of pages and pushes, once their causes are here (I10) and as far as their
+ * sender is trusted (I12).
+ */
+final class DeltaHandler {
+  private final Joining joining;
+  private final ForkDetector forks;
+  private final Outgoing outgoing;
+  private final Turn turn;
+  private final Peers peers;
+  private final Faults faults;
+  private final Trust trust;
+  private final LossRecovery recovery;
+  private final HoldbackQueue holdback;
+  private long syncs;
+
+  DeltaHandler(Group group, Joining joining, ForkDetector forks, Outgoing outgoing, Turn turn) {
+    this.joining = joining;
+    this.forks = forks;
+    this.outgoing = outgoing;
+    this.turn = turn;
+    this.peers = group.peers;
+    this.faults = group.faults;
+    this.trust = group.trust;
+    this.recovery = group.recovery;
+    this.holdback = group.recovery.holdback();
+  }
+
+  /** How many pages and pushes have brought something new. */
+  long syncs() {
+    return syncs;
+  }
+
+  void onPage(PageMessage page, WriteBatch batch) throws RefusedException {
+    String from = page.sender().node();
+    for (Delta delta : page.deltas()) {
+      if (delta.origin().equals(batch.current())) {
+        forks.hasOfThisNode(from, delta.to(), batch);
+      } else if (delta.origin().equals(page.sender())) {
+        peers.states(page.sender(), delta.to());
+      }
+    }
+    Hash hash = page.basis();
+    Digest basis = hash == null ? null : outgoing.sentDigest(hash).orElse(null);
+    if ((hash != null && basis == null)
+        || !hasAll(basis == null ? page.have() : basis.vector(), batch)) {
+      turn.refuse(Refusal.GAP);
+      return;
+    }
+    if (page.isOffer()) {
+      if (recovery.accepts(from, turn.elapsed())) {
+        ask(from);
+      }
+      return;
+    }
+    WriteBatch.Applied applied = apply(from, page.deltas(), batch);
+    boolean whole = applied.ahead() == null && applied.beyond().isEmpty();
+    boolean goesOn = (applied.advanced() && whole && page.more()) || applied.isCut();
+    if (applied.advanced()) {
+      recovery.news(goesOn, turn.elapsed());
+    } else {
+      recovery.nothingNew(turn.elapsed());
+    }
+    if (goesOn) {
+      turn.afterCommit(() -> outgoing.ask(from, turn.now(), basis));
+    }
+  }
+
+  private void ask(String peer) {
+    turn.afterCommit(() -> outgoing.ask(peer, turn.now(), null));
+  }
+
+  private static boolean hasAll(VersionVector vector, WriteBatch batch) {
+    return batch.result().version().covers(vector);
+  }
+
+  void onPush(PushMessage push, WriteBatch batch) throws RefusedException {
+    if (!push.delta().origin().equals(push.sender())) {
+      throw new RefusedException(
+          Refusal.FOREIGN_ORIGIN,
+          push.delta().origin(),
+          "push: got origin " + push.delta().origin() + ", want its sender's " + push.sender());
+    }
+    peers.states(push.sender(), push.delta().to());
+    if (isHere(push, batch)) {
+      return;
+    }
+    if (ready(push, batch)) {
+      if (apply(push.sender().node(), List.of(push.delta()), batch).isCut()) {
+        ask(push.sender().node());
+      }
+      return;
+    }
+    if (!holdback.add(push, turn.elapsed())) {
+      turn.refuse(Refusal.HOLD_FULL);
+    }
+    if (recovery.asksForHeld(push.sender().node(), turn.elapsed())) {
+      ask(push.sender().node());
+    }
+  }
+
+  private static boolean isHere(PushMessage push, WriteBatch batch) {
+    return push.delta().to() <= batch.version(push.delta().origin());
+  }
+
+  private boolean ready(PushMessage push, WriteBatch batch) {
+    if (!push.delta().joins(batch.version(push.delta().origin()))) {
+      return false;
+    }
+    String from = push.sender().node();
+    // The sender's history of these origins will never arrive. Forks with other peers do not count,
+    // because they may be invented.
+    Set<Origin> never = faults.apart(from);
+    never.addAll(trust.disputed(turn.round()));
+    return push.seen().asMap().entrySet().stream()
+        .allMatch(
+            e ->
+                batch.version(e.getKey()) >= e.getValue()
+                    || never.contains(e.getKey())
+                    || (joining.done()
+                        && trust.isOverBudget(from, e.getKey(), batch, turn.elapsed())));
+  }
+
+  private WriteBatch.Applied apply(String from, List<Delta> deltas, WriteBatch batch)
+      throws RefusedException {
+    WriteBatch.Applied applied = applyOnce(from, deltas, batch);
+    if (applied.advanced()) {
+      retryHeld(batch);
+    }
+    return applied;
+  }
+
+  private WriteBatch.Applied applyOnce(String from, List<Delta> deltas, WriteBatch batch)
+      throws RefusedException {
+    Trust.VersionLimit limit = trust.limit(from, deltas, batch, turn.elapsed(), turn.round());
+    Set<Origin> passedOver = new TreeSet<>(faults.forkedWith(from));
+    for (Origin disputed : trust.disputed(turn.round())) {
+      if (!disputed.node().equals(from)) {
+        passedOver.add(disputed);
+      }
+    }
+    for (Delta delta : deltas) {
+      if (limit.isOverBudget(delta.origin())) {
+        turn.refuse(Refusal.TOO_MANY_ORIGINS);
+        if (joining.done()) {
+          passedOver.add(delta.origin());
+        }
+      } else if (delta.to() > limit.applyAsLong(delta.origin())) {
+        trust.insisted(delta, turn.round());
+      }
+    }
+    WriteBatch.Applied applied = batch.apply(deltas, passedOver, limit);
+    trust.taken(from, limit, batch, turn.elapsed());
+    for (Origin origin : applied.beyond()) {
+      if (!limit.isOverBudget(origin)) {
+        turn.refuse(Refusal.UNWITNESSED);
+        if (recovery.mayAsk(origin.node(), turn.elapsed())) {
+          ask(origin.node());
+        }
+      }
+    }
+    Cell ahead = applied.ahead();
+    if (ahead != null) {
+      turn.refuse(Refusal.CLOCK_AHEAD);
+      faults.ahead(ahead.origin(), ahead.timestamp() - batch.now(), turn.round());
+    } else {
+      deltas.forEach(d -> faults.taken(d.origin()));
+    }
+    if (applied.advanced()) {
+      syncs++;
+    }
+    return applied;
+  }
+
+  private void retryHeld(WriteBatch batch) {
+    for (boolean again = true; again; ) {
+      again = false;
+      for (PushMessage push : holdback.take(p -> isHere(p, batch) || ready(p, batch))) {
+        String from = push.sender().node();
+        if (!isHere(push, batch) && !peers.isRemoved(from)) {
+          try {
+            WriteBatch.Applied applied = applyOnce(from, List.of(push.delta()), batch);
+            again |= applied.advanced();
+            if (applied.isCut()) {
+              ask(from);
+            }
+          } catch (RefusedException e) {
+            forks.refused(e, from);
+          }
+        }
+      }
+    }
+  }
+}

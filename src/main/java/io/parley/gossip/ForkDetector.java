@@ -1,0 +1,96 @@
+package io.parley.gossip;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.Digest;
+import io.parley.replica.Refusal;
+import io.parley.replica.RefusedException;
+import io.parley.replica.WriteBatch;
+import java.util.Map;
+
+/**
+ * Notices that a peer has another history of an origin (I6), or more of this node's than this node
+ * has (I7).
+ */
+final class ForkDetector {
+  private final Incarnations incarnations;
+  private final Outgoing outgoing;
+  private final Turn turn;
+  private final Faults faults;
+  private final Trust trust;
+
+  ForkDetector(Group group, Incarnations incarnations, Outgoing outgoing, Turn turn) {
+    this.incarnations = incarnations;
+    this.outgoing = outgoing;
+    this.turn = turn;
+    this.faults = group.faults;
+    this.trust = group.trust;
+  }
+
+  /** Equal versions must have equal hashes. */
+  void compare(String from, Digest ours, Digest theirs) {
+    boolean level = ours.vector().equals(theirs.vector());
+    for (Map.Entry<Origin, Digest.Summary> one : theirs.summaries().differences(ours.summaries())) {
+      Digest.Summary there = one.getValue();
+      Digest.Summary here = ours.summaries().get(one.getKey());
+      if (here == null || here.version() != there.version()) {
+        continue;
+      }
+      if (!here.log().equals(there.log())) {
+        found(from, new Fork(one.getKey(), here.version(), here.log().root(), there.log().root()));
+      } else if (level) {
+        faults.differs(
+            from,
+            new Fork(one.getKey(), here.version(), here.cells(), there.cells()),
+            turn.round());
+      }
+    }
+    for (Origin origin : faults.doubted()) {
+      Digest.Summary here = ours.summaries().get(origin);
+      if (here != null && here.equals(theirs.summaries().get(origin))) {
+        faults.agrees(from, origin);
+      }
+    }
+    faults
+        .some(from, turn.round())
+        .forEach(fork -> turn.afterCommit(() -> outgoing.fork(from, fork)));
+  }
+
+  /** Counts a refused delta, and notes the fork if that was the reason. */
+  void refused(RefusedException e, String from) {
+    turn.refuse(e.reason());
+    e.mismatch()
+        .ifPresent(m -> found(from, new Fork(e.origin(), m.version(), m.here(), m.there())));
+  }
+
+  /** If a peer knows more of this node than it does itself, the database is an older copy (I7). */
+  void hasOfThisNode(String peer, long version, WriteBatch batch) {
+    if (Incarnations.outgrown(version, batch)) {
+      startIncarnation(peer, batch);
+    }
+  }
+
+  private void startIncarnation(String peer, WriteBatch batch) {
+    if (trust.mayStartIncarnation(peer, turn.elapsed())) {
+      incarnations.start(batch);
+    } else {
+      turn.refuse(Refusal.TOO_MANY_ORIGINS);
+    }
+  }
+
+  private void found(String peer, Fork fork) {
+    if (faults.fork(peer, fork)) {
+      turn.afterCommit(() -> outgoing.fork(peer, fork));
+    }
+  }
+
+  void onFork(ForkMessage message, WriteBatch batch) {
+    Fork fork = message.fork().reversed();
+    if (batch.version(fork.origin()) == 0) {
+      return;
+    }
+    faults.claim(message.sender().node(), fork);
+    if (fork.origin().equals(batch.current())) {
+      startIncarnation(message.sender().node(), batch);
+    }
+  }
+}

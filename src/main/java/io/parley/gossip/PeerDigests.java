@@ -1,0 +1,143 @@
+package io.parley.gossip;
+
+import io.parley.crdt.Bucket;
+import io.parley.merkle.Hash;
+import io.parley.replica.Digest;
+import io.parley.replica.DigestPart;
+import io.parley.replica.PartialDigest;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Turns peers' brief digests into full ones, and fetches the buckets that are not known here.
+ *
+ * <p>A fetch is for one digest, however the peer changes meanwhile, so it ends under any load. The
+ * peer's later messages wait for it. They also make this node repeat a request that seems lost. A
+ * fetch that has stalled gives way to a new one, which reuses its buckets.
+ */
+final class PeerDigests {
+  /** Bounds the work when many peers differ at once. The others' digests count as lost. */
+  static final int MAX_FETCHES = 8;
+
+  /** A peer has a few exchanges with this node at a time. */
+  private static final int MAX_WAITING = 4;
+
+  /** Sends a request for buckets. */
+  interface Requests {
+    void send(String peer, Hash digest, List<Bucket> buckets);
+  }
+
+  private static final class Fetch {
+    private final BriefMessage message;
+    private final PartialDigest digest;
+    private final ArrayDeque<BriefMessage> waiting = new ArrayDeque<>();
+    private long progressed;
+    private long asked;
+
+    Fetch(BriefMessage message, long elapsed) {
+      this.message = message;
+      this.digest = new PartialDigest(message.digest().hash());
+      this.progressed = elapsed;
+    }
+  }
+
+  private final Map<String, Fetch> fetches = new TreeMap<>();
+  private final Map<String, Digest> latest = new HashMap<>();
+  private Digest lastFetched = Digest.EMPTY;
+  private Digest lastStalled = Digest.EMPTY;
+
+  /** The message in full; empty if it has to wait for a fetch. */
+  Optional<DigestMessage> expand(
+      BriefMessage message, Digest own, long elapsed, Requests requests) {
+    String peer = message.sender().node();
+    for (Digest base : List.of(own, latest.getOrDefault(peer, lastFetched))) {
+      Optional<Digest> full = message.digest().inFull(base);
+      if (full.isPresent()) {
+        latest.put(peer, full.get());
+        return Optional.of(message.with(full.get()));
+      }
+    }
+    Fetch fetch = fetches.get(peer);
+    if (fetch != null) {
+      fetch.waiting.add(message);
+      if (fetch.waiting.size() > MAX_WAITING) {
+        fetch.waiting.remove();
+      }
+      if (elapsed - fetch.asked >= LossRecovery.LOST_MICROS) {
+        ask(fetch, elapsed, requests);
+      }
+    } else if (fetches.size() < MAX_FETCHES) {
+      Fetch begun = new Fetch(message, elapsed);
+      fetches.put(peer, begun);
+      ask(begun, elapsed, requests);
+    }
+    return Optional.empty();
+  }
+
+  /** Takes an answer, and returns the messages that are complete now. */
+  List<DigestMessage> add(BucketAnswer answer, Digest own, long elapsed, Requests requests) {
+    String peer = answer.sender().node();
+    Fetch fetch = fetches.get(peer);
+    if (fetch == null) {
+      return List.of();
+    }
+    List<Digest> sources = new ArrayList<>(List.of(own, lastFetched, lastStalled));
+    sources.add(fetch.message.digest().over(own));
+    sources.add(fetch.message.digest().over(latest.getOrDefault(peer, own)));
+    fetches.values().forEach(other -> sources.add(other.digest.found()));
+    boolean progress = false;
+    for (DigestPart part : answer.parts()) {
+      progress |= fetch.digest.add(part, sources);
+    }
+    if (!fetch.digest.missing(1).isEmpty()) {
+      if (progress) {
+        fetch.progressed = elapsed;
+        ask(fetch, elapsed, requests);
+      }
+      return List.of();
+    }
+    fetches.remove(peer);
+    List<DigestMessage> complete = new ArrayList<>();
+    fetch
+        .digest
+        .complete()
+        .ifPresent(
+            full -> {
+              lastFetched = full;
+              latest.put(peer, full);
+              complete.add(fetch.message.with(full));
+              fetch.waiting.forEach(
+                  next -> expand(next, own, elapsed, requests).ifPresent(complete::add));
+            });
+    return complete;
+  }
+
+  private static void ask(Fetch fetch, long elapsed, Requests requests) {
+    fetch.asked = elapsed;
+    requests.send(
+        fetch.message.sender().node(),
+        fetch.digest.root(),
+        fetch.digest.missing(BucketRequest.MAX_BUCKETS));
+  }
+
+  /** Gives up fetches that have stalled. The peer may have forgotten that digest. */
+  void expire(long elapsed) {
+    for (Fetch fetch : List.copyOf(fetches.values())) {
+      if (elapsed - fetch.progressed >= LossRecovery.MAX_QUIET_MICROS) {
+        fetches.remove(fetch.message.sender().node());
+        lastStalled = fetch.digest.found();
+      }
+    }
+  }
+
+  /** Forgets a peer that has restarted or lost its place. */
+  void forget(String peer) {
+    fetches.remove(peer);
+    latest.remove(peer);
+  }
+}

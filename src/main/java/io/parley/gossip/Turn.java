@@ -1,0 +1,51 @@
+package io.parley.gossip;
+
+import io.parley.replica.Refusal;
+import java.util.EnumMap;
+import java.util.Map;
+
+/**
+ * What the handlers of messages share during a turn of the writer: the time, the pending replies,
+ * and the count of refusals.
+ */
+final class Turn {
+  private final CommitHooks hooks;
+  private final Map<Refusal, Long> refused = new EnumMap<>(Refusal.class);
+  private ClockReading now = ClockReading.NONE;
+  private long round;
+
+  Turn(CommitHooks hooks) {
+    this.hooks = hooks;
+  }
+
+  void begin(ClockReading reading, long currentRound) {
+    now = reading;
+    round = currentRound;
+  }
+
+  ClockReading now() {
+    return now;
+  }
+
+  long elapsed() {
+    return now.elapsed();
+  }
+
+  long round() {
+    return round;
+  }
+
+  /** Runs an action if this turn commits (I1). */
+  void afterCommit(Runnable action) {
+    hooks.add(action);
+  }
+
+  void refuse(Refusal reason) {
+    refused.merge(reason, 1L, Long::sum);
+  }
+
+  /** The refusals of all turns so far. */
+  Map<Refusal, Long> refused() {
+    return refused;
+  }
+}

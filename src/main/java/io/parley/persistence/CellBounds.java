@@ -1,0 +1,85 @@
+package io.parley.persistence;
+
+import io.parley.crdt.Origin;
+import io.parley.persistence.transaction.Statements;
+import io.parley.replica.Cell;
+import jakarta.persistence.EntityManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Where each origin's cells lie, as far as it is known without a query. Otherwise each page of a
+ * log would cost queries for every origin that there ever was. A bound may be too wide, but never
+ * too narrow. Thread-safe.
+ */
+final class CellBounds {
+  /** Two lookups by key for each origin. */
+  private static final String FIRST =
+      "select o.node, o.incarnation, o.version,"
+          + " (select e.stamp from parley_entry e where e.id = o.origin_no * %1$d),"
+          + " (select c.stamp from parley_cell c where c.id >= o.origin_no * %1$d"
+          + " and c.id < (o.origin_no + 1) * %1$d order by c.id fetch first 1 row only)"
+          + " from parley_origin o";
+
+  /** No cell has an earlier timestamp or a later version. */
+  private record Bound(long timestamp, long version) {
+    Bound widened(Bound other) {
+      return new Bound(Math.min(timestamp, other.timestamp), Math.max(version, other.version));
+    }
+  }
+
+  private final Map<Origin, Bound> bounds = new ConcurrentHashMap<>();
+  private volatile boolean loaded;
+
+  void load(EntityManager em) {
+    Statements.query(
+            em,
+            String.format(Locale.ROOT, FIRST, OriginKey.of(1, 0)),
+            row ->
+                Map.entry(
+                    new Origin(row.getString(1), row.getLong(2)),
+                    new Bound(Math.min(stamp(row, 4), stamp(row, 5)), row.getLong(3))))
+        .forEach(one -> bounds.merge(one.getKey(), one.getValue(), Bound::widened));
+    loaded = true;
+  }
+
+  private static long stamp(ResultSet row, int column) throws SQLException {
+    long stamp = row.getLong(column);
+    return row.wasNull() ? Long.MAX_VALUE : stamp;
+  }
+
+  /** Call it before the cells are written. */
+  void include(List<? extends Cell> cells) {
+    for (Cell cell : cells) {
+      bounds.merge(cell.origin(), new Bound(cell.timestamp(), cell.version()), Bound::widened);
+    }
+  }
+
+  /** Call it before an origin's timestamps change. */
+  void forgetTimestamps(Origin origin) {
+    bounds.merge(origin, new Bound(0, 0), Bound::widened);
+  }
+
+  /** Notes that committed versions in ({@code after}, {@code upTo}] have no cells left. */
+  void emptied(Origin origin, long after, long upTo) {
+    bounds.computeIfPresent(
+        origin,
+        (same, bound) ->
+            bound.version() <= upTo
+                ? new Bound(bound.timestamp(), Math.min(after, bound.version()))
+                : bound);
+  }
+
+  /** As {@link io.parley.replica.Store#earliest}. */
+  long earliest(Origin origin, long after) {
+    if (!loaded) {
+      return 0;
+    }
+    Bound bound = bounds.get(origin);
+    return bound == null || bound.version() <= after ? Long.MAX_VALUE : bound.timestamp();
+  }
+}
