@@ -8,7 +8,6 @@ import io.parley.merkle.Hash;
 import io.parley.replica.Replica;
 import io.parley.replica.WriteBatch;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Learns from a peer's digest what it has, and answers with cells or with this node's digest. */
 final class DigestHandler {
@@ -46,13 +45,13 @@ final class DigestHandler {
   }
 
   void onDigest(DigestMessage message, WriteBatch batch) {
-    heard(message.sender().node(), message.wall(), message.report());
+    clocks.heard(message.sender().node(), message.wall(), turn.now(), turn.round());
     compare(message, false, batch);
   }
 
   void onBrief(BriefMessage message, WriteBatch batch) {
     String from = message.sender().node();
-    heard(from, message.wall(), message.report());
+    clocks.heard(from, message.wall(), turn.now(), turn.round());
     if (outgoing.speaksBuckets(from)) {
       digests
           .expand(message, replica.digest(), turn.elapsed(), this::request)
@@ -78,11 +77,6 @@ final class DigestHandler {
     turn.afterCommit(() -> outgoing.requestBuckets(peer, digest, buckets));
   }
 
-  private void heard(String from, long wall, @Nullable NodeReport report) {
-    peers.reports(from, report);
-    clocks.heard(from, wall, turn.now(), turn.round());
-  }
-
   /**
    * @param kept as for {@link Outgoing#page}
    */
@@ -96,6 +90,7 @@ final class DigestHandler {
       faults.restarted(from);
     }
     peers.knows(from, theirs);
+    peers.reports(from, message.report());
     peers.states(message.sender(), theirs.get(message.sender()));
     forks.hasOfThisNode(from, theirs.get(batch.current()), batch);
     forks.compare(from, replica.digest(), message.digest());

@@ -3,6 +3,7 @@ package io.parley.gossip;
 import io.parley.crdt.Origin;
 import io.parley.gossip.DigestMessage.Answer;
 import io.parley.gossip.DigestMessage.Want;
+import io.parley.replica.Compatibility;
 import io.parley.replica.Limits;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
@@ -46,6 +47,7 @@ public final class Gossip {
   private final Outgoing outgoing;
   private final Incoming incoming;
   private final SendPause sendPause = new SendPause();
+  private final Compatibility compatibility = new PeerVersions();
   private GossipSettings settings;
   private ClockReading now = ClockReading.NONE;
   private long round;
@@ -180,11 +182,23 @@ public final class Gossip {
         .toList();
   }
 
-  /** A node, possibly this one, that does not know this version of the protocol. */
-  private Optional<String> without(int version) {
-    return transport.versions().highest() < version
-        ? Optional.of(replica.state().current().node())
-        : peers.without(version);
+  private final class PeerVersions implements Compatibility {
+    @Override
+    public Optional<String> without(int version) {
+      return transport.versions().highest() < version
+          ? Optional.of(state().current().node())
+          : peers.without(version);
+    }
+
+    /**
+     * Once the cluster has outgrown the old bound, an absent or older peer cannot bring it back.
+     */
+    @Override
+    public int maxOrigins() {
+      return Math.max(state().states().size(), peers.mostOrigins()) > Limits.MAX_MESSAGE_ORIGINS
+          ? Limits.MAX_ORIGINS
+          : Compatibility.super.maxOrigins();
+    }
   }
 
   /**
@@ -202,7 +216,7 @@ public final class Gossip {
   WriteBatch begin(ClockReading reading) {
     now = reading;
     sendPause.expire(reading.elapsed());
-    WriteBatch batch = replica.begin(clocks.time(reading), this::without);
+    WriteBatch batch = replica.begin(clocks.time(reading), compatibility);
     turn.begin(reading, round);
     incarnations.begin(batch);
     return batch;
@@ -364,7 +378,7 @@ public final class Gossip {
         forks(),
         contradicted(),
         clock(),
-        Limits.maxOrigins(state().states().size(), this::without));
+        compatibility.maxOrigins());
   }
 
   /** The statistics so far. */

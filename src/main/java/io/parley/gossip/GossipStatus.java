@@ -43,7 +43,8 @@ public record GossipStatus(
     String self = here.current().node();
     return peers.stream()
         .filter(peer -> peer.state() != Peer.State.REMOVED)
-        .anyMatch(peer -> !here.version().covers(peer.known().ofNode(self)));
+        .flatMap(peer -> peer.known().above(here.version()).keySet().stream())
+        .anyMatch(origin -> origin.node().equals(self));
   }
 
   /**

@@ -58,6 +58,8 @@ final class PeerDigests {
     for (Digest base : List.of(own, latest.getOrDefault(peer, lastFetched))) {
       Optional<Digest> full = message.digest().inFull(base);
       if (full.isPresent()) {
+        // An earlier digest must not be handled after this one, so it counts as lost.
+        fetches.remove(peer);
         latest.put(peer, full.get());
         return Optional.of(message.with(full.get()));
       }

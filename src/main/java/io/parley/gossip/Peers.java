@@ -261,6 +261,11 @@ final class Peers {
         .anyMatch(e -> !e.getKey().equals(peer) && e.getValue().known.get(origin) > 0);
   }
 
+  /** The most origins that any peer has said it has. */
+  int mostOrigins() {
+    return entries.values().stream().mapToInt(entry -> entry.known.size()).max().orElse(0);
+  }
+
   /** The peers that were heard from recently. */
   List<String> live(GossipSettings settings, long round) {
     return select(e -> !stale(e, round, settings));

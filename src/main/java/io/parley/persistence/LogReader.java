@@ -106,7 +106,9 @@ public final class LogReader {
           long count = 0;
           for (OriginState origin : state.origins().values()) {
             long version = cursor.get(origin.origin());
-            if (version < origin.version()) {
+            if (version == 0) {
+              count += origin.log().size();
+            } else if (version < origin.version()) {
               int number = origins.number(em, origin.origin()).orElseThrow();
               count +=
                   Math.max(0, origin.log().size() - origins.sequenceAfter(em, number, version));

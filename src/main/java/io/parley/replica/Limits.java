@@ -1,7 +1,5 @@
 package io.parley.replica;
 
-import java.util.Optional;
-import java.util.function.IntFunction;
 
 /**
  * Bounds that every node shares, so that no node has to refuse what another accepted. A character
@@ -71,17 +69,4 @@ public final class Limits {
   public static final long MAX_STATE_BYTES = 1L << 30;
 
   private Limits() {}
-
-  /**
-   * The bound on origins that applies now. Older nodes need every origin in one message, so the
-   * cluster does not outgrow that while one is left.
-   *
-   * @param held the number of origins here
-   * @param without finds a node that does not speak a protocol version
-   */
-  public static int maxOrigins(int held, IntFunction<Optional<String>> without) {
-    return held <= MAX_MESSAGE_ORIGINS && without.apply(BUCKETS_SINCE).isPresent()
-        ? MAX_MESSAGE_ORIGINS
-        : MAX_ORIGINS;
-  }
 }

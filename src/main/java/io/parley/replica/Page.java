@@ -65,20 +65,25 @@ public record Page(List<Delta> deltas, boolean more) {
       weight += added;
       cells++;
     }
-    if (taken.isEmpty()) {
-      // All missing cells were replaced, so the origins can advance in any order.
-      int count = Math.min(ahead.size(), Limits.MAX_MESSAGE_ORIGINS);
-      return new Page(deltas(ahead.subList(0, count), have, taken, true), count < ahead.size());
+    // All cells are in, so origins whose missing cells were replaced can advance, as many as fit.
+    long room =
+        Math.min(
+            (bytes - weight) / Delta.OVERHEAD_BYTES, Limits.MAX_MESSAGE_ORIGINS - taken.size());
+    List<OriginState> ended = new ArrayList<>();
+    for (OriginState origin : ahead) {
+      if (taken.containsKey(origin.origin())) {
+        ended.add(origin);
+      } else if (room > 0 || (taken.isEmpty() && ended.isEmpty())) {
+        room--;
+        ended.add(origin);
+      }
     }
-    boolean fits =
-        weight + (long) Delta.OVERHEAD_BYTES * (ahead.size() - taken.size()) <= bytes
-            && ahead.size() <= Limits.MAX_MESSAGE_ORIGINS;
-    return new Page(deltas(ahead, have, taken, fits), !fits);
+    return new Page(deltas(ended, have, taken, true), ended.size() < ahead.size());
   }
 
   /**
-   * Only the last page covers versions after an origin's last cell, because their replacements have
-   * arrived by then.
+   * Only a page with all remaining cells covers versions after an origin's last cell, because their
+   * replacements have arrived by then.
    */
   private static List<Delta> deltas(
       List<OriginState> ahead, VersionVector have, Map<Origin, List<Cell>> taken, boolean last) {

@@ -5,10 +5,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.IntFunction;
+import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
 
 /** Finds how much of a page a batch may take; changes nothing. */
@@ -20,16 +19,16 @@ final class PageCheck {
   private final WriteSet writeSet;
   private final Origin current;
   private final long latest;
-  private final IntFunction<Optional<String>> without;
+  private final IntSupplier maxOrigins;
 
   /**
    * @param writeSet the state to check against
    * @param current the origin of this node's own writes
    * @param latest the greatest timestamp that is accepted (I5)
-   * @param without as for {@link Limits#maxOrigins}
+   * @param maxOrigins the bound on origins
    */
-  PageCheck(WriteSet writeSet, Origin current, long latest, IntFunction<Optional<String>> without) {
-    this.without = without;
+  PageCheck(WriteSet writeSet, Origin current, long latest, IntSupplier maxOrigins) {
+    this.maxOrigins = maxOrigins;
     this.writeSet = writeSet;
     this.current = current;
     this.latest = latest;
@@ -151,7 +150,7 @@ final class PageCheck {
       return;
     }
     int held = writeSet.origins().size();
-    int max = Limits.maxOrigins(held, without);
+    int max = maxOrigins.getAsInt();
     // This node must find room for its own writes, whatever others send first.
     if (held + (version(current) == 0 ? 1 : 0) + added.size() > max) {
       Origin last = added.get(added.size() - 1);

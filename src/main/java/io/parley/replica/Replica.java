@@ -4,9 +4,7 @@ import io.parley.crdt.HybridClock;
 import io.parley.crdt.Origin;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 
 /**
@@ -102,16 +100,12 @@ public final class Replica {
 
   /** Begins a batch of kinds that every node knows; only one is open at a time. */
   public WriteBatch begin(long nowMicros) {
-    return begin(nowMicros, since -> Optional.empty());
+    return begin(nowMicros, Compatibility.NEWEST);
   }
 
-  /**
-   * Begins a batch; only one is open at a time.
-   *
-   * @param without a node that does not know this version of the protocol, if there is one
-   */
-  public WriteBatch begin(long nowMicros, IntFunction<Optional<String>> without) {
-    return new WriteBatch(state, store, clock, random, nowMicros, maxAhead, without);
+  /** Begins a batch; only one is open at a time. */
+  public WriteBatch begin(long nowMicros, Compatibility compatibility) {
+    return new WriteBatch(state, store, clock, random, nowMicros, maxAhead, compatibility);
   }
 
   /**

@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +49,7 @@ public final class WriteBatch {
   private final RandomGenerator random;
   private final long now;
   private final long maxAhead;
-  private final IntFunction<Optional<String>> without;
+  private final Compatibility compatibility;
   private WriteSet writeSet;
   private Origin current;
   private boolean wrote;
@@ -62,14 +61,14 @@ public final class WriteBatch {
       RandomGenerator random,
       long now,
       long maxAhead,
-      IntFunction<Optional<String>> without) {
+      Compatibility compatibility) {
     this.base = base;
     this.random = random;
     this.writeSet = new WriteSet(base, store);
     this.clock = clock;
     this.now = now;
     this.maxAhead = maxAhead;
-    this.without = without;
+    this.compatibility = compatibility;
     this.current = base.current();
   }
 
@@ -281,8 +280,8 @@ public final class WriteBatch {
   private <C extends NamedCell> C stage(C cell) {
     int since = cell.kind().since();
     if (since > 0) {
-      without
-          .apply(since)
+      compatibility
+          .without(since)
           .ifPresent(
               node -> {
                 throw new UnknownKindException(node, since);
@@ -330,7 +329,8 @@ public final class WriteBatch {
       throws RefusedException {
     long latest = now > Long.MAX_VALUE - maxAhead ? Long.MAX_VALUE : now + maxAhead;
     PageCheck.Taken taken =
-        new PageCheck(writeSet, current, latest, without).check(deltas, forked, max);
+        new PageCheck(writeSet, current, latest, compatibility::maxOrigins)
+            .check(deltas, forked, max);
     taken.accepted().forEach(this::apply);
     return taken.applied();
   }

@@ -105,4 +105,20 @@ class PeerDigestsTest {
     }
     assertEquals(PeerDigests.MAX_FETCHES, asked.size());
   }
+
+  @Test
+  void aDigestIsNotHandledAfterALaterOne() {
+    Digest earlier = digest(11);
+    hear(PEER, earlier, 0);
+    BriefMessage later =
+        new BriefMessage(
+            PEER,
+            2,
+            0,
+            BriefDigest.of(OWN, OWN, 0),
+            DigestMessage.Want.ALL,
+            DigestMessage.Answer.NEVER);
+    assertEquals(OWN, digests.expand(later, OWN, 0, requests).orElseThrow().digest());
+    assertEquals(List.of(), answer(earlier, asked.remove()));
+  }
 }

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PageTest {
@@ -111,5 +113,23 @@ class PageTest {
     assertEquals(
         new Page(List.of(), false),
         Page.read(a.store(), a.state(), VersionVector.EMPTY, Set.of(a.state().current()), 1 << 20));
+  }
+
+  @Test
+  void originsWithoutCellsAdvanceBesideNewCellsAsManyAsFitAMessage() throws RefusedException {
+    WriteBatch batch = a.begin(Replicas.NOW);
+    batch.apply(
+        IntStream.range(0, 3000)
+            .mapToObj(i -> new Delta(new Origin("x", i), 0, 1, List.of(), null))
+            .toList(),
+        Set.of(),
+        origin -> Long.MAX_VALUE);
+    batch.append("text/plain", new byte[1]);
+    Replicas.commit(a, batch);
+
+    Page page = Page.read(a.store(), a.state(), VersionVector.EMPTY, Set.of(), 1 << 20);
+
+    assertEquals(Limits.MAX_MESSAGE_ORIGINS, page.deltas().size());
+    assertTrue(page.more());
   }
 }

@@ -5,11 +5,13 @@ import io.parley.crdt.VersionVector;
 import io.parley.gossip.GossipStatus;
 import io.parley.gossip.NodeReport;
 import io.parley.hazelcast.HazelcastTransport;
+import io.parley.merkle.Hash;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.Writer;
 import io.parley.persistence.admin.ClusterEvent;
 import io.parley.persistence.admin.StoredClusterEvents;
 import io.parley.persistence.admin.StoredSettings;
+import io.parley.replica.Digest;
 import io.parley.replica.ReplicaState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +39,8 @@ public final class NodeMonitor {
   private final CatchUp catchUp = new CatchUp();
   private final boolean awaitsCatchUp;
   private final SerialTask looking;
+  private Digest digest = Digest.EMPTY;
+  private Hash stateDigest = Digest.EMPTY.stateDigest();
   private volatile List<NodeView> nodes = List.of();
   private volatile boolean ready;
 
@@ -88,7 +92,7 @@ public final class NodeMonitor {
             problems.isEmpty() ? "" : cut(problems.get(0)),
             history.writes(),
             writer.queued(),
-            state.digest().stateDigest());
+            stateDigest(state.digest()));
     writer.tell(gossip -> gossip.report(report));
     List<NodeView> all = new ArrayList<>(others);
     all.add(
@@ -103,6 +107,15 @@ public final class NodeMonitor {
     all.sort(Comparator.comparing(NodeView::node));
     nodes = List.copyOf(all);
     journal.flush();
+  }
+
+  /** Hashes all origins only if one has changed. */
+  private Hash stateDigest(Digest present) {
+    if (!present.equals(digest)) {
+      digest = present;
+      stateDigest = present.stateDigest();
+    }
+    return stateDigest;
   }
 
   private static String cut(String problem) {

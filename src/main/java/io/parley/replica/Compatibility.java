@@ -1,0 +1,19 @@
+package io.parley.replica;
+
+import java.util.Optional;
+
+/** What the other nodes allow this one to hold while some of them run an older release. */
+public interface Compatibility {
+  /** All nodes speak the newest version of the protocol. */
+  Compatibility NEWEST = version -> Optional.empty();
+
+  /** A node, possibly this one, that does not speak this version. */
+  Optional<String> without(int version);
+
+  /** The bound on origins. Older nodes need all origins in one message. */
+  default int maxOrigins() {
+    return without(Limits.BUCKETS_SINCE).isPresent()
+        ? Limits.MAX_MESSAGE_ORIGINS
+        : Limits.MAX_ORIGINS;
+  }
+}
