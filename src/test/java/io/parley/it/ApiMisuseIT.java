@@ -212,7 +212,7 @@ class ApiMisuseIT extends ApiTest {
 
   /** Java's own does so on each new connection, until somebody tells it not to. */
   @Test
-  void aClientThatOffersHttp2IsServedByHttp11() throws Exception {
+  void aClientThatOffersHttp2IsServed() throws Exception {
     HttpClient offering = HttpClient.newHttpClient();
     for (int i = 0; i < 3; i++) {
       String name = "/registers/offered-" + RUN + i;

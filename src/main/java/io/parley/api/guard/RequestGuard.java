@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
@@ -39,7 +38,6 @@ public class RequestGuard extends HttpFilter {
   private static final String ACCEPT = "Accept";
   private static final List<String> STREAMS = List.of("/v1/log/events", "/v1/watch");
   private static final String CONTENT_TYPE = "Content-Type";
-  private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
 
   /** Only register writes have a stamp to compare. */
   private static final Pattern CONDITIONAL = Pattern.compile(".*/v1/registers/[^/]+");
@@ -205,7 +203,7 @@ public class RequestGuard extends HttpFilter {
         return invalid("%s: got %d of them, want one".formatted(header, times));
       }
     }
-    boolean read = READS.contains(request.getMethod());
+    boolean read = Framing.isRead(request);
     if (read && Framing.hasBody(request)) {
       return invalid(
           "body: got one with %s, want none: the path and the query say what is read"

@@ -7,6 +7,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -17,6 +18,7 @@ public final class Framing {
   private static final String CODINGS = "Transfer-Encoding";
   private static final String LENGTH = "Content-Length";
   private static final String UPGRADE = "Upgrade";
+  private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
   private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
   private static final boolean PAYARA = System.getProperty("com.sun.aas.instanceRoot") != null;
@@ -32,9 +34,24 @@ public final class Framing {
     return PAYARA && request.getHeader(UPGRADE) != null;
   }
 
-  /** Whether the headers announce a body, even an empty chunked one. */
+  /**
+   * Whether the headers announce a body, even an empty chunked one. In HTTP/2 a write may have a
+   * body without announcing it (RFC 9113, section 8.1).
+   */
   public static boolean hasBody(HttpServletRequest request) {
-    return request.getContentLengthLong() > 0 || request.getHeader(CODINGS) != null;
+    long length = request.getContentLengthLong();
+    return length > 0
+        || request.getHeader(CODINGS) != null
+        || (length < 0 && isHttp2(request) && !isRead(request));
+  }
+
+  /** Whether the method only reads, so that no body is read for it. */
+  public static boolean isRead(HttpServletRequest request) {
+    return READS.contains(request.getMethod());
+  }
+
+  private static boolean isHttp2(HttpServletRequest request) {
+    return request.getProtocol().startsWith("HTTP/2");
   }
 
   /**
