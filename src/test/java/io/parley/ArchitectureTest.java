@@ -33,11 +33,11 @@ import java.util.TimerTask;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** Which package may use which, and what of Java the core may use. A package may be absent. */
+/** Checks package dependencies and the Java APIs that the core uses. A package may be absent. */
 @AnalyzeClasses(packages = "io.parley", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
-  /** From the top down: a package may use those of the rows below it, and not its neighbours. */
+  /** The layers, top first. A package may use lower rows, but not its own row. */
   private static final List<List<String>> ROWS =
       List.of(
           List.of("api", "timer", "web"),
@@ -49,7 +49,7 @@ class ArchitectureTest {
           List.of("replica"),
           List.of("crdt", "merkle"));
 
-  /** The same within {@code node}, whose own classes are above all of them. */
+  /** The layers within {@code node}. Its own classes are on top. */
   private static final List<List<String>> NODE_ROWS =
       List.of(
           List.of("node.admin", "node.monitor"),
@@ -59,7 +59,7 @@ class ArchitectureTest {
           List.of("node.config"),
           List.of("node.error"));
 
-  /** The same within {@code api}, whose own classes are the resources, above all of them. */
+  /** The layers within {@code api}. Its own classes, the resources, are on top. */
   private static final List<List<String>> API_ROWS =
       List.of(
           List.of("api.stream"),
@@ -69,35 +69,35 @@ class ArchitectureTest {
           List.of("api.problem"),
           List.of("api.text"));
 
-  /** The same within {@code persistence}. */
+  /** The layers within {@code persistence}. */
   private static final List<List<String>> PERSISTENCE_ROWS =
       List.of(
           List.of("persistence.admin", "persistence.chunk"), List.of("persistence.transaction"));
 
   private static final String[] CORE = packages(ROWS.subList(5, ROWS.size()));
 
-  /** Starts servers, and so does without anything that they bring. */
+  /** Starts servers, so it cannot use their libraries. */
   private static final String RUN = "io.parley.run..";
 
-  /** What applications have in their own WAR. */
+  /** Applications bundle this package in their own WAR. */
   private static final String CLIENT = "io.parley.client..";
 
-  /** Needs a JSON-B, which the application has if it asks for one. */
+  /** Needs JSON-B. An application that uses this codec provides it. */
   private static final String OBJECTS_AS_JSON = "io.parley.client.JsonbCodec";
 
-  /** Needs the transactions of a server, where the application runs on one. */
+  /** Needs server transactions, for applications that run on a server. */
   private static final String WITHIN_TRANSACTIONS = "io.parley.client.DatabaseCursors";
 
-  /** Runs the core in one process, for who builds on it. */
+  /** Runs the core in one process, for developers who build on it. */
   private static final String LOCAL = "io.parley.local..";
 
-  /** Checks proofs without a server, with what the core has. */
+  /** Checks proofs without a server, using only the core. */
   private static final String VERIFY = "io.parley.verify..";
 
   /** Annotations that only the compiler reads. */
   private static final String NULLNESS = "org.jspecify.annotations..";
 
-  /** Hibernate finds two of them by itself, and lends its connection to the third. */
+  /** Hibernate discovers two of these classes and lends its connection to the third. */
   private static final Set<String> FOR_HIBERNATE =
       Set.of(
           "io.parley.persistence.transaction.PayaraTransactions",
@@ -184,8 +184,8 @@ class ArchitectureTest {
           .resideInAPackage(RUN);
 
   /**
-   * What a server offers, it offers as Jakarta EE and MicroProfile do: the WAR runs on any. Three
-   * classes are there for Hibernate, which every server has.
+   * The WAR uses only Jakarta EE and MicroProfile APIs, so it runs on any server. Three classes are
+   * specific to Hibernate, which every server has.
    */
   @ArchTest
   static final ArchRule theWarKnowsNoServerProviderOrDriver =
@@ -373,7 +373,7 @@ class ArchitectureTest {
                 }
               });
 
-  /** What tests and benchmarks alone use is theirs, and not in the WAR. */
+  /** Code that only tests and benchmarks use does not belong in the WAR. */
   @ArchTest
   static final ArchRule whatIsNoEntryPointIsUsed =
       classes()
@@ -391,8 +391,8 @@ class ArchitectureTest {
               });
 
   /**
-   * Top-level classes that neither a server nor a command line calls by themselves; without those
-   * that hold nothing but constants, which the compiler copies.
+   * Matches top-level classes that no server or command line calls directly. Skips classes with
+   * only constants, which the compiler inlines.
    */
   private static DescribedPredicate<JavaClass> areNoEntryPoints() {
     return new DescribedPredicate<>("are no entry points") {

@@ -22,13 +22,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
-/** What is there to run nodes in containers, as far as it can be checked without any. */
+/** Checks the container files as far as possible without running a container. */
 class ContainersTest {
   private static final Path FOLDER = Path.of("server-config/container");
   private static final String MODELS = "io.kubernetes.client.openapi.models.";
   private static final Pattern VARIABLE = Pattern.compile("\\bPARLEY_(?!DB_)[A-Z_]+\\b");
 
-  /** Checks an object against the schema of its kind, which knows all fields that there are. */
+  /** Checks an object against the schema of its kind. The schema lists every valid field. */
   private static void check(Map<?, ?> object) throws ReflectiveOperationException {
     String version = object.get("apiVersion").toString().replaceFirst("(.*/)?v", "V");
     Class<?> model = Class.forName(MODELS + version + object.get("kind"));

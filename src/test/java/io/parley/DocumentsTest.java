@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The pages lead to what is there, and define what the code cites. */
+/** Checks that documentation links resolve and that the pages define what the code cites. */
 class DocumentsTest {
   private static final Path DESIGN = Path.of("src/docs/design.md");
   private static final Pattern LINK = Pattern.compile("]\\(([^)#:]*)(?:#([^)]*))?\\)");
@@ -34,7 +34,7 @@ class DocumentsTest {
     return pattern.matcher(Files.readString(file)).results();
   }
 
-  /** As GitHub and others name a heading in a link. */
+  /** Turns a heading into a link anchor, as GitHub does. */
   private static String anchor(String heading) {
     return heading
         .replaceFirst("^#+ ", "")

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Formats are only added to, so no vector may change once it is committed. */
+/** Formats only grow, so no vector may change once it is committed. */
 class VectorsTest {
   private static final Path FOLDER = Path.of("src/test/resources/vectors");
 
@@ -53,7 +53,7 @@ class VectorsTest {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** What git prints; nothing if it finds nothing. */
+  /** Returns git's output, which is empty if git finds nothing. */
   private String git(String... arguments) throws IOException, InterruptedException {
     Path output = scratch.resolve("output");
     ProcessBuilder command = new ProcessBuilder("git").redirectOutput(output.toFile());

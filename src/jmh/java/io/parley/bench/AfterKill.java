@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /**
- * How long a write at one node takes until another one shows it, before and after a third one is
- * killed. {@code src/jmh/kill.sh} runs it from its source, so it uses nothing but Java.
+ * Measures how long a write takes to show on a second node, before and after a third one is killed.
+ * {@code src/jmh/kill.sh} runs it from its source, so it uses nothing but Java.
  */
 public final class AfterKill {
   private static final int SECONDS = 15;
@@ -60,7 +60,7 @@ public final class AfterKill {
     }
   }
 
-  /** Nanoseconds, sorted. */
+  /** Returns the sorted latencies of one second, in nanoseconds. */
   private long[] second() throws IOException, InterruptedException {
     LongStream.Builder times = LongStream.builder();
     long begin = System.nanoTime();

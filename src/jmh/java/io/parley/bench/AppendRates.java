@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** What the rounds of {@link DurableAppend} came to, rows per second. */
+/** The results of the {@link DurableAppend} rounds, in rows per second. */
 final class AppendRates {
   private record Round(
       double ours, double jdbc, double handedOver, double store, double rowsPerCommit) {}

@@ -5,19 +5,19 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** When something arrived at the last of those who wait for it. */
+/** Measures when something reaches its last receiver. */
 final class Arrivals {
   private final CountDownLatch missing;
   private final AtomicLong last = new AtomicLong(Long.MIN_VALUE);
   private final long begin;
 
-  /** Begins now. */
+  /** Starts the clock. */
   Arrivals(int count) {
     missing = new CountDownLatch(count);
     begin = System.nanoTime();
   }
 
-  /** It is there at one of them. */
+  /** Records the arrival at one receiver. */
   void arrived() {
     last.accumulateAndGet(System.nanoTime() - begin, Math::max);
     missing.countDown();

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class Benchmarks {
   private static final PrintStream OUT = new PrintStream(System.out, true, StandardCharsets.UTF_8);
 
-  /** Held, because a logger that nobody holds forgets its level. */
+  /** Keep a reference: a garbage-collected logger loses its level. */
   private static final Logger HAZELCAST = Logger.getLogger("com.hazelcast");
 
   private static final Map<String, Measurement> ALL = new LinkedHashMap<>();
@@ -43,7 +43,7 @@ public final class Benchmarks {
 
   private Benchmarks() {}
 
-  /** The folder to work in; and, if not all, the names of the measurements to run. */
+  /** Takes the working folder, then optionally the names of the measurements to run. */
   public static void main(String[] args) throws IOException {
     quieten();
     Path folder = Path.of(args[0]);
@@ -62,14 +62,14 @@ public final class Benchmarks {
     Files.writeString(folder.resolve("table.md"), table);
     OUT.println();
     OUT.println(table);
-    // Not by falling off the end: a measurement that failed may have left threads behind.
+    // Exit explicitly: a failed measurement may have left threads running.
     System.exit(rows.stream().anyMatch(row -> row.ours().startsWith("failed")) ? 1 : 0);
   }
 
-  /** Warnings alone: the rest would bury the table. */
+  /** Hides log lines below warnings, which would bury the table. */
   static void quieten() {
     Logger.getLogger("").setLevel(Level.WARNING);
-    // A member that leaves is a warning to the others.
+    // The other members log a warning whenever one leaves.
     HAZELCAST.setLevel(Level.SEVERE);
   }
 
@@ -93,7 +93,7 @@ public final class Benchmarks {
     }
   }
 
-  /** While nothing of ours runs: how far the figures can be trusted. */
+  /** Measures the CPU load while we are idle. A high load makes the figures unreliable. */
   private static double othersPercent() {
     var system =
         (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();

@@ -13,8 +13,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long a new, empty node takes to get a whole log from a peer, page by page over real
- * Hazelcast; in turn with plain JDBC that inserts rows alike in the very same batches.
+ * Measures how long an empty node takes to fetch a whole log from a peer over real Hazelcast.
+ * Alternates with plain JDBC, which inserts similar rows in the same batches.
  */
 final class Bootstrap implements Measurement {
   private static final int ENTRIES = 100_000;
@@ -31,7 +31,7 @@ final class Bootstrap implements Measurement {
     private long seen;
     private long end;
 
-    /** On the new node's writer alone. */
+    /** Only the new node's writer calls this. */
     void committed(ReplicaState state) {
       long entries = state.entries();
       if (entries > seen) {
@@ -49,7 +49,7 @@ final class Bootstrap implements Measurement {
    * One bootstrap.
    *
    * @param started seconds since the new node was started
-   * @param met seconds since it knows its peer
+   * @param met seconds since it met its peer
    * @param jdbc seconds that plain JDBC takes
    */
   private record Took(double started, double met, double jdbc, double rowsOfCommit) {}
@@ -144,7 +144,7 @@ final class Bootstrap implements Measurement {
     }
   }
 
-  /** All of it, and nothing else. */
+  /** Checks that the new node has the whole log and nothing else. */
   private static void check(ClusterNode old, ClusterNode node) throws SQLException {
     var origin = old.writer().state().current();
     var want = old.writer().state().of(origin).head();

@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Callers that each append an event, wait until it is durable, and append the next at once; as REST
- * calls, several hold no thread while they wait.
+ * Each caller appends an event, waits until it is durable, and appends the next. Like REST calls,
+ * concurrent callers hold no thread while they wait.
  */
 final class Callers {
   private static final int PAYLOAD_BYTES = 200;
@@ -32,7 +32,7 @@ final class Callers {
     new Random(7).nextBytes(payload);
   }
 
-  /** How many appends were answered; returns when the last one was. */
+  /** Waits for the last answer and returns the number of answered appends. */
   static long run(Writer writer, int callers, Duration duration) throws InterruptedException {
     Callers all = new Callers(writer, callers, duration);
     if (callers == 1) {
@@ -50,7 +50,7 @@ final class Callers {
     return all.answered.get();
   }
 
-  /** In its own thread, as a request comes in one of the server's. */
+  /** A single caller uses its own thread, as a request uses a server thread. */
   private long alone() {
     long appended = 0;
     do {
@@ -60,13 +60,13 @@ final class Callers {
     return appended;
   }
 
-  /** How an append is put to the writer. */
+  /** Submits an append to the writer. */
   private interface Put {
     CompletableFuture<Entry> put(Operation<Entry> operation, int bytes);
   }
 
   private CompletableFuture<Entry> append(Put how) {
-    // Not the same array for all: an entry owns its bytes.
+    // Copy the array, because an entry owns its bytes.
     byte[] own = payload.clone();
     return how.put(batch -> batch.append("application/octet-stream", own), own.length);
   }

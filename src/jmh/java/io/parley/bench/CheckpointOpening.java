@@ -28,8 +28,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * What an automatic checkpoint costs a node, opening it and its own snapshot, durably in H2; in
- * turn at a short and at a long log, with as many registers and counters at both.
+ * Measures the cost of opening an automatic checkpoint and storing the node's snapshot durably in
+ * H2. Alternates between a short and a long log. Both have the same number of registers and
+ * counters.
  */
 final class CheckpointOpening implements Measurement {
   private static final int SHORT = 1000;
@@ -41,7 +42,7 @@ final class CheckpointOpening implements Measurement {
   private static final int WARM_UPS = 5;
   private static final int ROUNDS = 15;
 
-  /** Few, as in life; their number matters to the cost, but is the same at both logs. */
+  /** Few, as in production. The number affects the cost, but is the same for both logs. */
   private static final int OPENINGS = 10;
 
   private static final int SNAPSHOTS = 5;
@@ -105,7 +106,7 @@ final class CheckpointOpening implements Measurement {
       committer.commit(batch);
     }
 
-    /** How long one opening takes, microseconds; none stays. */
+    /** Returns the microseconds per opening. Leaves no checkpoint behind. */
     double open() {
       TreeSet<String> expected = new TreeSet<>(List.of("n1", "n2", "n3"));
       long before = System.nanoTime();
@@ -121,11 +122,11 @@ final class CheckpointOpening implements Measurement {
       return micros;
     }
 
-    /** How long one snapshot takes until it is stored, microseconds. */
+    /** Returns the microseconds needed to take and store one snapshot. */
     double snapshot() {
       long nanos = 0;
       for (int i = 0; i < SNAPSHOTS; i++) {
-        // Else it is the one that is there already.
+        // Change the state, or the snapshot would equal the stored one.
         commit(batch -> batch.put("register-0", "application/octet-stream", bytes()));
         long before = System.nanoTime();
         List<Chunk> waiting = new ArrayList<>();

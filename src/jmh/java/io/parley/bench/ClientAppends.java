@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /**
- * How many appends an application gets answered by its {@link Parley}. {@code src/jmh/client.sh}
- * runs it from its source, with the client's jar alone.
+ * Measures an application's append rate through {@link Parley}. {@code src/jmh/client.sh} runs it
+ * from its source, with the client's jar alone.
  */
 public final class ClientAppends {
   private static final int[] CALLERS = {1, 16, 64, 256};
@@ -57,7 +57,7 @@ public final class ClientAppends {
     }
   }
 
-  /** How long each answer took, ns, ascending. */
+  /** Returns the latencies in nanoseconds, in ascending order. */
   private static long[] run(EventLog log, int callers, long seconds)
       throws InterruptedException, ExecutionException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);

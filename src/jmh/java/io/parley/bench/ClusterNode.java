@@ -63,10 +63,10 @@ final class ClusterNode implements AutoCloseable {
   }
 
   /**
-   * Starts it, with members that prove themselves and encrypt; returns before it has joined.
+   * Starts the node with authentication and encryption. Returns before the node has joined.
    *
-   * @param ports of all members, this one's among them
-   * @param committed is told each state that became visible, on the writer's thread
+   * @param ports the ports of all members, including this one
+   * @param committed receives each newly visible state, on the writer's thread
    */
   ClusterNode(
       String node, int port, List<Integer> ports, Path folder, Consumer<ReplicaState> committed) {
@@ -74,7 +74,7 @@ final class ClusterNode implements AutoCloseable {
   }
 
   /**
-   * @param proved false: everything in clear, and nobody proves anything
+   * @param proved false turns off encryption and authentication
    */
   ClusterNode(
       String node,
@@ -176,17 +176,17 @@ final class ClusterNode implements AutoCloseable {
     return database;
   }
 
-  /** Its member, to carry what is measured beside. */
+  /** The node's Hazelcast member, which also carries the baseline's traffic. */
   HazelcastInstance hazelcast() {
     return Hazelcast.getHazelcastInstanceByName(instanceName);
   }
 
-  /** What went wrong on the way, for a look. */
+  /** Describes any failures so far, for diagnosis. */
   String trouble() {
     return transport.statistics() + " " + writer.control(Gossip::statistics).join();
   }
 
-  /** Returns when so many others are known and it takes writes. */
+  /** Waits until the node knows {@code others} peers and accepts writes. */
   void awaitJoined(int others) throws InterruptedException {
     Deadline deadline = new Deadline("joining", Duration.ofSeconds(60));
     while (!writer.control(g -> g.writable() && g.peers().size() == others).join()) {

@@ -21,7 +21,7 @@ final class Database implements AutoCloseable {
   private final ScheduledExecutorService upkeep = Executors.newSingleThreadScheduledExecutor();
   private EntityManagerFactory factory;
 
-  /** As a node has it. */
+  /** Opens a database with a node's settings. */
   static Database ours(Path folder) {
     return new Database(folder, Integer.MAX_VALUE);
   }
@@ -42,14 +42,14 @@ final class Database implements AutoCloseable {
     Migration.run(pool);
   }
 
-  /** The store on it; one at most. */
+  /** Returns the store. Use at most one per database. */
   JpaStore store() {
     JpaStore store = new JpaStore(factory(), transactions());
     var unused = upkeep.scheduleWithFixedDelay(store::relieve, 1, 1, TimeUnit.SECONDS);
     return store;
   }
 
-  /** The chunks on it; one at most. */
+  /** Returns the chunk store. Use at most one per database. */
   JpaChunkStore chunks() {
     return new JpaChunkStore(factory(), transactions());
   }
@@ -59,7 +59,7 @@ final class Database implements AutoCloseable {
         new LocalTransactions(factory()), EmbeddedDatabase.of(pool).orElseThrow(), false);
   }
 
-  /** Made when it is asked for: plain JDBC needs none. */
+  /** Creates the factory on demand, because plain JDBC needs none. */
   private EntityManagerFactory factory() {
     if (factory == null) {
       factory = LocalTransactions.open(pool);

@@ -2,7 +2,7 @@ package io.parley.bench;
 
 import java.time.Duration;
 
-/** How long something may be waited for. */
+/** A time limit for waiting. */
 final class Deadline {
   private final String what;
   private final Duration duration;
@@ -14,7 +14,7 @@ final class Deadline {
     this.end = System.nanoTime() + duration.toNanos();
   }
 
-  /** Waits a little before the next look; fails when the time is over. */
+  /** Pauses before the next check. Fails after the deadline. */
   void pause(Duration little) throws InterruptedException {
     if (System.nanoTime() > end) {
       throw new AssertionError(what + ": not there after " + duration);

@@ -29,9 +29,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.runner.RunnerException;
 
-/**
- * What two replicas that are equal say to each other in a round, as bytes, and how long it takes.
- */
+/** Measures the bytes and time of a gossip round between two equal replicas. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -47,7 +45,7 @@ public class DigestBenchmark {
   private Node left;
   private Node right;
 
-  /** One of the two; what is sent to it waits as bytes. */
+  /** One of the two replicas. It queues incoming messages as bytes. */
   private static final class Node {
     private final WireCodec codec = new WireCodec(Limits.MIN_MESSAGE_BYTES);
     private final ArrayDeque<byte[]> inbox = new ArrayDeque<>();
@@ -78,7 +76,7 @@ public class DigestBenchmark {
       gossip.peerUp(other.replica.state().current().node(), "127.0.0.1");
     }
 
-    /** A round after a commit: the digest is not at hand. */
+    /** Runs a round as after a commit, with no cached digest. */
     void round() {
       replica.install(replica.begin(GrownLog.LATER));
       gossip.round(GrownLog.CLOCKS);
@@ -94,7 +92,7 @@ public class DigestBenchmark {
     }
   }
 
-  /** Lets the log grow, and both join. */
+  /** Builds the log and joins both nodes. */
   @Setup
   public void grow() throws MalformedMessageException {
     GrownLog log = new GrownLog(entries);
@@ -107,7 +105,7 @@ public class DigestBenchmark {
     }
   }
 
-  /** A round of each. */
+  /** Runs one round on each node. */
   @Benchmark
   @OperationsPerInvocation(2)
   public long exchange() throws MalformedMessageException {

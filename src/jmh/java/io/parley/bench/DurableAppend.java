@@ -30,9 +30,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Appends through the one writer into H2, beside plain JDBC that writes the very same rows in the
- * very same batches into another database of the same kind. Also by itself what each part of the
- * way costs: the hand-over between threads, and the store.
+ * Measures appends through the single writer into H2. The baseline writes the same rows in the same
+ * batches to a second H2 database with plain JDBC. Also measures the thread hand-over and the store
+ * separately.
  */
 final class DurableAppend implements Measurement {
   private static final int ROUNDS = 7;
@@ -102,7 +102,7 @@ final class DurableAppend implements Measurement {
     return appended * 1e9 / (System.nanoTime() - before);
   }
 
-  /** The commit in one thread, its answer in another, as for callers that hold none. */
+  /** Commits in one thread and answers in another, as for asynchronous callers. */
   private static void handOver(ExecutorService executor, JdbcAppend jdbc, Changes changes)
       throws Exception {
     CompletableFuture<Void> answered = new CompletableFuture<>();

@@ -11,7 +11,7 @@ import io.parley.replica.Store;
 import java.util.List;
 import java.util.Optional;
 
-/** A store that keeps nothing, for what is to be measured without one. */
+/** A store that discards everything, for measurements without storage costs. */
 final class Forgetful implements Store {
   @Override
   public Contents load() {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 
-/** A log of some length that one node wrote, and what that node sends when it grows further. */
+/** A log written by one node, with the pushes for that node's next entries. */
 final class GrownLog {
   /** The lengths that are compared. */
   static final List<String> SIZES = List.of("1000", "10000", "100000", "1000000");
@@ -35,7 +35,7 @@ final class GrownLog {
   private final List<OriginState> states;
   private final Random random = new Random(3);
 
-  /** A second between two batches, so that timestamps are as long as they are in life. */
+  /** Batches are a second apart, so timestamps have a realistic length. */
   private long now = 1_700_000_000_000_000L;
 
   GrownLog(int size) {
@@ -56,7 +56,7 @@ final class GrownLog {
     return open(READER, store);
   }
 
-  /** A replica that knows this log, and has none of it at hand. */
+  /** Returns a replica that knows this log's state but stores no entries. */
   Replica replica(String node) {
     MemoryStore empty = new MemoryStore();
     empty.reset(0, states);
@@ -68,7 +68,7 @@ final class GrownLog {
     return store.entries().subList(0, size);
   }
 
-  /** What the writer pushes for the next entries, one each. */
+  /** Returns one push for each of the next entries. */
   List<PushMessage> next(int count) {
     List<PushMessage> pushes = new ArrayList<>();
     for (int i = 0; i < count; i++) {

@@ -9,8 +9,8 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
 /**
- * The least that must reach the database for appends, by plain JDBC: the rows of the entries in one
- * batch, and the new state of their one origin, without which no restart could go on.
+ * Writes the minimum for appends with plain JDBC: the entry rows in one batch, and the new state of
+ * their origin. A restart needs that state.
  */
 final class JdbcAppend implements AutoCloseable {
   private static final int ORIGIN = 1;

@@ -35,7 +35,7 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.runner.RunnerException;
 
-/** A call whose name and password were right before, beside one SHA-256 over as many bytes. */
+/** Compares a repeated valid login with one SHA-256 over the same number of bytes. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -50,10 +50,10 @@ public class LoginBenchmark {
 
   private static final int GUESSING = 64;
 
-  /** So many of them wait for their turn to be hashed, and make no more guesses meanwhile. */
+  /** The number of guessers that wait for hashing. They make no guesses while they wait. */
   private static final int WAITING = 9;
 
-  /** Wrong passwords in a second, each for another account from another address. */
+  /** Wrong passwords per second. Each uses a different account and address. */
   @Param(NONE)
   public int guesses;
 
@@ -114,7 +114,7 @@ public class LoginBenchmark {
         .digest(authorization.get(0).getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Whoever is known. */
+  /** Logs in a known user again. */
   @Benchmark
   public Login again() {
     Login login = authenticator.login(authorization, "127.0.0.1");

@@ -5,13 +5,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Measures ours and its baseline. */
+/** Measures Parley and a baseline. */
 @FunctionalInterface
 interface Measurement {
   /** Runs once, in an empty folder of its own. */
   List<Row> run(Path folder) throws Exception;
 
-  /** This one and then the other, each in a folder of its own. */
+  /** Runs this measurement and then the other, each in its own folder. */
   default Measurement and(Measurement other) {
     return folder -> {
       List<Row> rows = new ArrayList<>(run(Files.createDirectories(folder.resolve("first"))));

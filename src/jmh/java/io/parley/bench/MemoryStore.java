@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Log entries in memory, where the cost of a database is not what is asked for. */
+/** Keeps log entries in memory, for measurements without database costs. */
 final class MemoryStore implements Store {
   private final List<Entry> entries = new ArrayList<>();
   private final Map<Origin, OriginState> origins = new TreeMap<>();
@@ -25,7 +25,7 @@ final class MemoryStore implements Store {
     return entries;
   }
 
-  /** Goes back to so many entries, and to what the origins were then. */
+  /** Truncates the log to {@code size} entries and restores the origin states. */
   void reset(int size, List<OriginState> states) {
     entries.subList(size, entries.size()).clear();
     origins.clear();

@@ -37,14 +37,13 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.runner.RunnerException;
 
 /**
- * Taking in one new entry from a peer, from the bytes of the message to the installed state, at
- * logs of several lengths; the store is memory. Beside it the naive algorithm, whose message is
- * taken as already decoded.
+ * Measures merging one new entry from a peer, from message bytes to installed state. Uses an
+ * in-memory store and several log lengths. The baseline is the naive algorithm, without decoding.
  */
 @Fork(jvmArgsAppend = "-Xmx3g")
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 public class MergeBenchmark {
-  /** Merged one after the other, so that the clock is read seldom; few beside the shortest log. */
+  /** Merges run in a row to save clock reads. The count is small compared with the shortest log. */
   private static final int MERGES = 200;
 
   private static final int ROUNDS = 3;
@@ -62,14 +61,14 @@ public class MergeBenchmark {
     private Gossip gossip;
     private Committer committer;
 
-    /** Lets the log grow. */
+    /** Builds the log. */
     @Setup
     public void grow() {
       log = new GrownLog(entries);
       log.next(MERGES).forEach(push -> messages.add(codec.encode(push)));
     }
 
-    /** Takes back what was merged. */
+    /** Undoes the merges. */
     @Setup(Level.Iteration)
     public void reset() {
       Replica reader = log.reader();
@@ -82,14 +81,14 @@ public class MergeBenchmark {
   /** Two states to merge. */
   @State(Scope.Thread)
   public static class Naive {
-    /** The length of one's own. */
+    /** The length of the local log. */
     @Param({"1000", "10000", "100000", "1000000"})
     public int entries;
 
     private List<Entry> here;
     private List<Entry> received;
 
-    /** Lets both grow. */
+    /** Builds both logs. */
     @Setup
     public void grow() {
       GrownLog log = new GrownLog(entries);

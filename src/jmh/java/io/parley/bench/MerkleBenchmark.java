@@ -26,7 +26,7 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.runner.RunnerException;
 
-/** The root of 64 MiB in leaves of 64 KiB, beside one SHA-256 over the same bytes. */
+/** Compares the Merkle root of 64 MiB in 64 KiB leaves with one SHA-256 over the same bytes. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -65,7 +65,7 @@ public class MerkleBenchmark {
     return MerkleTree.root(leaves(0, LEAVES));
   }
 
-  /** Ours; the leaves by the caller's two threads. */
+  /** Ours, with two caller threads hashing the leaves. */
   @Benchmark
   public Hash twoThreads() throws ExecutionException, InterruptedException {
     Future<List<Hash>> right = second.submit(() -> leaves(LEAVES / 2, LEAVES));

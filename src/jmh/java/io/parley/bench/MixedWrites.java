@@ -20,13 +20,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long small writes take, alone and beside large ones. {@code src/jmh/mixed.sh} runs it from
- * its source, so it uses nothing but Java.
+ * Measures the latency of small writes, with and without concurrent large ones. {@code
+ * src/jmh/mixed.sh} runs it from its source, so it uses nothing but Java.
  */
 public final class MixedWrites {
   private static final Duration DEADLINE = Duration.ofMinutes(2);
 
-  /** Before a write that was refused is tried again. */
+  /** The pause before retrying a refused write. */
   private static final Executor PAUSE = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
   private static final Clients SMALL =
@@ -36,7 +36,7 @@ public final class MixedWrites {
   private static final Clients MANY_LINES =
       new Clients("50 with 10,000 lines of 180 B", 50, "application/x-ndjson", lines(10_000, 180));
 
-  /** Entries that are nearly as large as one may be. */
+  /** Entries close to the size limit. */
   private static final Clients LONG_LINES =
       new Clients("50 with 9 lines of 200 kB", 50, "application/x-ndjson", lines(9, 200_000));
 
@@ -56,7 +56,7 @@ public final class MixedWrites {
     this.node = ProcessHandle.of(process).orElseThrow();
   }
 
-  /** Each of them writes, waits for the answer, and writes again. */
+  /** Each client writes, waits for the answer, and writes again. */
   private record Clients(String name, int count, String mediaType, String body) {}
 
   private static String lines(int count, int bytes) {
@@ -115,8 +115,8 @@ public final class MixedWrites {
   }
 
   /**
-   * The writes of some clients; each takes until it is accepted, however often it is refused. The
-   * first one of each client does not count, for nothing is in its way yet.
+   * The writes of a group of clients. A write's latency includes all retries. Each client's first
+   * write does not count, because it meets no load yet.
    */
   private final class Run {
     final Clients clients;

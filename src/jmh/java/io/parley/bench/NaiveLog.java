@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The baseline: the whole log travels, and to merge it the set of the keys is built anew, what is
- * missing is added, and all is sorted.
+ * The baseline sends the whole log. A merge rebuilds the key set, adds the missing entries, and
+ * sorts everything.
  */
 final class NaiveLog {
 
@@ -27,7 +27,7 @@ final class NaiveLog {
 
   private NaiveLog() {}
 
-  /** All entries of both. */
+  /** Returns the union of both logs. */
   static List<Entry> merge(List<Entry> here, List<Entry> received) {
     Set<Key> keys = new HashSet<>();
     for (Entry entry : here) {

@@ -12,8 +12,8 @@ import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How many publishes NATS JetStream acknowledges, with three replicas in files and 256 in flight.
- * {@code src/jmh/client.sh} runs it from its source.
+ * Measures how many publishes NATS JetStream acknowledges, with three replicas in files and 256 in
+ * flight. {@code src/jmh/client.sh} runs it from its source.
  *
  * <p>Source: NATS documentation, "Client Protocol" and "JetStream wire API Reference".
  */

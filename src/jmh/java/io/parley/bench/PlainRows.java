@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.SplittableRandom;
 
-/** What the database alone needs: the rows of appends, by plain JDBC, and nothing else. */
+/** Measures the database alone: writes only the rows of appends, with plain JDBC. */
 final class PlainRows implements AutoCloseable {
   private final Replica replica =
       Replica.open("n1", new Forgetful(), 1, Duration.ofSeconds(60), new SplittableRandom(1));
@@ -35,7 +35,7 @@ final class PlainRows implements AutoCloseable {
     return batch;
   }
 
-  /** How long one commit of so many rows takes, milliseconds. */
+  /** Commits {@code rows} rows and returns the time in milliseconds. */
   double commit(int rows) throws SQLException {
     Changes changes = append(rows).changes();
     long before = System.nanoTime();

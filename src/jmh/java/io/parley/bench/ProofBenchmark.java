@@ -28,8 +28,8 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.runner.RunnerException;
 
 /**
- * Making and checking the proof of one chunk of a state of 256 MiB, beside one SHA-256 over that
- * chunk.
+ * Measures making and checking the proof for one chunk of a 256 MiB state. The baseline is one
+ * SHA-256 over that chunk.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -49,7 +49,7 @@ public class ProofBenchmark {
   private Hash combined;
   private ChunkProof proof;
 
-  /** Makes a complete checkpoint of three nodes; of its chunks, one has bytes here. */
+  /** Makes a complete checkpoint of three nodes. Only one chunk has real bytes. */
   @Setup
   public void fill() {
     Random random = new Random(1);
@@ -76,13 +76,13 @@ public class ProofBenchmark {
     return MessageDigest.getInstance("SHA-256").digest(chunk);
   }
 
-  /** Making it. */
+  /** Makes the proof. */
   @Benchmark
   public ChunkProof make() {
     return ChunkProof.of(opening, tree, NODE, names, INDEX);
   }
 
-  /** Checking it, and the chunk's bytes. */
+  /** Checks the proof and the chunk's bytes. */
   @Benchmark
   public List<String> check() {
     List<String> faults = proof.verify(chunk, combined);

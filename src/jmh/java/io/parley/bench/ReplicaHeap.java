@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** What a replica holds in memory after a million entries; they themselves are in no memory. */
+/** Measures a replica's heap after a million entries. The entries themselves are not in memory. */
 final class ReplicaHeap implements Measurement {
   private static final int ENTRIES = 1_000_000;
   private static final int BATCH = 1000;
@@ -16,7 +16,7 @@ final class ReplicaHeap implements Measurement {
 
   @Override
   public List<Row> run(Path folder) {
-    append(open(), BATCH); // so that classes and compiled code are there before
+    append(open(), BATCH); // load classes and compile code first
     Replica replica = open();
     long empty = used();
     append(replica, ENTRIES);

@@ -18,7 +18,7 @@ final class Rounds {
   /**
    * One benchmark with its parameters.
    *
-   * @param parameter its name; null for none
+   * @param parameter the parameter's name; null for none
    */
   record Case(Class<?> type, String method, String parameter, String value) {
     static Case of(Class<?> type, String method) {
@@ -40,7 +40,7 @@ final class Rounds {
     return results;
   }
 
-  /** The median of one process's iterations: one that another process disturbed does not count. */
+  /** Returns the median of one process's iterations, which ignores disturbed ones. */
   private static double score(Case one) throws RunnerException {
     ChainedOptionsBuilder options =
         new OptionsBuilder()
@@ -60,7 +60,7 @@ final class Rounds {
     return median(scores.get(one).stream().mapToDouble(d -> d).toArray());
   }
 
-  /** The median over the rounds of one's score to the other's in the same round. */
+  /** Divides the two scores in each round and returns the median. */
   double ratio(Case one, Case other) {
     double[] ratios = new double[scores.get(one).size()];
     for (int i = 0; i < ratios.length; i++) {

@@ -5,7 +5,7 @@ import java.util.Locale;
 /**
  * One line of the table.
  *
- * @param met null if it is there to compare with alone
+ * @param met null if the row is only for comparison
  */
 record Row(String line, String ours, String baseline, String ratio, String target, Boolean met) {
 
@@ -17,12 +17,12 @@ record Row(String line, String ours, String baseline, String ratio, String targe
     return new Row(line, ours, baseline, number(ratio), "≤ " + plain(target), ratio <= target);
   }
 
-  /** Without a target. */
+  /** Returns a row without a target. */
   static Row toCompare(String line, String ours, String baseline, String ratio) {
     return new Row(line, ours, baseline, ratio, "", null);
   }
 
-  /** A measurement that came to nothing. */
+  /** Returns the row for a failed measurement. */
   static Row failed(String line, Throwable failure) {
     return new Row(line, "failed: " + failure, "", "", "", false);
   }
@@ -31,7 +31,7 @@ record Row(String line, String ours, String baseline, String ratio, String targe
     return met == null ? "" : met ? "yes" : "**no**";
   }
 
-  /** With the digits that a noisy measurement has. */
+  /** Rounds to the precision of a noisy measurement. */
   static String number(double value) {
     double size = Math.abs(value);
     String format = size >= 100 ? "%,.0f" : size >= 10 ? "%.1f" : size >= 0.1 ? "%.2f" : "%.4f";

@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Cuts states into chunks, hashes and stores them in H2; in turn with plain JDBC that writes the
- * same bytes in the same batches into another database of the same kind, and hashes nothing. And
- * what is stored anew of a state that differs from an earlier one in one chunk.
+ * Cuts states into chunks, hashes them and stores them in H2. Alternates with plain JDBC, which
+ * writes the same batches to a second H2 database without hashing. Also measures the extra storage
+ * for a state that differs from an earlier one in one chunk.
  */
 final class StateStorage implements Measurement {
   private static final int STATE_BYTES = 256 << 20;
@@ -29,7 +29,7 @@ final class StateStorage implements Measurement {
   private static final int ROUNDS = 5;
   private static final double MIB = 1 << 20;
 
-  /** What one round writes; no two rounds have a chunk in common. */
+  /** The data for one round. No two rounds share a chunk. */
   private final byte[] data = new byte[STATE_BYTES];
 
   @Override
@@ -103,7 +103,9 @@ final class StateStorage implements Measurement {
     }
   }
 
-  /** Stores the first bytes as a state, as a node does; returns how many were stored anew. */
+  /**
+   * Stores the first bytes as a state, as a node does. Returns the number of newly stored bytes.
+   */
   private long store(ChunkStore store, int bytes) {
     List<Chunk> waiting = new ArrayList<>();
     StateHasher hasher = new StateHasher(waiting::add);

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Events written on three members at once, each a process of its own, for as long as it takes until
- * each member has all of them; beside it the same with Hazelcast's ReplicatedMap.
+ * Writes events on three members at once and measures until every member has them all. Each member
+ * runs in its own process. The baseline is Hazelcast's ReplicatedMap.
  */
 final class Sustained implements Measurement {
   private static final int MEMBERS = 3;
@@ -26,8 +26,8 @@ final class Sustained implements Measurement {
   private static final Duration CATCH_UP = Duration.ofSeconds(60);
 
   /**
-   * @param events on all members together
-   * @param seconds from the beginning until each member has all of them
+   * @param events the total over all members
+   * @param seconds the time until every member has all events
    */
   private record Result(long events, double seconds, double loadSeconds) {
     static Result sum(List<Result> all) {
@@ -53,7 +53,7 @@ final class Sustained implements Measurement {
       map.load(WARM_UP);
       clear.load(WARM_UP);
       rows.load(WARM_UP);
-      // In this order, so that a machine that is busy at first or at last favours neither.
+      // This order favours neither side if the machine is busy at the start or the end.
       List<Result> ours = new ArrayList<>(List.of(parley.load(LOAD)));
       List<Result> unproved = new ArrayList<>(List.of(clear.load(LOAD)));
       List<Result> baseline = new ArrayList<>(List.of(map.load(LOAD), map.load(LOAD)));
@@ -131,7 +131,7 @@ final class Sustained implements Measurement {
       return new Result(events, (System.nanoTime() - begin) / 1e9, loadSeconds);
     }
 
-    /** On each the same: the number of what is stored, and the digest of the state. */
+    /** Checks that all members have the same stored count and state digest. */
     void check() throws IOException {
       Set<String> checks = Set.copyOf(all(children, "check"));
       if (checks.size() != 1
@@ -146,7 +146,7 @@ final class Sustained implements Measurement {
     }
   }
 
-  /** The answers, once all have the command. */
+  /** Sends the command to all members, then collects the answers. */
   private static List<String> all(List<Child> children, String command) throws IOException {
     children.forEach(child -> child.tell(command));
     List<String> answers = new ArrayList<>();

@@ -22,12 +22,12 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 /**
- * One of three members in a process of its own. Takes commands line by line, and answers each with
- * a line: {@code join}, {@code load millis} (how many events it wrote), {@code count} (how many of
- * all members are here), {@code check} (what the database has, and the state's digest).
+ * One of three members, in its own process. It answers each command line with one line. The
+ * commands are {@code join}, {@code load millis} (events written), {@code count} (events here from
+ * all members) and {@code check} (stored count and state digest).
  */
 public final class SustainedMember {
-  /** What is driven: ours, or the baseline. */
+  /** The system under load: Parley or the baseline. */
   private interface Kind {
     void join() throws InterruptedException;
 
@@ -40,7 +40,7 @@ public final class SustainedMember {
 
   private SustainedMember() {}
 
-  /** The kind, the member's number, its folder, and the ports of all. */
+  /** Takes the kind, the member's number, its folder, and the ports of all members. */
   public static void main(String[] args) throws Exception {
     PrintStream answers = System.out;
     System.setOut(System.err);
@@ -60,7 +60,7 @@ public final class SustainedMember {
       answers.println(answer(kind, line.split(" ", -1)));
       answers.flush();
     }
-    // The one who asked is gone, or has done.
+    // The parent process has died or finished.
     Runtime.getRuntime().halt(0);
   }
 
@@ -110,7 +110,7 @@ public final class SustainedMember {
     }
   }
 
-  /** The rows of all members' events by plain JDBC; nothing is sent. */
+  /** Writes the rows of all members' events with plain JDBC. Sends nothing. */
   private static final class RowsAlone implements Kind {
     private static final int PAYLOAD_BYTES = 200;
 
@@ -149,7 +149,7 @@ public final class SustainedMember {
     }
   }
 
-  /** Hazelcast's own replicated state: in memory alone. */
+  /** Hazelcast's own replicated state, kept only in memory. */
   private static final class ReplicatedEvents implements Kind {
     private static final int THREADS = 16;
     private static final int PAYLOAD_BYTES = 200;

@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * How long a write on one of three members takes until both others have committed it and show it,
- * its own commit included; in turn with a bare topic that carries as many bytes between the same
+ * Measures how long a write on one member takes to show on the other two, including all three
+ * commits. Alternates with a bare topic that carries the same number of bytes between the same
  * members.
  */
 final class Visibility implements Measurement {
@@ -27,16 +27,16 @@ final class Visibility implements Measurement {
   private static final int PAYLOAD_BYTES = 200;
   private static final String TOPIC = "bare";
 
-  /** So that no write meets the one before it. */
+  /** Keeps consecutive writes from overlapping. */
   private static final Duration PAUSE = Duration.ofMillis(3);
 
   /** Far above what the rounds need to repair a lost message. */
   private static final Duration DEADLINE = Duration.ofSeconds(30);
 
-  /** What is waited for at one node. */
+  /** The write that a node waits for. */
   private record Awaited(Origin origin, long version, Arrivals arrivals) {}
 
-  /** A node, and what is waited for there. */
+  /** A node and the write it waits for. */
   private static final class Member {
     private final AtomicReference<Awaited> write = new AtomicReference<>();
     private final AtomicReference<Arrivals> bare = new AtomicReference<>();

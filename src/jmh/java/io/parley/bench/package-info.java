@@ -1,8 +1,9 @@
 /**
- * Benchmarks: each figure is a ratio to a baseline that is measured in the same run, in turn with
- * it, so that a busy moment hits both. JMH measures what is a function; what is a database or a
- * cluster has a harness of its own. All results end in one table.
+ * Benchmarks. Each figure is a ratio to a baseline from the same run. The two alternate, so a busy
+ * moment affects both. JMH measures functions. Databases and clusters have their own harnesses. All
+ * results go into one table.
  *
- * <p>Run by {@code mvn -Pbench package}; no part of the WAR. May use everything.
+ * <p>Run them with {@code mvn -Pbench package}. This package is not in the WAR and may use any
+ * other.
  */
 package io.parley.bench;

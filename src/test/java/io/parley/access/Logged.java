@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** What all of Parley logs, at any level, while this is open. */
+/** Captures all of Parley's log lines, at any level, until closed. */
 public final class Logged implements AutoCloseable {
   private static final Set<Logged> OPEN = ConcurrentHashMap.newKeySet();
 
@@ -18,7 +18,7 @@ public final class Logged implements AutoCloseable {
     OPEN.add(this);
   }
 
-  /** Each with its level before it. */
+  /** Returns the lines, each prefixed with its level. */
   public List<String> lines() {
     return lines;
   }
@@ -29,8 +29,8 @@ public final class Logged implements AutoCloseable {
   }
 
   /**
-   * Java finds it first. Another one, of a server's library on the class path of tests, keeps all
-   * lines for a server that never starts.
+   * Java picks this finder first. A server library on the test class path has another, which
+   * buffers all lines for a server that never starts.
    */
   public static final class Finder extends System.LoggerFinder {
     @Override

@@ -159,13 +159,13 @@ class PasswordLoginTest {
             () -> {
               while (!Thread.interrupted()) {
                 login("user" + guesses.incrementAndGet(), "guess", "evil");
-                // Far more often than a check ends, without taking its processor.
+                // Guess much faster than checks finish, but leave them CPU time.
                 LockSupport.parkNanos(1_000_000);
               }
             });
       }
       Eventually.eventually("they guess", () -> guesses.get(), n -> n > 1000);
-      // On a busy machine a check may be given up; it never finds all places taken for long.
+      // A check may time out on a busy machine, but the slots never stay full for long.
       AtomicLong tries = new AtomicLong();
       Eventually.eventually(
           "ann is checked",
@@ -180,7 +180,7 @@ class PasswordLoginTest {
     }
   }
 
-  /** Without places of their own, most who come from elsewhere would be sent away. */
+  /** Without their own slots, most callers from elsewhere would be refused. */
   @Test
   void whoGuessFromManyAddressesLeavePlacesForThoseFromElsewhere() throws Exception {
     int addresses = 8;
@@ -196,7 +196,7 @@ class PasswordLoginTest {
             () -> {
               while (!Thread.interrupted()) {
                 login("user" + guesses.incrementAndGet(), "guess", address);
-                // Far more often than a check ends, without taking its processor.
+                // Guess much faster than checks finish, but leave them CPU time.
                 LockSupport.parkNanos(1_000_000);
               }
             });

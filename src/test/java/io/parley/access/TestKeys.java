@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
 
 /** An issuer of tokens, with a key for each algorithm. */
 public final class TestKeys {
-  /** Those that are taken. */
+  /** The accepted algorithms. */
   public static final List<JWSAlgorithm> ALGORITHMS =
       List.of(JWSAlgorithm.RS256, JWSAlgorithm.ES256, JWSAlgorithm.EdDSA);
 
@@ -38,7 +38,7 @@ public final class TestKeys {
   private final KeyPair ed;
   private final String id;
 
-  /** With key ids that begin with this. */
+  /** Creates keys whose ids start with {@code id}. */
   public TestKeys(String id) {
     this.id = id;
     try {
@@ -93,12 +93,12 @@ public final class TestKeys {
     return new RSASSASigner(rsa);
   }
 
-  /** One that nobody has signed. */
+  /** Returns an unsigned token. */
   public String unsigned(JWTClaimsSet claims) {
     return new PlainJWT(claims).serialize();
   }
 
-  /** One whose secret is the public key, which everybody knows. */
+  /** Returns a token that uses the public key as its secret. */
   public String confused(JWTClaimsSet claims) {
     try {
       JWSHeader header = new JWSHeader.Builder(JWSAlgorithm.HS256).keyID(id + "-rsa").build();
@@ -110,7 +110,7 @@ public final class TestKeys {
     }
   }
 
-  /** The same with another subject, under the same signature. */
+  /** Changes a token's subject and keeps its signature. */
   public static String bent(String token) {
     String[] parts = token.split("\\.", -1);
     String claims = new Base64URL(parts[1]).decodeToString().replace("\"ann\"", "\"bob\"");

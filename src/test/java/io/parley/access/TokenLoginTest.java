@@ -201,7 +201,7 @@ class TokenLoginTest {
       assertInstanceOf(
           Login.Accepted.class, login(KEYS.sign(JWSAlgorithm.ES256, claims().build())));
       keys.set("{\"keys\":[]}");
-      // An unknown key makes the node look before the old ones are stale.
+      // An unknown key makes the node reload its keys before they are stale.
       assertInstanceOf(
           Login.Refused.class, login(LATER.sign(JWSAlgorithm.ES256, claims().build())));
       now = now.plusSeconds(60);

@@ -21,12 +21,12 @@ import io.parley.replica.WriteBatch;
 import jakarta.json.JsonObject;
 import java.util.Optional;
 
-/** Whatever lines a caller sends as a batch: each is written, or refused for what is in it. */
+/** Fuzzes batch lines. The node must write each line or refuse it for its content. */
 class BatchLineFuzzTest {
   private static final Settings SETTINGS = Settings.read(name -> Optional.empty(), "n1");
   private static final StorageLimits ROOM = StorageLimits.of(SETTINGS);
 
-  /** Its writes are staged without the one writer, and without a database. */
+  /** This node stages writes without a writer or a database. */
   private static final Node NODE =
       new Node() {
         private final CellService cells = new CellService(null, null, ROOM);
@@ -72,7 +72,7 @@ class BatchLineFuzzTest {
   private static void write(byte[] line, WriteBatch batch) {
     BatchLine<?> read = BatchLine.read(line, NODE);
     if (JsonFields.ofLine(line, "json").has("key")) {
-      return; // the database knows whether it was used before
+      return; // only the database can detect reuse
     }
     long before = batch.version(batch.current());
     Staging.stage(read.part(), batch);

@@ -8,7 +8,7 @@ import io.parley.api.problem.Problems;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Any body of a call that takes a JSON object is understood, or refused as the caller's fault. */
+/** Fuzzes JSON request bodies. The node must accept each or refuse it as a client error. */
 class BodiesFuzzTest {
   private static final List<String> FIELDS =
       List.of(

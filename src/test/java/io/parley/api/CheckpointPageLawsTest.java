@@ -28,7 +28,7 @@ import net.jqwik.api.constraints.Size;
 class CheckpointPageLawsTest {
   private static final Origin ORIGIN = new Origin("n1", 1);
 
-  /** One checkpoint opened at each of these times, so that some are opened at once. */
+  /** Opens a checkpoint at each of these times. Some times coincide. */
   private static List<CheckpointView> opened(List<Integer> times, SortedSet<String> expected) {
     List<BarrierCell> cells = new ArrayList<>();
     for (int i = 0; i < times.size(); i++) {
@@ -46,7 +46,7 @@ class CheckpointPageLawsTest {
         .toList();
   }
 
-  /** All pages, one after the other; what was shown last may be gone before the next. */
+  /** Reads all pages in order. A page's last item may vanish before the next read. */
   private static List<String> walk(
       List<CheckpointView> all, Checkpoint.Status status, int limit, boolean vanishing) {
     List<CheckpointView> there = new ArrayList<>(all);

@@ -28,10 +28,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
-/** The API's description says what the code has: every path and method, with its parameters. */
+/** Checks that the OpenAPI description matches the code in every path, method and parameter. */
 class OpenApiTest {
 
-  /** Under the application: a server adds where that is. */
+  /** Relative to the application. The server adds the context root. */
   private static final String BASE =
       "/"
           + ParleyApplication.class

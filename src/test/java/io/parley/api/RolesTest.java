@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
-/** Each call has the role that the table says, and the table has every call that is described. */
+/** Each call requires the role in the table. The table lists every described call. */
 class RolesTest {
   private static final String BASE = "/api/v1";
 

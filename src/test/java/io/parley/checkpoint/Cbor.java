@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads CBOR as RFC 8949 tells it, and with nothing of the project's code. */
+/** Reads CBOR according to RFC 8949, without using project code. */
 final class Cbor {
   private Cbor() {}
 

@@ -31,7 +31,7 @@ class CheckpointLawsTest {
   private static final BarrierCell SAME = opened("b", 11, 3, "a", "b");
   private static final BarrierCell DIFFERENT = opened("b", 11, 3, "a");
 
-  /** Never two of one writer at one time. */
+  /** No two cells share both writer and time. */
   @Provide
   Arbitrary<List<CheckpointCell>> cells() {
     return Combinators.combine(
@@ -62,7 +62,7 @@ class CheckpointLawsTest {
     return List.copyOf(byStamp.values());
   }
 
-  /** All that a checkpoint says. */
+  /** Returns everything that a checkpoint reports. */
   private static List<Object> said(List<CheckpointCell> cells) {
     Checkpoint one = checkpoint(cells.toArray(CheckpointCell[]::new));
     return List.of(

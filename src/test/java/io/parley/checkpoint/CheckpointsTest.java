@@ -51,7 +51,7 @@ class CheckpointsTest {
     return run(batch -> Checkpoints.submit(batch, id, node, logicalTime, head(1)));
   }
 
-  /** It is refused for this reason, says so with these words, and stages nothing. */
+  /** Asserts that the request is refused with this reason and message, and stages nothing. */
   private void refused(Reason reason, String words, long now, Function<WriteBatch, ?> request) {
     WriteBatch batch = a.begin(now);
     ReplicaState before = batch.result();

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** One fault at a time, each found and told with what was got and what is wanted. */
+/** Injects one fault at a time. Each report must give the actual and the expected value. */
 class ChunkProofTest {
   private static final Submissions REAL = Submissions.example("real");
   private static final Hash ROOT = REAL.root();

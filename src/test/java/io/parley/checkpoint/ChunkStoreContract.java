@@ -25,30 +25,30 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What is relied on of every chunk store. */
+/** The contract of every chunk store. */
 @Timeout(
     value = Eventually.DEADLINE_MINUTES,
     unit = TimeUnit.MINUTES,
     threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 public abstract class ChunkStoreContract {
 
-  /** What becomes of the next change. */
+  /** The ways the next change can fail. */
   protected enum Failure {
-    /** It is rolled back, and the caller is told so. */
+    /** The store rolls the change back and reports that. */
     ROLLED_BACK,
-    /** It is committed, and the caller is told that this is not known. */
+    /** The store commits the change but reports an unknown outcome. */
     IN_DOUBT
   }
 
   private ChunkStore store;
 
-  /** A new, empty store; the other methods are about the last one. */
+  /** Creates an empty store. The other methods act on the latest store. */
   protected abstract ChunkStore create() throws Exception;
 
-  /** The same store after its process ended and began again. */
+  /** Returns the same store after a process restart. */
   protected abstract ChunkStore restart();
 
-  /** The bytes of all chunks that it holds. */
+  /** Returns the total size of the stored chunks. */
   protected abstract long bytes();
 
   /** Changes a bit of a chunk behind the store's back. */
@@ -94,7 +94,7 @@ public abstract class ChunkStoreContract {
     return new StateHead(size, MerkleTree.root(names(chunks)));
   }
 
-  /** Writes a state in appends of three chunks; returns the bytes that were stored anew. */
+  /** Writes a state in appends of three chunks. Returns the number of newly stored bytes. */
   private long write(List<Chunk> chunks) {
     long number = store.begin();
     long stored = append(number, chunks);
@@ -198,7 +198,7 @@ public abstract class ChunkStoreContract {
     assertEquals(
         List.of(lacking.get(0), lacking.get(1), lacking.get(3), lacking.get(4)),
         store.missing(root, 10));
-    // Also what another state brings is not missing any more.
+    // A chunk also stops being missing when another state supplies it.
     write(List.of(state.get(1), state.get(0)));
     assertEquals(lacking.subList(3, 5), store.missing(root, 10));
     assertEquals(2, store.put(state.subList(4, 6)));
@@ -297,7 +297,7 @@ public abstract class ChunkStoreContract {
     while (more) {
       more = store.sweep(Set.of(), 3);
       left.add(bytes());
-      // From the first step on, it is as if it had never been.
+      // The state is unknown from the first step on.
       assertUnknown(state);
     }
     assertEquals(List.of(kib64(6), kib64(3), 0L), left.subList(0, 3));
@@ -388,7 +388,7 @@ public abstract class ChunkStoreContract {
     long number = store.begin();
     append(number, state.subList(0, 2));
     for (int i = 0; i < 2; i++) {
-      // The second time with others: what was in doubt must leave nothing.
+      // The second try uses different chunks. The append in doubt must leave nothing behind.
       List<Chunk> others = chunks(3 + i, 3);
       fail(failure);
       assertThrows(error, () -> append(number, others));

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Cells of a checkpoint, written by some node at some time; its versions are its timestamps. */
+/** Builds checkpoint cells for a given node and time. A cell's version equals its timestamp. */
 final class Facts {
   private Facts() {}
 
@@ -25,7 +25,7 @@ final class Facts {
         new Stamp(new Origin(by, 1), at, at), id, new TreeSet<>(Set.of(expected)), timeout, false);
   }
 
-  /** What {@code node} has submitted at another node or at itself. */
+  /** Returns the header that {@code node} submitted at {@code by}, which may be the same node. */
   static HeaderCell header(BarrierCell barrier, String by, long at, String node, long logicalTime) {
     return header(barrier, by, at, node, logicalTime, head(1));
   }

@@ -12,10 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/**
- * A chunk store that fails, and whose chunks rot, as a test decides; and that lets nothing wrong
- * in.
- */
+/** A chunk store that fails or corrupts chunks on demand. It rejects invalid data. */
 final class FaultyChunkStore implements ChunkStore {
   private final ChunkStore store;
   private final Set<Hash> rotten = new HashSet<>();
@@ -27,12 +24,12 @@ final class FaultyChunkStore implements ChunkStore {
     this.store = store;
   }
 
-  /** Whether the next call fails, and changes nothing. */
+  /** Decides whether the next call fails without changing anything. */
   void fails(BooleanSupplier next) {
     fails = next;
   }
 
-  /** Whether the next call that changes something fails although it is done. */
+  /** Decides whether the next write fails after taking effect. */
   void failsAfterwards(BooleanSupplier next) {
     failsAfterwards = next;
   }
@@ -46,7 +43,7 @@ final class FaultyChunkStore implements ChunkStore {
     return rotten;
   }
 
-  /** Holds a state, as one that was submitted here. */
+  /** Stores a state as if it had been submitted here. */
   StateHead hold(byte[] state) {
     States.Cut cut = States.cut(state);
     long begun = begin();
@@ -57,12 +54,12 @@ final class FaultyChunkStore implements ChunkStore {
     return cut.head();
   }
 
-  /** The bytes of a state; empty if one is missing or not right. */
+  /** Returns a state's bytes, or empty if a chunk is missing or corrupt. */
   Optional<byte[]> read(StateHead head) {
     return States.read(this, head);
   }
 
-  /** How many chunks were put that were not here. */
+  /** Returns the number of newly stored chunks. */
   int stored() {
     return stored.values().stream().mapToInt(Integer::intValue).sum();
   }

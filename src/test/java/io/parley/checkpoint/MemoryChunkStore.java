@@ -17,17 +17,17 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * A chunk store in memory that is as exact as a database: chunks once, states in the order of their
- * numbers, all of a change or none.
+ * An in-memory chunk store that behaves like a database. It stores each chunk once, orders states
+ * by number, and applies changes atomically.
  *
- * <p>What fails is the test's to decide: reads by {@link #failReads}, a change by what {@link
- * #beforeCommit} and {@link #afterCommit} throw. An exception after the commit is the ambiguous
- * case: it happened, and nobody was told.
+ * <p>Tests make reads fail with {@link #failReads}. They make changes fail by throwing from {@link
+ * #beforeCommit} or {@link #afterCommit}. An exception after the commit is the ambiguous case: the
+ * change happened, but the caller cannot know.
  */
 public final class MemoryChunkStore implements ChunkStore {
   private static final int MAX = 64;
 
-  /** A state; without a root it is being written, or what was left of it is being removed. */
+  /** A state. It has no root while it is being written or removed. */
   private static final class State {
     private Optional<StateHead> head = Optional.empty();
     private final List<Hash> places = new ArrayList<>();
@@ -37,7 +37,7 @@ public final class MemoryChunkStore implements ChunkStore {
     }
   }
 
-  /** What of a state that is being written was confirmed. */
+  /** The confirmed part of an unfinished state. */
   private static final class Confirmed {
     private int chunks;
     private long bytes;
@@ -52,12 +52,18 @@ public final class MemoryChunkStore implements ChunkStore {
   private long last;
   private long bytesEverStored;
 
-  /** What happens before each commit; what it throws, the caller gets, and nothing is changed. */
+  /**
+   * Runs the action before each commit. If it throws, the caller gets the exception and nothing
+   * changes.
+   */
   public synchronized void beforeCommit(Runnable action) {
     beforeCommit = action;
   }
 
-  /** What happens after each commit; what it throws, the caller gets, although all is changed. */
+  /**
+   * Runs the action after each commit. If it throws, the caller gets the exception but the change
+   * stays.
+   */
   public synchronized void afterCommit(Runnable action) {
     afterCommit = action;
   }
@@ -74,7 +80,7 @@ public final class MemoryChunkStore implements ChunkStore {
     chunks.put(name, damaged);
   }
 
-  /** Exchanges two places in the list of a state. */
+  /** Swaps two positions in a state's chunk list. */
   public synchronized void swap(Hash root, int one, int other) {
     Collections.swap(find(root).orElseThrow().places, one, other);
   }
@@ -145,13 +151,13 @@ public final class MemoryChunkStore implements ChunkStore {
     return chunk.bytes().length;
   }
 
-  /** What lies behind what was confirmed was written by an append that failed. */
+  /** Drops the chunks after the confirmed part. A failed append wrote them. */
   private void trim(long number) {
     List<Hash> places = states.get(number).places;
     remove(places.subList(confirmed(number).chunks, places.size()));
   }
 
-  /** Removes these places, and the chunks that stand nowhere any more. */
+  /** Removes these references and any chunks left unreferenced. */
   private void remove(List<Hash> places) {
     Set<Hash> names = new HashSet<>(places);
     places.clear();

@@ -4,7 +4,7 @@ import io.parley.merkle.Hash;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
 
-/** The store of others' tests keeps what every store promises. */
+/** Checks that the store used by other tests meets the contract. */
 class MemoryChunkStoreTest extends ChunkStoreContract {
   private final MemoryChunkStore store = new MemoryChunkStore();
 

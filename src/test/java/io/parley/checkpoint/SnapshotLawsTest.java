@@ -27,7 +27,7 @@ import net.jqwik.api.Provide;
 class SnapshotLawsTest {
   private static final List<String> NODES = List.of("a", "b", "c");
 
-  /** What happens: a write at one node, or one node hears of another. */
+  /** One step: a node writes, or merges from another node. */
   record Step(int kind, int node, int other, int name) {}
 
   @Provide
@@ -114,7 +114,7 @@ class SnapshotLawsTest {
     Replicas.write(at, batch -> batch.open(id, expected, Duration.ofMinutes(1), true));
   }
 
-  /** Reads it as the Javadoc of {@link Snapshot} tells it, and with nothing of its code. */
+  /** Parses a snapshot according to the Javadoc of {@link Snapshot}, without using its code. */
   static List<String> parse(byte[] snapshot) {
     ByteBuffer in = ByteBuffer.wrap(snapshot);
     assertEquals("parley-snapshot-2", Cbor.item(in));
@@ -155,7 +155,7 @@ class SnapshotLawsTest {
   private static String text(NamedCell cell) {
     String stamp = "%s v%d @%d ".formatted(cell.origin(), cell.version(), cell.timestamp());
     if (cell instanceof CounterCell c) {
-      // A number of 0 at the end is left out.
+      // The format omits a trailing 0.
       String down = c.share().decrements() == 0 ? "" : " " + c.share().decrements();
       return "2 " + stamp + c.name() + " " + c.share().increments() + down;
     }

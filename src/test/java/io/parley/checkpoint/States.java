@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** States' bytes, cut and put together again. */
+/** Cuts states into chunks and reassembles them. */
 final class States {
 
   /** A state in pieces. */
@@ -37,7 +37,7 @@ final class States {
     return new Cut(new StateHead(state.length, root), chunks);
   }
 
-  /** The bytes of a state that is here whole and right. */
+  /** Returns a state's bytes if it is complete and intact. */
   static Optional<byte[]> read(ChunkStore store, StateHead head) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     List<Hash> names = store.chunks(head.root(), 0, head.chunks());

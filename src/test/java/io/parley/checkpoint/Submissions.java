@@ -10,14 +10,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A complete checkpoint of which the test has all bytes. */
+/** A complete checkpoint together with all its bytes. */
 public final class Submissions {
   private final Opening opening;
   private final SortedMap<String, byte[]> states;
   private final Map<String, List<Chunk>> chunks = new HashMap<>();
   private final CombinedTree tree;
 
-  /** Each node submits these bytes; its logical time is their number. */
+  /** Each node submits the given bytes. Its logical time is the byte count. */
   public Submissions(String id, SortedMap<String, byte[]> states) {
     this.opening = new Opening(id, new TreeSet<>(states.keySet()), 60_000_000, false);
     this.states = states;

@@ -50,7 +50,7 @@ final class TransferNode {
     return transfer != null;
   }
 
-  /** How often it has started. */
+  /** Returns how often the node has started. */
   int life() {
     return life;
   }
@@ -79,7 +79,7 @@ final class TransferNode {
     store.failsAfterwards(() -> does && random.nextInt(4) == 0);
   }
 
-  /** One chunk of it rots, if another honest node has it whole. */
+  /** Corrupts one chunk, if another honest node has an intact copy. */
   void rot(List<TransferNode> all) {
     List<Hash> names = names();
     if (!names.isEmpty()) {
@@ -110,13 +110,13 @@ final class TransferNode {
     }
   }
 
-  /** Reads what is here, and has what is damaged healed. */
+  /** Reads the local states and requests repairs for any damage. */
   void read() {
     if (up()) {
       try {
         names().stream().filter(store.rotten()::contains).forEach(this::foundDamaged);
       } catch (StoreException e) {
-        // It reads again later.
+        // The node retries the read later.
       }
     }
   }

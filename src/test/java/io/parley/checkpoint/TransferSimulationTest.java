@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Real transfers in a virtual world, seed by seed: {@code parley.sim.seeds} of them, or the one of
+ * Runs real transfers in a simulated world. Uses {@code parley.sim.seeds} seeds, or only the seed
  * {@code parley.sim.seed}.
  */
 class TransferSimulationTest {
@@ -27,7 +27,7 @@ class TransferSimulationTest {
         .ifPresent(violation -> fail(violation.getMessage(), violation));
   }
 
-  /** What was violated and how to see it again; empty if all is well. */
+  /** Returns the violation and how to reproduce it, or empty if the run passes. */
   private static Optional<Violation> failure(long seed) {
     try {
       new TransferWorld(seed).run();

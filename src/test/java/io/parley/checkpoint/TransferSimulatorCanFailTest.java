@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.gossip.BrokenCore;
 import org.junit.jupiter.api.Test;
 
-/** Breaks transfers in known ways; their simulator must notice each, and say what it is. */
+/** Breaks transfers in known ways. The simulator must detect and name each fault. */
 class TransferSimulatorCanFailTest {
   private static final int SEEDS = 150;
 

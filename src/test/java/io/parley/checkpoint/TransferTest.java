@@ -35,7 +35,7 @@ class TransferTest {
 
   private record Sent(String from, String to, TransferMessage message) {}
 
-  /** Three nodes and a line between them that a test may bend. */
+  /** Three nodes on a network that a test can tamper with. */
   private final Map<String, FaultyChunkStore> stores = new HashMap<>();
 
   private final Map<String, Transfer> nodes = new HashMap<>();
@@ -78,7 +78,7 @@ class TransferTest {
     return statistics().refused().getOrDefault(reason, 0L);
   }
 
-  /** Lets all that is under way arrive, and what that causes. */
+  /** Delivers all messages in flight and any that they trigger. */
   private void settle() {
     while (!line.isEmpty()) {
       bend.apply(line.remove())
@@ -268,7 +268,7 @@ class TransferTest {
     return new ChunkAnswer(to.request(), chunks, absent);
   }
 
-  /** A node "a" that has nothing, and asks "b" alone. */
+  /** Starts an empty node "a" that asks only "b". */
   private void startEmpty() {
     stores.put("a", new FaultyChunkStore(new MemoryChunkStore()));
     start("a");

@@ -11,16 +11,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Some nodes that fetch each other's states over a bad network, all from one seed: first a while of
- * faults, then peace, in which every node must get every state whole.
+ * Simulates nodes that fetch each other's states over a bad network. One seed determines the run.
+ * Once the faults stop, every node must get every state intact.
  */
 final class TransferWorld {
   static final int TICK = 1_000;
 
-  /** Some answers of liars, each of which costs a while of not asking. */
+  /** Allows for several false answers. Each one pauses requests for a while. */
   private static final int MAX_TICKS = 10 * Fetch.LIED_TICKS;
 
-  /** What came of a run; the same for the same seed. */
+  /** The result of a run. The same seed gives the same result. */
   record Outcome(long trace, int ticks, long chunks) {}
 
   private record Event(long time, long number, Runnable action) implements Comparable<Event> {
@@ -65,7 +65,7 @@ final class TransferWorld {
     return values[random.nextInt(values.length)];
   }
 
-  /** Some alike but for a chunk, some of equal chunks, some cut at the very end of a chunk. */
+  /** Some states differ in one chunk, some repeat a chunk, and some end on a chunk boundary. */
   private void makeStates() {
     byte[] first = States.random(random.nextLong(), someSize());
     List<byte[]> all = new ArrayList<>(List.of(first));
@@ -97,7 +97,7 @@ final class TransferWorld {
     };
   }
 
-  /** Runs it all; throws a {@link Violation}. */
+  /** Runs the simulation. Throws a {@link Violation} on failure. */
   Outcome run() {
     try {
       nodes.values().forEach(this::start);
@@ -250,7 +250,7 @@ final class TransferWorld {
     return new Outcome(trace, ticks, chunks);
   }
 
-  /** Liars lie to others, not to themselves: they get all as well. */
+  /** Liars lie only to others, so they must get every state too. */
   private boolean done() {
     nodes.values().forEach(TransferNode::read);
     return nodes.values().stream()

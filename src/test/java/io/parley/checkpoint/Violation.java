@@ -1,6 +1,6 @@
 package io.parley.checkpoint;
 
-/** Something that must always hold did not. */
+/** Reports a broken invariant. */
 final class Violation extends AssertionError {
   private static final long serialVersionUID = 1;
 

@@ -16,13 +16,13 @@ import org.h2.jdbcx.JdbcConnectionPool;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A database in memory as an application has it on a server: what a thread does between begin and
- * the end of its transaction is done together, or not at all.
+ * An in-memory database like an application's on a server. A thread's work within a transaction is
+ * atomic.
  */
 final class ApplicationDatabase implements AutoCloseable {
   private final JdbcConnectionPool pool;
 
-  /** By the thread that has begun a transaction. */
+  /** Keyed by the thread that began the transaction. */
   private final Map<Thread, Connection> current = new ConcurrentHashMap<>();
 
   ApplicationDatabase(String name, String... tables) throws SQLException {
@@ -44,7 +44,7 @@ final class ApplicationDatabase implements AutoCloseable {
         });
   }
 
-  /** An application closes what it was given; the transaction goes on. */
+  /** The application closes its connection, but the transaction continues. */
   private static Connection notClosed(Connection open) {
     return proxy(
         Connection.class,

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What an application does with Parley in a transaction of its own is done with it, and once. */
+/** Parley work in an application's transaction takes effect with that transaction, exactly once. */
 class ApplicationTransactionsTest {
-  /** As the classes say it. */
+  /** The schema as the classes document it. */
   private static final String OUTBOX =
       "CREATE TABLE parley_outbox (id VARCHAR(36) PRIMARY KEY, written BIGINT NOT NULL,"
           + " media_type VARCHAR(200) NOT NULL, payload BYTEA NOT NULL, node VARCHAR(500),"
@@ -44,7 +44,7 @@ class ApplicationTransactionsTest {
     }
   }
 
-  /** Each sender ends in the middle, as one that crashes, and two run at once. */
+  /** Each sender stops midway, as in a crash. Two senders run at once. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void whatWasCommittedIsAppendedOnceAndWhatWasTakenBackIsNot(long seed) throws Exception {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What an application is told of its writes is true, whatever its nodes do. */
+/** The client reports the true outcome of each write, whatever the nodes do. */
 class ParleyTest {
   private static final int WRITES = 400;
 
@@ -47,7 +47,7 @@ class ParleyTest {
         .join();
   }
 
-  /** With little time, many writes end while they wait. */
+  /** With a short timeout, many writes expire while they wait. */
   @ParameterizedTest
   @CsvSource({
     "1, PT10M",
@@ -138,7 +138,7 @@ class ParleyTest {
     }
   }
 
-  /** Its first answer never ends. */
+  /** The silent node never finishes its first answer. */
   @Test
   void readsGoToTheNextNodeWhileOneIsSilent() throws IOException {
     try (UnreliableNode silent = new UnreliableNode(1, 0);
@@ -227,10 +227,10 @@ class ParleyTest {
     }
   }
 
-  /** They are few beside those of the last request, and no other write follows. */
+  /** The last writes are few compared with the previous request, and no more follow. */
   @Test
   void theLastWritesOfABurstAreSentToo() throws IOException {
-    // Ten of them fill a request.
+    // Ten such payloads fill a request.
     String large = "x".repeat(100_000);
     try (UnreliableNode node = new UnreliableNode(1, 0);
         Parley parley = connect(Duration.ofSeconds(20), node)) {

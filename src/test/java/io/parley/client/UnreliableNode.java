@@ -22,13 +22,13 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node as its clients see it: takes an append with a key once, and fails in every way that a
- * client can notice. Everything that it does is chosen by a seed.
+ * A fake node for client tests. It applies a keyed append once and fails in every way a client can
+ * notice. A seed determines its behaviour.
  */
 final class UnreliableNode implements AutoCloseable {
   private static final String PROBLEM = "application/problem+json";
 
-  /** What goes wrong with a request; it was done, or not. */
+  /** The ways a request can fail, with or without taking effect. */
   private enum Fault {
     NONE,
     LOST_BEFORE,
@@ -48,7 +48,7 @@ final class UnreliableNode implements AutoCloseable {
   private final int faults;
   private final Map<String, Long> keys = new HashMap<>();
 
-  /** What came first under the key of a request. */
+  /** The lines first received under each request key. */
   private final Map<String, List<String>> requests = new ConcurrentHashMap<>();
 
   private final List<String> entries = new ArrayList<>();
@@ -59,7 +59,7 @@ final class UnreliableNode implements AutoCloseable {
   private volatile long nanosPerLine;
 
   /**
-   * @param faults of a hundred requests
+   * @param faults the percentage of requests that fail
    */
   UnreliableNode(long seed, int faults) throws IOException {
     this.random = new Random(seed);
@@ -74,23 +74,23 @@ final class UnreliableNode implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  /** Answers nobody from now on; what has come is done when it thaws. */
+  /** Stops answering. The node handles waiting requests when it thaws. */
   void freeze() {
     frozen = new CountDownLatch(1);
   }
 
-  /** The same, but of what is read it sends the beginning. */
+  /** Freezes the node, but still sends the start of the answer to a read. */
   void stall() {
     stalling = true;
     freeze();
   }
 
-  /** Takes one request after the other from now on, and for each of its lines so long. */
+  /** Handles requests one at a time from now on, taking {@code nanos} per line. */
   void takeTime(long nanos) {
     nanosPerLine = nanos;
   }
 
-  /** How many requests have come. */
+  /** How many requests have arrived. */
   int asked() {
     return asked.get();
   }
@@ -99,7 +99,7 @@ final class UnreliableNode implements AutoCloseable {
     frozen.countDown();
   }
 
-  /** What was appended, each as often as it is there. */
+  /** Returns the appended entries, including duplicates. */
   synchronized List<String> entries() {
     return List.copyOf(entries);
   }
@@ -181,7 +181,7 @@ final class UnreliableNode implements AutoCloseable {
     }
   }
 
-  /** With a key for all of them, all are done or none. */
+  /** Lines with a shared key succeed or fail together. */
   private synchronized String done(List<String> lines, @Nullable String shared, boolean someBusy) {
     LockSupport.parkNanos(lines.size() * nanosPerLine);
     batches.add(lines.size());

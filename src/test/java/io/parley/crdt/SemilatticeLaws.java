@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** The laws of a join-semilattice, for each type that merges (I3). */
+/** The laws of a join-semilattice, for each mergeable type (I3). */
 interface SemilatticeLaws<T> {
 
   T merge(T left, T right);

@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Three nodes take writes, one of them cut off, and become equal. After {@code mvn package} it runs
- * by {@code java -cp target/parley-core.jar src/test/java/io/parley/example/ThreeReplicas.java}.
+ * Three nodes accept writes while one is cut off, and then converge. After {@code mvn package}, run
+ * {@code java -cp target/parley-core.jar src/test/java/io/parley/example/ThreeReplicas.java}.
  */
 public final class ThreeReplicas {
   private ThreeReplicas() {}

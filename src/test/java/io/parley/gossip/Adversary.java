@@ -7,9 +7,8 @@ import java.util.Random;
 import java.util.function.Predicate;
 
 /**
- * What proofs between two processes cannot stop: a message that comes again, much later; and a
- * member that sends what it was told to somebody else, as its own. What is bent, or sent in
- * another's name, is dropped before it gets here.
+ * Runs the attacks that authentication cannot stop. It replays messages much later, and lets a
+ * member forward a message as its own. Altered or spoofed messages are dropped before this layer.
  */
 final class Adversary {
   static final List<String> ACTS = List.of("replayed", "sent on");
@@ -28,7 +27,7 @@ final class Adversary {
     this.random = new Random(seed);
   }
 
-  /** Records what is sent, and now and then sends something again. */
+  /** Records sent messages and sometimes replays one. */
   void sees(Envelope envelope) {
     Recorded one = new Recorded(envelope, life(envelope.from()), life(envelope.to()));
     if (recorded.size() < RECORDED) {
@@ -53,7 +52,7 @@ final class Adversary {
     }
   }
 
-  /** A member sends on what it got, as its own. */
+  /** A member forwards a received message as its own. */
   private void sendOn(Envelope envelope, SimulatedNode by) {
     SimulatedNode to = world.nodes().get(random.nextInt(world.nodes().size()));
     Message renamed = renamed(envelope.message(), by);
@@ -86,7 +85,7 @@ final class Adversary {
     return null;
   }
 
-  /** What nobody has any more cannot come again. */
+  /** Drops recorded messages, because lost data cannot be replayed. */
   void lose(Predicate<Envelope> wanted) {
     recorded.removeIf(one -> wanted.test(one.envelope()));
   }

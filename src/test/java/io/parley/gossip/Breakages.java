@@ -26,18 +26,18 @@ import net.bytebuddy.implementation.bind.annotation.Argument;
 import net.bytebuddy.implementation.bind.annotation.FieldValue;
 import net.bytebuddy.implementation.bind.annotation.This;
 
-/** Methods of the core as they would be with a mistake, for {@link BrokenCore}. */
+/** Faulty versions of core methods, for {@link BrokenCore}. */
 public final class Breakages {
   private Breakages() {}
 
-  /** Of two registers with one timestamp neither wins. */
+  /** Neither register wins when timestamps tie. */
   public static final class TiesIgnored {
     public static boolean replaces(@This RegisterCell cell, @Argument(0) NamedCell other) {
       return cell.timestamp() > other.timestamp();
     }
   }
 
-  /** A restart forgets how far the node's own origin was. */
+  /** A restart forgets the version of the node's own origin. */
   public static final class OwnOriginForgotten {
     public static OriginMap<OriginState> states(
         @FieldValue("current") Optional<Origin> current,
@@ -83,7 +83,7 @@ public final class Breakages {
     }
   }
 
-  /** What is not listed is taken to be the same, whatever its hash says. */
+  /** Treats unlisted origins as equal, regardless of their hash. */
   public static final class OthersTakenForEqual {
     public static Optional<Digest> inFull(@This BriefDigest brief, @Argument(0) Digest here) {
       TreeMap<Origin, Digest.Summary> all = new TreeMap<>(here.origins());

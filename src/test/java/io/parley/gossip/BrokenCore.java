@@ -15,29 +15,29 @@ import net.bytebuddy.implementation.MethodDelegation;
 import net.bytebuddy.implementation.StubMethod;
 
 /**
- * The core with some of its methods replaced, and the simulator on top of it: to see that the
- * simulator can fail. The core that other tests run on stays as it is.
+ * Runs the simulator on a core with some methods replaced, to show that the simulator can fail.
+ * Other tests still use the intact core.
  */
 public final class BrokenCore extends ClassLoader {
   private final Map<Class<?>, DynamicType.Builder<?>> broken = new HashMap<>();
 
-  /** Unbroken as yet. */
+  /** Starts with an intact core. */
   public BrokenCore() {
     super(BrokenCore.class.getClassLoader());
   }
 
-  /** The method returns the same whatever happens. */
+  /** Makes the method return a constant. */
   public BrokenCore returns(Class<?> in, String method, Object constant) {
     return replace(in, method, FixedValue.value(constant));
   }
 
-  /** The method does nothing. */
+  /** Makes the method do nothing. */
   public BrokenCore omits(Class<?> in, String method) {
     return replace(in, method, StubMethod.INSTANCE);
   }
 
   /**
-   * The method does what another does.
+   * Replaces the method with another.
    *
    * @param by a public class with a static method of the same name, whose parameters have Byte
    *     Buddy's annotations
@@ -65,8 +65,8 @@ public final class BrokenCore extends ClassLoader {
    *
    * @param simulation has a constructor that takes a seed, and a method "run"
    * @param first the first seed
-   * @return the violation's message, behind its seed
-   * @throws AssertionError if none of so many seeds fails
+   * @return the violation's message, prefixed with its seed
+   * @throws AssertionError if no seed fails
    */
   public String run(Class<?> simulation, long first, int seeds)
       throws ReflectiveOperationException {

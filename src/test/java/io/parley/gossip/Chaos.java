@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Strikes now and then, as far as the scenario allows, and mends what it broke. */
+/** Injects the faults that the scenario allows, and repairs them later. */
 final class Chaos {
   private static final int MILLIS = 1_000;
 
@@ -62,7 +62,7 @@ final class Chaos {
       case 3 -> when(scenario.lostDisks(), () -> loseDisk(node));
       case 4 -> when(scenario.clockJumps(), () -> jumpClock(node));
       case 5 -> when(scenario.clocksFarOff(), () -> putClockFarOff(node));
-      // Who removes a peer has said that it need not understand anything any more.
+      // Removing a peer declares that it no longer needs to understand new messages.
       case 6 ->
           when(
               scenario.administration() && !scenario.mixedVersions() && node.up(),
@@ -95,14 +95,14 @@ final class Chaos {
     copies.put(node.id(), new Copy(node.store().copy(), node.durable(), node.lacks()));
   }
 
-  /** While a node with an older disk comes back, the others must be there to tell it so. */
+  /** When a node returns with an older disk, the others must be up to tell it that it is behind. */
   private boolean calm() {
     return restored != null;
   }
 
   /**
-   * A node is about to take its first write. What a node with an older disk has written once, and
-   * nobody knows any more, it may issue anew from now on.
+   * Called before a node accepts its first write. From now on, a node with an older disk may
+   * reissue versions that nobody remembers.
    */
   void takesWrites(SimulatedNode node) {
     if (node == restored) {
@@ -209,7 +209,7 @@ final class Chaos {
     return faults.get(node.id()) == StoreFault.DOWN;
   }
 
-  /** Repairs all that was done to this node alone. */
+  /** Repairs the faults that affect only this node. */
   void mend(SimulatedNode node) {
     faults.remove(node.id());
     node.store().failReads(false);
@@ -266,8 +266,9 @@ final class Chaos {
   }
 
   /**
-   * Not in the middle of an exchange whose pages only this disk has (a register may then be lost
-   * with it), nor set back where nobody who knows more is there to tell.
+   * Returns whether the disk may be lost. It must not hold the only pages of an unfinished
+   * exchange, or a register could vanish. A rollback also needs a reachable node that knows the
+   * later versions.
    */
   private boolean losable(SimulatedNode node, Copy copy, VersionVector left, VersionVector there) {
     for (SimulatedNode other : world.nodes()) {
@@ -284,8 +285,8 @@ final class Chaos {
   }
 
   /**
-   * What is under way and may be taken in part only, for its size or for a clock that is ahead: the
-   * rest would be lost, and with it what it replaced.
+   * Matches messages in flight that a node may apply only in part, because of their size or a fast
+   * clock. The rest would be lost, along with the cells it replaced.
    */
   private static boolean speaksOfWhatIsLost(
       Envelope envelope, boolean setBack, VersionVector left) {

@@ -22,7 +22,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** Asks the core, having decided without it what may be granted and what the answer must be. */
+/** Predicts the outcome of each request independently, then checks the core's answer. */
 final class CheckedCheckpoints {
   private final WriteBatch batch;
   private final History history;
@@ -40,7 +40,7 @@ final class CheckedCheckpoints {
     return ExpectedCheckpoint.of(cells(), id);
   }
 
-  /** Runs a request that must be refused for this reason, or granted where it is null. */
+  /** Runs a request that must be refused for this reason, or granted if {@code want} is null. */
   private <T> Optional<T> ask(Reason want, String what, Supplier<T> request) {
     List<CheckpointCell> before = cells();
     Reason got = null;
@@ -55,7 +55,7 @@ final class CheckedCheckpoints {
     return Optional.ofNullable(answer);
   }
 
-  /** Empty if it is refused. */
+  /** Returns empty if the request is refused. */
   Optional<BarrierCell> open(
       String id, SortedSet<String> expected, Duration timeout, boolean automatic) {
     Optional<ExpectedCheckpoint> known = id == null ? Optional.empty() : find(id);
@@ -88,7 +88,7 @@ final class CheckedCheckpoints {
         && barrier.automatic() == automatic;
   }
 
-  /** The header that counts; empty if it is refused. */
+  /** Returns the header that counts, or empty if the request is refused. */
   Optional<HeaderCell> submit(String id, String node, long logicalTime, StateHead head) {
     long next = batch.nextTimestamp();
     ExpectedCheckpoint one = find(id).orElse(null);

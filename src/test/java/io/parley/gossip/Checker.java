@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Holds each node's state against what follows from the {@link History}. */
+/** Checks each node's state against the {@link History}. */
 final class Checker {
   private static final int ALL = 1 << 20;
 
@@ -42,7 +42,7 @@ final class Checker {
     this.history = history;
   }
 
-  /** What a process reads from its disk is all that was committed to it (I1). */
+  /** A restarted process must read everything committed to its disk (I1). */
   void reopened(SimulatedNode node, ReplicaState read) {
     ReplicaState durable = node.durable();
     Violation.unless(
@@ -55,7 +55,7 @@ final class Checker {
         node.vector());
   }
 
-  /** Everything that is sent speaks of what the sender has committed (I1). */
+  /** A message may describe only committed data (I1). */
   void sending(SimulatedNode node, Message message) {
     if (message instanceof DigestMessage digest) {
       sends(node, digest.digest().vector());
@@ -139,7 +139,7 @@ final class Checker {
     }
   }
 
-  /** The same for all cells, once the pages of an exchange are in (I10). */
+  /** Checks causality for all cells once an exchange's pages have arrived (I10). */
   private void everythingIsCausal(SimulatedNode node, ReplicaState state) {
     VersionVector have = state.version();
     have.asMap()
@@ -155,7 +155,7 @@ final class Checker {
                     have));
   }
 
-  /** Registers and counters are what the version vector says: nothing lost, nothing twice. */
+  /** Registers and counters must match the version vector, with no losses or duplicates. */
   void followsFromVector(SimulatedNode node) {
     if (node.durable() == null) {
       return;
@@ -203,8 +203,8 @@ final class Checker {
   }
 
   /**
-   * Computes all hashes anew from the store and compares them with what is in memory; and over the
-   * whole run, equal digests must mean equal state and the other way round (I6).
+   * Recomputes all hashes from the store and compares them with memory. Throughout the run, digests
+   * must be equal exactly when states are equal (I6).
    */
   void rebuild(SimulatedNode node) {
     ReplicaState state = node.durable();

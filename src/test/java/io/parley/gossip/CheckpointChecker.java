@@ -19,13 +19,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Holds the cells of checkpoints at each node, and what they say, against what was written. */
+/** Checks each node's checkpoint cells and their results against the recorded writes. */
 final class CheckpointChecker {
 
   private static final String LATE = "checkpoint completed by a late header";
   private static final String PARTED = "checkpoint deadline while the network is parted";
 
-  /** What must be counted in many seeds: else the simulation has stopped exercising it. */
+  /** A run of many seeds must reach these cases. Otherwise the simulation no longer covers them. */
   static final List<String> REACHED =
       List.of(
           "checkpoint complete",
@@ -46,12 +46,12 @@ final class CheckpointChecker {
     this.promises = new CheckpointPromises(world);
   }
 
-  /** What clients were told, and must be able to rely on. */
+  /** Returns the promises made to clients. */
   CheckpointPromises promises() {
     return promises;
   }
 
-  /** A node with another disk begins anew. */
+  /** A node starts over when its disk is replaced. */
   void otherDisk(SimulatedNode node) {
     promises.otherDisk(node);
     compared.remove(node.id());
@@ -86,7 +86,7 @@ final class CheckpointChecker {
     Violation.unless(cell.equals(written), "%s has %s, written was %s", node.id(), cell, written);
   }
 
-  /** What is here is what the version vector says, less what removals cover (I2, I3). */
+  /** The node must hold the cells in its version vector, minus the removed ones (I2, I3). */
   void followsFromVector(SimulatedNode node) {
     List<CheckpointCell> covered = world.history().checkpoints().covered(node.vector());
     if (node.durable() != null
@@ -117,7 +117,7 @@ final class CheckpointChecker {
     }
   }
 
-  /** Status and root are those that follow from the cells, at any time. */
+  /** Status and root must always follow from the cells. */
   private static void saysWhatItsCellsSay(SimulatedNode node, CheckpointCells cells, String id) {
     Optional<Checkpoint> got = Checkpoint.of(cells, id);
     Optional<ExpectedCheckpoint> want = ExpectedCheckpoint.of(cells.all(), id);
@@ -176,7 +176,7 @@ final class CheckpointChecker {
     }
   }
 
-  /** Once all are equal, all say the same, now and at any later time. */
+  /** Converged nodes must agree, now and at any later time. */
   void agree(List<SimulatedNode> nodes) {
     CheckpointCells cells = nodes.get(0).state().checkpoints();
     for (SimulatedNode node : nodes) {

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The cells of checkpoints that were ever committed, and which of them no removal covers. */
+/** Records every committed checkpoint cell and tracks which are still live. */
 final class CheckpointHistory {
   static final Comparator<CheckpointCell> STAMP =
       Comparator.<CheckpointCell>comparingLong(CheckpointCell::timestamp)
@@ -31,7 +31,7 @@ final class CheckpointHistory {
     written.getOrDefault(origin, new TreeMap<>()).tailMap(version, false).clear();
   }
 
-  /** All that {@code have} covers. */
+  /** Returns the cells that {@code have} covers. */
   List<CheckpointCell> covered(VersionVector have) {
     List<CheckpointCell> covered = new ArrayList<>();
     have.asMap()
@@ -45,14 +45,14 @@ final class CheckpointHistory {
     return covered;
   }
 
-  /** Whether anything of this id was ever committed. */
+  /** Whether any cell with this id was ever committed. */
   boolean knows(String id) {
     return written.values().stream()
         .flatMap(of -> of.values().stream())
         .anyMatch(cell -> id.equals(cell.id()));
   }
 
-  /** Those of {@code cells} that no other of them covers. */
+  /** Returns the cells that no other cell in {@code cells} covers. */
   static Set<CheckpointCell> live(Collection<CheckpointCell> cells) {
     List<RemovalCell> removals = removals(cells);
     Set<CheckpointCell> live = new HashSet<>(cells);

@@ -17,15 +17,15 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Holds what a node says of checkpoints against what it and others said before: who was told that
- * one is complete, or that a header counts, must be able to rely on it.
+ * Checks a node's checkpoint answers against all earlier answers. Clients must be able to rely on
+ * hearing that a checkpoint is complete or that a header counts.
  */
 final class CheckpointPromises {
 
-  /** A node once said that this is complete. */
+  /** A checkpoint that some node reported as complete. */
   private record Complete(BarrierCell first, List<HeaderCell> headers, Hash root) {}
 
-  /** Two headers of one node, each of which made it complete somewhere. */
+  /** Two headers of one node. Each completed the checkpoint somewhere. */
   private record Dispute(HeaderCell one, HeaderCell other) {}
 
   private final SimulatedWorld world;
@@ -38,12 +38,12 @@ final class CheckpointPromises {
     this.world = world;
   }
 
-  /** A node with another disk knows nothing of what it said before. */
+  /** A node with a replaced disk forgets its earlier answers. */
   void otherDisk(SimulatedNode node) {
     saidComplete.put(node.id(), new TreeMap<>());
   }
 
-  /** Complete is final: from there it can only become conflicted, or be removed. */
+  /** A complete checkpoint can only become conflicted or be removed. */
   void staysComplete(SimulatedNode node, String id, CheckpointCells before) {
     CheckpointCells cells = node.durable().checkpoints();
     Optional<Checkpoint> is = Checkpoint.of(cells, id);
@@ -82,7 +82,7 @@ final class CheckpointPromises {
             .anyMatch(header -> CheckpointHistory.removed(cells.all(), header));
   }
 
-  /** Two nodes may say two roots only if they do not know of each other's headers yet. */
+  /** Two nodes may report different roots only if they do not know of each other's headers yet. */
   private void compare(Complete now) {
     List<Complete> others =
         byOpening.computeIfAbsent(now.first().opening(), o -> new ArrayList<>());
@@ -122,7 +122,7 @@ final class CheckpointPromises {
         node.id());
   }
 
-  /** In the end, at a node that has all that is left. */
+  /** Checks the promises at the end, on a node with all surviving data. */
   void areKept(SimulatedNode node) {
     accepted.stream()
         .filter(header -> isLeft(node, header))
@@ -130,7 +130,7 @@ final class CheckpointPromises {
     disputes.forEach(dispute -> isSettled(dispute, node.state().checkpoints()));
   }
 
-  /** Not lost with the only disk that had it. */
+  /** Returns whether the header survived all disk losses. */
   private boolean isLeft(SimulatedNode node, HeaderCell header) {
     return node.vector().get(header.origin()) >= header.version()
         && world.history().write(header.origin(), header.version()).cell().equals(header);

@@ -20,13 +20,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A client's request about checkpoints, or a node's own contribution: few ids, nodes and states, so
- * that they meet.
+ * A client's checkpoint request, or a node's own contribution. Uses few ids, nodes and states so
+ * that requests collide.
  */
 final class CheckpointWorkload implements Request {
   private static final List<String> IDS = List.of("x", "y");
 
-  /** Where clocks stand still, time passes only with the writes: hence the first two. */
+  /** The first two are for frozen clocks, where only writes advance time. */
   private static final Duration[] TIMEOUTS = {
     Duration.ofNanos(20_000),
     Duration.ofNanos(200_000),
@@ -55,7 +55,7 @@ final class CheckpointWorkload implements Request {
     return new CheckpointWorkload(node, world, false, world.random().nextLong());
   }
 
-  /** What the node submits by itself. */
+  /** Returns the node's automatic submission. */
   static CheckpointWorkload contribution(SimulatedNode node, SimulatedWorld world) {
     return new CheckpointWorkload(node, world, true, 0);
   }
@@ -118,7 +118,7 @@ final class CheckpointWorkload implements Request {
     }
   }
 
-  /** The same id shall often be opened twice with the same contents. */
+  /** The same id should often be opened twice with the same contents. */
   private int someTimeout(Random random) {
     return world.scenario().frozenClocks() ? 1 : 3 + (random.nextInt(5) == 0 ? 1 : 0);
   }
@@ -180,7 +180,7 @@ final class CheckpointWorkload implements Request {
         .ifPresentOrElse(accepted::add, () -> world.count("checkpoint submission refused"));
   }
 
-  /** From a node that does not look at deadlines, aborts or logical times. */
+  /** Submits like a node that ignores deadlines, aborts and logical times. */
   private static void submitUnchecked(WriteBatch batch, Random random) {
     List<Checkpoint> late =
         Checkpoint.all(batch.checkpoints()).stream()
@@ -197,7 +197,7 @@ final class CheckpointWorkload implements Request {
 
   // ---- ending ----
 
-  /** What is older than some checkpoint, whether it is open or not. */
+  /** Removes all checkpoints older than a chosen one, open or not. */
   private static void removeAll(WriteBatch batch, Random random) {
     List<Checkpoint> all = Checkpoint.all(batch.checkpoints());
     if (all.size() > 2) {
@@ -205,7 +205,7 @@ final class CheckpointWorkload implements Request {
     }
   }
 
-  /** Often one that is collecting, so that others may complete it at this moment. */
+  /** Often picks a collecting checkpoint, which others may be completing right now. */
   private static String collectingId(WriteBatch batch, Random random) {
     List<String> collecting =
         Checkpoint.all(batch.checkpoints()).stream()
@@ -217,7 +217,7 @@ final class CheckpointWorkload implements Request {
         : collecting.get(random.nextInt(collecting.size()));
   }
 
-  /** Mostly one that is open. */
+  /** Usually picks an open checkpoint. */
   private static String anyId(WriteBatch batch, Random random) {
     List<String> ids =
         new ArrayList<>(

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** I5: a wrong clock harms its own node alone. */
+/** I5: a wrong clock harms only its own node. */
 class ClocksTest {
   private static final long SECOND = 1_000_000;
   private static final long HOUR = 3_600 * SECOND;
@@ -197,7 +197,7 @@ class ClocksTest {
     assertEquals(List.of(Set.of()), told);
     owner.restamp();
     owner.append();
-    // What brought nothing new for long is asked for less often.
+    // A node asks less often when its requests have long brought nothing new.
     for (int i = 0; i < 20; i++) {
       Server.round(two);
     }
@@ -279,7 +279,7 @@ class ClocksTest {
 
   @Test
   void i5AMomentOfOldMessagesIsNotCalledAWrongClock() {
-    // What waited while this process was frozen says the time of then.
+    // Messages queued during the freeze carry old times.
     for (Server peer : List.of(other, group.get(2), wrong)) {
       peer.round();
     }

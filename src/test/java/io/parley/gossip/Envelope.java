@@ -3,10 +3,10 @@ package io.parley.gossip;
 import io.parley.crdt.VersionVector;
 
 /**
- * A message under way, with what the simulator knows of its sender at that moment.
+ * A message in flight, with its sender's state at the time of sending.
  *
- * @param vector what the sender had
- * @param lacks what the sender itself was still being sent pages of
+ * @param vector the sender's version vector
+ * @param lacks the versions for which the sender still awaited pages
  */
 record Envelope(
     String from, String to, Message message, VersionVector vector, VersionVector lacks) {}

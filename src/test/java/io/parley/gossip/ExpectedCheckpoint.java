@@ -18,7 +18,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the cells of one id must say, read off them without the core, word by word. */
+/**
+ * Derives the expected checkpoint from the cells of one id. Follows the definition literally,
+ * without the core.
+ */
 final class ExpectedCheckpoint {
   private final List<BarrierCell> barriers;
   private final List<HeaderCell> counting;
@@ -55,7 +58,7 @@ final class ExpectedCheckpoint {
         && other.automatic() == first.automatic();
   }
 
-  /** Empty if it is not open. */
+  /** Returns empty if the checkpoint is not open. */
   static Optional<ExpectedCheckpoint> of(Collection<? extends CheckpointCell> all, String id) {
     List<CheckpointCell> cells =
         all.stream().filter(cell -> id.equals(cell.id())).collect(Collectors.toList());
@@ -64,7 +67,7 @@ final class ExpectedCheckpoint {
         : Optional.empty();
   }
 
-  /** All that are open. */
+  /** Returns all open checkpoints. */
   static List<ExpectedCheckpoint> all(Collection<? extends CheckpointCell> all) {
     return ids(all).stream().flatMap(id -> of(all, id).stream()).toList();
   }
@@ -131,7 +134,7 @@ final class ExpectedCheckpoint {
     return missing;
   }
 
-  /** The earliest that counts for a node. */
+  /** Returns the earliest header that counts for a node. */
   Optional<HeaderCell> header(String node) {
     return counting.stream()
         .filter(header -> header.node().equals(node))
@@ -142,12 +145,12 @@ final class ExpectedCheckpoint {
     return first.expected().stream().flatMap(node -> header(node).stream()).toList();
   }
 
-  /** When the last of all nodes came in; only where none is missing. */
+  /** Returns when the last node submitted. Valid only if no node is missing. */
   long completedAt() {
     return headers().stream().mapToLong(HeaderCell::timestamp).max().orElseThrow();
   }
 
-  /** The combined root; only where none is missing. */
+  /** Returns the combined root. Valid only if no node is missing. */
   Hash root() {
     return NaiveTree.root(
         headers().stream()
@@ -165,8 +168,9 @@ final class ExpectedCheckpoint {
   }
 
   /**
-   * The logical time of a node in the last complete one of this kind that expected it, for an
-   * automatic one the last to which the node itself submitted; 0: none.
+   * Returns the node's logical time in the last complete checkpoint of this kind that expected it.
+   * For automatic checkpoints, uses the last one that the node itself submitted to. Returns 0 if
+   * there is none.
    */
   static long floor(Collection<? extends CheckpointCell> cells, String node, boolean automatic) {
     ExpectedCheckpoint last = null;

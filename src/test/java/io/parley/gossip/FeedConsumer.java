@@ -7,7 +7,7 @@ import io.parley.replica.Feed;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Reads the feed, now at this node, now at that; must get every entry once and in causal order. */
+/** Reads the feed from changing nodes. It must get every entry once, in causal order. */
 final class FeedConsumer {
   private final History history;
   private final Map<Origin, Long> delivered = new HashMap<>();
@@ -53,7 +53,7 @@ final class FeedConsumer {
     return feed.more();
   }
 
-  /** A cursor behind what only a lost disk had is worth nothing: its consumer begins again. */
+  /** The consumer starts over if its cursor has passed entries that were lost with a disk. */
   void forget(Origin origin, long version) {
     if (cursor.get(origin) > version) {
       cursor = VersionVector.empty();
@@ -61,10 +61,10 @@ final class FeedConsumer {
     }
   }
 
-  /** Whether it got all that {@code node} has, reading to the end there. */
+  /** Reads to the end at {@code node} and checks that no entry is missing. */
   void drain(SimulatedNode node) {
     while (read(node, 100, 1 << 20)) {
-      // Each page brings something.
+      // Each page makes progress.
     }
     node.state()
         .origins()

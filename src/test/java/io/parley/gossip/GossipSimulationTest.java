@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The real core of some nodes in a virtual world, seed by seed: {@code parley.sim.seeds} of them,
- * or the one of {@code parley.sim.seed}.
+ * Runs the real core on several simulated nodes. Uses {@code parley.sim.seeds} seeds, or only the
+ * seed {@code parley.sim.seed}.
  */
 class GossipSimulationTest {
-  /** So many reach every status of a checkpoint. */
+  /** Enough seeds to reach every checkpoint status. */
   private static final int ENOUGH_SEEDS = 500;
 
   @Test
@@ -46,7 +46,7 @@ class GossipSimulationTest {
     }
   }
 
-  /** What was violated, at which step, and how to see it again; empty if all is well. */
+  /** Returns the violation, its step and how to reproduce it, or empty if the run passes. */
   private static Optional<Violation> failure(long seed, Map<String, Long> counted) {
     try {
       new SimulatedWorld(seed)

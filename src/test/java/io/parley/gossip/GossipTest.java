@@ -261,7 +261,7 @@ class GossipTest {
     Server.connect(now);
     Server.round(now);
     assertEquals(alone.replica.state().version(), b.replica.state().version());
-    assertEquals(Map.of(), b.gossip.forks()); // it may be a page that is still under way
+    assertEquals(Map.of(), b.gossip.forks()); // a page may still be in flight
     for (int i = 0; i <= GossipSettings.DEFAULT.staleRounds(); i++) {
       Server.round(now);
     }
@@ -315,11 +315,11 @@ class GossipTest {
     c.receive(b.take(PushMessage.class).get(0));
     assertEquals(0, c.replica.state().entries());
     assertEquals(1, c.gossip.statistics().held());
-    assertEquals(List.of(), c.take()); // what it waits for is most likely under way
+    assertEquals(List.of(), c.take()); // the missing data is probably in flight
     b.append();
     c.elapsed += 200_000;
     c.receive(b.take(PushMessage.class).get(0));
-    Server.settle(group); // it has asked the pusher for what is missing
+    Server.settle(group); // the receiver has asked the pusher to fill the gap
     assertEquals(3, c.replica.state().entries());
     assertEquals(0, c.gossip.statistics().held());
   }

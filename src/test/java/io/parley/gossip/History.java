@@ -18,11 +18,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * All that was ever committed at its origin, as the simulator saw it: from it follows what a
- * replica with a given version vector must hold. Written without any merge of the core.
+ * Records every write committed at its origin. This determines what a replica with a given version
+ * vector must hold. Uses none of the core's merge code.
  */
 final class History {
-  /** A write: its cell as it must be, and all that its writer had. */
+  /** A write: the expected cell, and the versions its writer had seen. */
   record Write(Cell cell, VersionVector seen) {}
 
   private static final class Stream {
@@ -44,7 +44,7 @@ final class History {
   private final CheckpointHistory checkpoints = new CheckpointHistory();
   private long latest;
 
-  /** Takes note of what a store has committed; no version may be issued twice. */
+  /** Records committed writes. No version may be issued twice. */
   void record(List<Write> writes) {
     for (Write write : writes) {
       Cell cell = write.cell();
@@ -93,9 +93,9 @@ final class History {
   }
 
   /**
-   * The last cell of an origin that a writer may have seen. One of a checkpoint that was removed
-   * already did not come to it, and the removal may be the earlier of the two; so with a maximum
-   * that was below another one.
+   * Returns the last cell of an origin that a writer may have seen. The writer never received cells
+   * of an already removed checkpoint, and the removal may be older than those cells. The same
+   * applies to a maximum below another one.
    */
   private Cell lastSeen(Write write, Origin origin, long version) {
     Cell seen = write(origin, version).cell();
@@ -126,7 +126,7 @@ final class History {
     return cell instanceof RegisterCell register ? "register " + register.name() : null;
   }
 
-  /** The names of all counters and registers, each behind its kind. */
+  /** The names of all counters and registers, each prefixed with its kind. */
   Set<String> names() {
     return names;
   }

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What the transport tells each node of the others; late, or not at all. */
+/** Tells each node about the others, as the transport does. News may come late or never. */
 final class Membership {
   private static final int LATE_MICROS = 1_500_000;
 
-  /** A fanout of 1 among seven, and a stale peer tried now and then, may take so many rounds. */
+  /** Enough rounds for seven nodes with a fanout of 1, which try stale peers only occasionally. */
   private static final int MAX_ROUNDS = 150;
 
   private final SimulatedWorld world;
@@ -20,7 +20,7 @@ final class Membership {
     this.world = world;
   }
 
-  /** The one that starts knows at once who is there; the others learn it later. */
+  /** A starting node sees the members at once. They learn about it later. */
   void started(SimulatedNode node) {
     told.put(node.id(), new TreeSet<>());
     for (SimulatedNode other : world.nodes()) {
@@ -85,7 +85,7 @@ final class Membership {
     }
   }
 
-  /** In peace everybody hears from everybody, and nobody stays stale. */
+  /** Without faults, every node hears from every other and none stays stale. */
   void checkAllHeard() {
     Map<String, Long> since = new HashMap<>();
     world.nodes().forEach(n -> since.put(n.id(), n.gossip().statistics().rounds()));

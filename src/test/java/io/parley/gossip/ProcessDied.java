@@ -1,6 +1,6 @@
 package io.parley.gossip;
 
-/** The process was killed at this line: nothing may catch it but the world. */
+/** Simulates a kill at the line that throws it. Only the simulated world may catch it. */
 final class ProcessDied extends Error {
   private static final long serialVersionUID = 1;
 

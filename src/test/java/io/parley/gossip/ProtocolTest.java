@@ -27,7 +27,7 @@ class ProtocolTest {
   private final Server b = group.get(1);
   private final Server c = group.get(2);
 
-  /** Something under each of so many new incarnations. */
+  /** Starts the given number of incarnations and writes in each. */
   private static void write(Server server, int incarnations) {
     for (int i = 0; i < incarnations; i++) {
       long incarnation = i;
@@ -49,7 +49,7 @@ class ProtocolTest {
     assertEquals(INCARNATIONS, c.replica.state().origins().size());
   }
 
-  /** A round of each; the kinds of all messages that came of it. */
+  /** Runs a round on each node and returns the kinds of the resulting messages. */
   private List<Class<?>> kindsOfARound() {
     List<Class<?>> kinds = new ArrayList<>();
     group.forEach(server -> server.elapsed += LossRecovery.LOST_MICROS);
@@ -99,7 +99,7 @@ class ProtocolTest {
   void whatAPushHasLostIsFoundInBriefWithAsManyMessagesAsInFull() {
     grow();
     b.append();
-    Server.settle(group); // a new origin is told in full, once
+    Server.settle(group); // a new origin is sent in full, once
     Server.round(group);
     a.append();
     b.append();
@@ -117,7 +117,7 @@ class ProtocolTest {
     write(b, 20);
     Server.settle(group);
     Server.round(group);
-    // It has lost what came last, and the others have not noticed that it was away.
+    // The node has lost its latest data. The others have not noticed the restart.
     Server again = new Server("n2", older, 9);
     List<Server> now = List.of(a, b, again);
     Server.connect(now);

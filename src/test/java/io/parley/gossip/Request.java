@@ -3,12 +3,12 @@ package io.parley.gossip;
 import io.parley.replica.WriteBatch;
 import java.util.List;
 
-/** What a client asks of a node, in a turn of its one writer. */
+/** A client request that runs in one turn of the node's writer. */
 interface Request {
 
-  /** Stages it all, and says what must come of it. */
+  /** Stages the request and records the expected writes. */
   void run(WriteBatch batch, History history, List<History.Write> staged);
 
-  /** The node has committed it and tells the client. */
+  /** Called when the node has committed the request and answers the client. */
   default void answered() {}
 }

@@ -3,20 +3,20 @@ package io.parley.gossip;
 import java.util.Random;
 
 /**
- * What a seed makes of a run: how many nodes, how bad the network is, which faults happen.
+ * The settings that a seed picks for a run: node count, network quality and faults.
  *
  * @param nodes 2 to 7
- * @param millis how long faults and writes go on, virtual time
- * @param loss how likely a message is lost
- * @param duplication how likely it comes twice
- * @param latencyMillis the most it usually takes; one in fifty takes twenty times as long
- * @param frozenClocks all nodes read the same clock, and it stands still: ties
- * @param skewMillis how far clocks are apart at the most
- * @param mixedVersions each process speaks one version of the protocol or the next, as a node does
- *     that is upgraded, or set back
+ * @param millis how long faults and writes continue, in virtual time
+ * @param loss the probability that a message is lost
+ * @param duplication the probability that a message arrives twice
+ * @param latencyMillis the usual maximum latency; one message in fifty takes twenty times as long
+ * @param frozenClocks all nodes read the same stopped clock, which causes ties
+ * @param skewMillis the maximum difference between clocks
+ * @param mixedVersions each process speaks one of two consecutive protocol versions, as during an
+ *     upgrade or rollback
  * @param manyOrigins nodes begin new incarnations all the time
- * @param bigPayloads some entries and registers are so big that an exchange needs several pages
- * @param bigBatches some batches have so many writes that an exchange needs several pages
+ * @param bigPayloads some entries and registers are big enough to need several pages
+ * @param bigBatches some batches have enough writes to need several pages
  */
 record Scenario(
     int nodes,

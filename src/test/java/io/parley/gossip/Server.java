@@ -15,7 +15,10 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** One node by hand: what it sends waits in the outbox until the test delivers or drops it. */
+/**
+ * A node that the test drives by hand. Its messages wait in the outbox until the test delivers or
+ * drops them.
+ */
 final class Server implements Transport {
   record Sent(String to, Message message) {}
 
@@ -26,12 +29,12 @@ final class Server implements Transport {
   final Committer committer;
   final List<Sent> outbox = new ArrayList<>();
 
-  /** What this one speaks, and what it was told of the others. */
+  /** This node's protocol versions, and those it knows for its peers. */
   ProtocolVersions versions = ProtocolVersions.ALL;
 
   private final Map<String, ProtocolVersions> told = new TreeMap<>();
 
-  /** What passes, and how far this node's wall clock is from the true one; microseconds. */
+  /** The elapsed time and this node's wall clock offset, in microseconds. */
   long elapsed;
 
   long skew;
@@ -64,21 +67,21 @@ final class Server implements Transport {
     }
   }
 
-  /** Rounds in which everything arrives, until all take writes. */
+  /** Runs lossless rounds until all nodes accept writes. */
   static void join(List<Server> group) {
     for (int i = 0; i < 5 && !group.stream().allMatch(s -> s.gossip.writable()); i++) {
       round(group);
     }
   }
 
-  /** A round of each, so late that nothing is thought to be under way, in which all arrives. */
+  /** Runs a lossless round on each node, late enough that no message counts as in flight. */
   static void round(List<Server> group) {
     group.forEach(server -> server.elapsed += LossRecovery.LOST_MICROS);
     group.forEach(Server::round);
     settle(group);
   }
 
-  /** Delivers until nothing is under way among {@code group}; what goes elsewhere is dropped. */
+  /** Delivers all messages within {@code group} and drops the rest. */
   static void settle(List<Server> group) {
     Map<String, Server> byId = new TreeMap<>();
     group.forEach(server -> byId.put(server.id, server));
@@ -105,18 +108,18 @@ final class Server implements Transport {
     return told.getOrDefault(node, ProtocolVersions.UNSTATED);
   }
 
-  /** A beat of its timer. */
+  /** Simulates one timer tick. */
   void round() {
     gossip.round(clocks());
   }
 
-  /** Begins it; {@code told} gets the peers that have not answered. */
+  /** Begins restamping. {@code told} gets the peers that have not answered. */
   Restamping beginRestamping(List<Set<String>> told) {
     committer.refresh();
     return gossip.beginRestamping(clocks(), told::add);
   }
 
-  /** Ends what was begun. */
+  /** Finishes restamping. */
   void restamp() {
     committer.refresh();
     committer.restamp(gossip.restamping(clocks()));
@@ -127,14 +130,14 @@ final class Server implements Transport {
     return new ClockReading(Replicas.NOW + elapsed + skew, elapsed);
   }
 
-  /** What waits in the outbox, which is empty then. */
+  /** Empties the outbox and returns its messages. */
   List<Sent> take() {
     List<Sent> taken = List.copyOf(outbox);
     outbox.clear();
     return taken;
   }
 
-  /** What waits there of one kind. */
+  /** Returns the outbox messages of one kind. */
   <M extends Message> List<M> take(Class<M> kind) {
     return take().stream().map(Sent::message).filter(kind::isInstance).map(kind::cast).toList();
   }
@@ -152,12 +155,12 @@ final class Server implements Transport {
     turn(batch -> batch.append("text/plain", new byte[] {1}));
   }
 
-  /** One turn of the writer; a store that fails is the test's business. */
+  /** Runs one turn of the writer. The test must handle store failures. */
   void turn(Consumer<WriteBatch> work) {
     turn(committer.begin(clocks()), work);
   }
 
-  /** One whose writes are stamped that far ahead of the time that this node goes by. */
+  /** Runs a turn whose timestamps lead this node's time by {@code ahead}. */
   void turn(Consumer<WriteBatch> work, long ahead) {
     turn(replica.begin(committer.begin(clocks()).now() + ahead), work);
   }
@@ -176,7 +179,7 @@ final class Server implements Transport {
     return replica.state().version(replica.state().current());
   }
 
-  /** What is known here of another one. */
+  /** Returns this node's view of a peer. */
   Peer peer(Server other) {
     return gossip.peers().stream().filter(p -> p.node().equals(other.id)).findFirst().orElseThrow();
   }

@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Loses, doubles, delays and reorders messages, and cuts links, one way or both. */
+/** Loses, duplicates, delays and reorders messages, and cuts links, one way or both. */
 final class SimulatedNetwork {
   private static final int MICROS = 1_000;
 
@@ -54,7 +54,7 @@ final class SimulatedNetwork {
     cut.removeIf(link -> either.test(link.from()) || either.test(link.to()));
   }
 
-  /** Nothing is lost, doubled or cut from now on, and nothing takes long. */
+  /** Ends all losses, duplicates, cuts and long delays. */
   void heal() {
     cut.clear();
     healed = true;
@@ -64,7 +64,7 @@ final class SimulatedNetwork {
     return healed;
   }
 
-  /** Whether anybody cannot reach somebody. */
+  /** Returns whether any link is cut. */
   boolean parted() {
     return !cut.isEmpty();
   }

@@ -21,8 +21,8 @@ import java.util.Random;
 import java.util.function.Predicate;
 
 /**
- * One server: a disk that outlives the process, and a process that runs the real core as the one
- * writer does.
+ * A simulated server. Its process runs the real core as the writer does. Its disk outlives the
+ * process.
  */
 final class SimulatedNode implements Transport {
 
@@ -55,10 +55,10 @@ final class SimulatedNode implements Transport {
   private int dieAfterSends;
   private ProtocolVersions versions = ProtocolVersions.ALL;
 
-  /** The last version without kinds of cells that came later. */
+  /** The last protocol version before the newer cell kinds. */
   private static final ProtocolVersions BEFORE = ProtocolVersions.upTo(4);
 
-  /** What this process was told that the others speak. */
+  /** The peers' protocol versions, as this process knows them. */
   private final Map<String, ProtocolVersions> told = new HashMap<>();
 
   /** What the senders of brief digests had. A fetch of buckets must not end with more. */
@@ -66,7 +66,7 @@ final class SimulatedNode implements Transport {
 
   private long skew;
 
-  /** What is known the moment that the disk has a batch, before anything can be sent. */
+  /** Records a batch as soon as it reaches the disk, before the node can send anything. */
   private Runnable committing;
 
   SimulatedNode(String id, SimulatedWorld world) {
@@ -77,7 +77,7 @@ final class SimulatedNode implements Transport {
 
   // ---- the disk ----
 
-  /** Puts in another disk. */
+  /** Replaces the disk. */
   void disk(MemoryStore newStore, ReplicaState holds, VersionVector newLacks) {
     store = newStore;
     durable = holds;
@@ -96,12 +96,12 @@ final class SimulatedNode implements Transport {
     return store;
   }
 
-  /** What the disk must hold: all that was ever committed to it. Null for an empty one. */
+  /** Returns the committed state that the disk must hold, or null for an empty disk. */
   ReplicaState durable() {
     return durable;
   }
 
-  @SuppressWarnings("ReferenceEquality") // Checks ask for it many times between two commits.
+  @SuppressWarnings("ReferenceEquality") // Checks call this often between commits.
   VersionVector vector() {
     if (vectorOf != durable) {
       vectorOf = durable;
@@ -110,7 +110,10 @@ final class SimulatedNode implements Transport {
     return vector;
   }
 
-  /** What this node must have before its registers and counters are as its version vector says. */
+  /**
+   * Returns the versions this node needs before its registers and counters match its version
+   * vector.
+   */
   VersionVector lacks() {
     return lacks;
   }
@@ -125,7 +128,7 @@ final class SimulatedNode implements Transport {
     Random random = new Random(world.random().nextLong());
     replica = Replica.open(id, store, random.nextLong(), MAX_AHEAD, random);
     world.checker().reopened(this, replica.state());
-    // An upgrade is never taken back.
+    // An upgrade is never rolled back.
     if (life == 0 && world.scenario().mixedVersions()) {
       versions = BEFORE;
     }
@@ -139,7 +142,7 @@ final class SimulatedNode implements Transport {
     told.put(TakenOverNode.ID, ProtocolVersions.ALL);
     gossip.peerUp(TakenOverNode.ID, "virtual");
     if (world.scenario().mixedVersions()) {
-      // Who is not known at all cannot be asked what it speaks.
+      // A node cannot ask an unknown peer for its protocol versions.
       world.nodes().stream().filter(one -> one != this).forEach(one -> gossip.remember(one.id));
     }
     up = true;
@@ -156,7 +159,7 @@ final class SimulatedNode implements Transport {
     waiting.clear();
   }
 
-  /** The process is to die when it has sent so many messages more. */
+  /** Kills the process after {@code sends} more messages. */
   void dieAfterSends(int sends) {
     dieAfterSends = sends;
   }
@@ -165,7 +168,7 @@ final class SimulatedNode implements Transport {
     return up;
   }
 
-  /** Tells one process of this node from the next. */
+  /** Distinguishes successive processes of this node. */
   int life() {
     return life;
   }
@@ -209,7 +212,10 @@ final class SimulatedNode implements Transport {
     turnSoon();
   }
 
-  /** Whether who speaks these can read it: each kind of cell is known from some version on. */
+  /**
+   * Returns whether a node with these versions can read the message. Each cell kind has a minimum
+   * version.
+   */
   private static boolean isOf(ProtocolVersions versions, Message message) {
     List<Delta> deltas =
         message instanceof PageMessage page
@@ -220,7 +226,7 @@ final class SimulatedNode implements Transport {
         .allMatch(cell -> !(cell instanceof NamedCell n) || n.kind().since() <= versions.highest());
   }
 
-  /** Loses what has arrived, was not looked at yet, and matches. */
+  /** Drops matching messages that have arrived but are still unread. */
   void lose(Predicate<Envelope> wanted) {
     inbox.removeIf(wanted);
   }
@@ -324,7 +330,7 @@ final class SimulatedNode implements Transport {
       committer.commit(batch);
       answered = true;
     } catch (StoreException e) {
-      // The callers get an error; whether it was written, only the disk knows.
+      // The callers get an error. Only the disk knows whether the write happened.
     } finally {
       committing = null;
       if (store.commits() > commits) {
@@ -341,7 +347,7 @@ final class SimulatedNode implements Transport {
     return answered;
   }
 
-  /** Pushes that a later turn may apply; also of a turn that failed. */
+  /** Notes pushes that a later turn may apply, even if this turn failed. */
   private void mayBeHeld(List<Envelope> taken) {
     taken.stream().filter(e -> e.message() instanceof PushMessage).forEach(early::add);
   }
@@ -356,7 +362,7 @@ final class SimulatedNode implements Transport {
     all.forEach(envelope -> takeNote(envelope, before));
   }
 
-  /** Remembers what must still come before the registers can be as the version vector says. */
+  /** Records what must still arrive before the registers match the version vector. */
   private void takeNote(Envelope envelope, ReplicaState before) {
     List<Delta> deltas = List.of();
     boolean more = false;
@@ -401,7 +407,7 @@ final class SimulatedNode implements Transport {
       world.takenOver().hears(envelope(node, message));
       return;
     }
-    // What this node was told of the other one may be old.
+    // This node's view of the peer may be out of date.
     ProtocolVersions there = world.node(node).versions;
     Violation.unless(
         isOf(versions, message) && isOf(there, message),

@@ -12,13 +12,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Some nodes, their network and their time, all from one seed: first a while of writes and faults,
- * then peace, in which all must become equal.
+ * Simulates nodes, network and time from one seed. A run starts with writes and faults. A quiet
+ * phase ("peace") follows, in which all nodes must converge.
  */
 final class SimulatedWorld {
   /**
-   * How many rounds of peace may pass until all are equal. A peer that went stale is tried in every
-   * fourth round, one of up to six at random, and what comes late comes in pages.
+   * The maximum number of quiet rounds until convergence. Every fourth round, a node tries one of
+   * up to six stale peers at random. Late data arrives in pages.
    */
   static final int MAX_ROUNDS = 50;
 
@@ -26,10 +26,10 @@ final class SimulatedWorld {
   private static final long EPOCH_MICROS = 1_700_000_000_000_000L;
 
   /**
-   * What came of a run.
+   * The result of a run.
    *
    * @param trace the same for the same seed
-   * @param rounds of peace, until all were equal
+   * @param rounds the number of quiet rounds until convergence
    */
   record Outcome(long trace, int rounds, Scenario scenario, Map<String, Long> counted) {}
 
@@ -82,7 +82,7 @@ final class SimulatedWorld {
     }
   }
 
-  /** Runs it all; throws a {@link Violation} that says at which step. */
+  /** Runs the simulation. On failure, throws a {@link Violation} that names the step. */
   Outcome run() {
     try {
       begin();
@@ -192,7 +192,7 @@ final class SimulatedWorld {
     }
   }
 
-  /** Loses what is under way and matches. */
+  /** Drops matching messages in flight. */
   void lose(Predicate<Envelope> wanted) {
     events.removeIf(event -> event.envelope() != null && wanted.test(event.envelope()));
     nodes.forEach(node -> node.lose(wanted));
@@ -200,7 +200,7 @@ final class SimulatedWorld {
     takenOver.lose(wanted);
   }
 
-  /** What happened becomes part of the trace. */
+  /** Adds an event to the trace. */
   void note(long what) {
     trace = Long.rotateLeft(trace, 5) * 0x5851F42D4C957F2DL + what;
   }
@@ -258,7 +258,7 @@ final class SimulatedWorld {
     return nodes.stream().map(SimulatedNode::vector).toList();
   }
 
-  /** In peace nothing is missing, nothing is in doubt, and nobody is given up. */
+  /** After the quiet phase, no data may be missing or in doubt, and no peer abandoned. */
   private void finish() {
     nodes.forEach(SimulatedWorld::dismissTakenOver);
     for (SimulatedNode node : nodes) {
@@ -288,7 +288,7 @@ final class SimulatedWorld {
     }
   }
 
-  /** What it claimed has made nobody unready, and is forgotten with it. */
+  /** The liar's claims must leave every node ready, and must vanish when it is removed. */
   private static void dismissTakenOver(SimulatedNode node) {
     Violation.unless(
         node.gossip().contradicted().isEmpty(),
@@ -298,7 +298,7 @@ final class SimulatedWorld {
     node.gossip().remove(TakenOverNode.ID);
   }
 
-  /** Runs on until {@code all} holds, at most so many rounds. */
+  /** Runs until {@code all} holds, for at most {@code rounds} rounds. */
   boolean within(int rounds, Predicate<SimulatedNode> all) {
     for (int i = 0; i < rounds && !nodes.stream().allMatch(all); i++) {
       runRounds(1);
@@ -306,7 +306,7 @@ final class SimulatedWorld {
     return nodes.stream().allMatch(all);
   }
 
-  /** Only these versions are left in the world; what was above them is lost with its disk. */
+  /** Keeps only these versions. Later ones were lost with their disk. */
   void onlyLeft(VersionVector left) {
     for (Origin origin : history.origins()) {
       long version = left.get(origin);
@@ -317,20 +317,20 @@ final class SimulatedWorld {
     }
   }
 
-  /** An origin whose lost versions may be issued anew by the node that lost them. */
+  /** Lets the node that lost versions of this origin reissue them. */
   void forget(Origin origin, long version) {
     history.forget(origin, version);
     lost.remove(origin);
   }
 
-  // ---- what is in it ----
+  // ---- accessors ----
 
   /** The true time, microseconds since the epoch. */
   long clock() {
     return EPOCH_MICROS + offset + (frozen ? 0 : now);
   }
 
-  /** What has passed since the beginning, microseconds. */
+  /** Returns the microseconds since the start. */
   long elapsed() {
     return now;
   }

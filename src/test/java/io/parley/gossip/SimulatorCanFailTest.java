@@ -14,7 +14,7 @@ import io.parley.replica.Replica;
 import io.parley.replica.Store;
 import org.junit.jupiter.api.Test;
 
-/** Breaks the core in known ways; the simulator must notice each, and say what it is. */
+/** Breaks the core in known ways. The simulator must detect and name each fault. */
 class SimulatorCanFailTest {
   private static final int SEEDS = 500;
 

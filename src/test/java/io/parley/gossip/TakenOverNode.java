@@ -21,12 +21,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * A member that knows the secret and lies (I12). It hears what any member hears, and says in its
- * own name what others said in another place, and what nobody said. The others must stay right, and
- * become equal while it talks.
+ * A member that knows the secret and lies (I12). It receives the same traffic as any member. Under
+ * its own name, it repeats messages out of context and invents others. The honest nodes must stay
+ * correct and converge meanwhile.
  *
- * <p>Origins do not sign what they write. So this member changes no cell that a node which is
- * behind would have to believe: only entries below the true root of their log.
+ * <p>Origins do not sign their writes. So this member changes no cell that a lagging node would
+ * have to trust. It changes only entries below the true root of their log.
  */
 final class TakenOverNode {
   static final String ID = "taken-over";
@@ -47,7 +47,7 @@ final class TakenOverNode {
     this.random = new Random(seed);
   }
 
-  /** A node has sent it something. */
+  /** Receives a message from a node. */
   void hears(Envelope envelope) {
     if (recorded.size() < RECORDED) {
       recorded.add(envelope);
@@ -65,7 +65,7 @@ final class TakenOverNode {
     }
   }
 
-  /** What nobody has any more it cannot tell. */
+  /** Drops recorded messages, because lost data cannot be repeated. */
   void lose(Predicate<Envelope> wanted) {
     recorded.removeIf(wanted);
   }
@@ -79,7 +79,7 @@ final class TakenOverNode {
 
   // ---- swapped ----
 
-  /** Says what one node has said where another one waits for something else. */
+  /** Sends one node's message to a node that expects a different one. */
   private void swap(Envelope said, Envelope place) {
     long exchange =
         place.message() instanceof DigestMessage digest
@@ -157,7 +157,7 @@ final class TakenOverNode {
     return new Digest(origins);
   }
 
-  /** The entry says something else, or was written at another time or by another one. */
+  /** Changes the entry's payload, time or writer. */
   private Delta bent(Delta delta, Entry entry) {
     Stamp stamp = entry.stamp();
     byte[] payload = entry.payload();

@@ -25,7 +25,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** n0 is taken over and says of others what it likes; I12. */
+/** I12: n0 is compromised and lies about other nodes. */
 class TrustTest {
   private static final Hash INVENTED = Hash.of(new byte[Hash.SIZE]);
 
@@ -101,7 +101,7 @@ class TrustTest {
     Server.round(honest);
     honest.forEach(s -> assertEquals(b.replica.digest(), s.replica.digest(), s.id));
 
-    // More than it can hand on now; and it begins anew behind them.
+    // The node gets more origins than it can forward now. It then begins a new incarnation.
     b.receive(page(invented(i -> new Origin(evil.id, i))));
     b.append();
     Server.settle(honest);
@@ -253,7 +253,7 @@ class TrustTest {
     return server.replica.state().current();
   }
 
-  /** The first entries of 2,000 origins, the last one the earliest. */
+  /** Returns the first entries of 2,000 origins, newest first. */
   private static Entry[] invented(IntFunction<Origin> origin) {
     return IntStream.range(0, 2000)
         .mapToObj(i -> entry(origin.apply(i), 1, 0, Replicas.NOW + 2000 - i))

@@ -78,7 +78,7 @@ final class Workload implements Request {
     };
   }
 
-  /** A register, while some node does not know maxima. */
+  /** Writes a register instead while any node lacks support for maxima. */
   private static Cell raise(WriteBatch batch, String name, int value) {
     try {
       return batch.write(stamp -> new MaxCell(stamp, name, value));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ConvergenceTest {
   private static final int ENTRIES = 100;
 
-  /** Messages in an inbox: far fewer than the pushes, and room for what a round brings. */
+  /** The inbox size: far below the number of pushes, but enough for one round. */
   private static final int FEW = 8;
 
   private record Node(CoreNode core, HazelcastTransport transport) {
@@ -22,7 +22,7 @@ class ConvergenceTest {
   }
 
   /**
-   * @param inbox of each node
+   * @param inbox the bounds of each node's inbox
    */
   private static List<Node> start(TransportFixture cluster, QueueBounds inbox) {
     List<Node> nodes = new ArrayList<>();

@@ -31,7 +31,7 @@ final class CoreNode implements MembershipObserver {
   private final Replica replica;
   private final Queue<Runnable> membership = new ConcurrentLinkedQueue<>();
 
-  /** Elapsed microseconds; each call is as far from the one before as a test's next look. */
+  /** Elapsed microseconds. Each call advances the time by one polling interval. */
   private long now;
 
   CoreNode(String nodeId, Transport transport) {
@@ -55,7 +55,7 @@ final class CoreNode implements MembershipObserver {
   @Override
   public void duplicateNodeId(String nodeId, String address) {}
 
-  /** One turn of the writer: what has arrived, and then what is written. */
+  /** Runs one turn of the writer: first the received messages, then the writes. */
   void turn(List<Message> arrived, Consumer<WriteBatch> writes) {
     for (Runnable change = membership.poll(); change != null; change = membership.poll()) {
       change.run();

@@ -3,7 +3,7 @@ package io.parley.hazelcast;
 import java.io.ByteArrayOutputStream;
 import java.util.Random;
 
-/** Bytes of messages, damaged in one to four places; the same for a seed. */
+/** Damages a message in one to four places. The seed determines the damage. */
 final class Damage {
   private static final byte[] EXTREMES = {0, 1, 0x7F, (byte) 0x80, (byte) 0xFF};
 
@@ -15,7 +15,7 @@ final class Damage {
   }
 
   /**
-   * @param other what parts are taken from
+   * @param other the source of inserted bytes
    */
   static byte[] of(byte[] bytes, byte[] other, Random random) {
     byte[] damaged = bytes.clone();

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** What a member that is not a well-behaved node can do to one that is. */
+/** Tests what a misbehaving member can do to a well-behaved node. */
 class ForeignMemberTest {
   private static final AtomicBoolean READ = new AtomicBoolean();
 
@@ -91,8 +91,7 @@ class ForeignMemberTest {
   }
 
   /**
-   * A class whose initialiser has failed stays so; nothing that is left of it may be taken for
-   * good.
+   * A class stays broken after its initialiser fails. The node must not trust any partial result.
    */
   @Test
   void whatItsOwnClassesCannotReadIsCountedAndSaid() {

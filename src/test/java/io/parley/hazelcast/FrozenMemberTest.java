@@ -16,14 +16,14 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A member whose process does nothing any more, and whose connections stay. */
+/** A member's process freezes while its connections stay open. */
 class FrozenMemberTest {
   private static final String SYNC_FREQUENCY = "hazelcast.event.sync.frequency";
 
-  /** Hazelcast's own wait for each would be longer than the time after which the member is gone. */
+  /** Hazelcast's own waits for these pushes would outlast the member timeout. */
   private static final int PUSHES = 8;
 
-  /** Joins the members at the addresses, and stays. */
+  /** Joins the members at the addresses, and keeps running. */
   static final class Frozen {
     private Frozen() {}
 
@@ -57,7 +57,7 @@ class FrozenMemberTest {
 
   @Test
   void aFrozenMemberDoesNotHoldUpWhatGoesToTheOthers() throws Exception {
-    // Hazelcast waits for the answer of each message, and not of every 100,000th.
+    // Make Hazelcast wait for an answer to every message instead of every 100,000th.
     System.setProperty(SYNC_FREQUENCY, "1");
     try (TransportFixture cluster = new TransportFixture("frozen", 3)) {
       Seen seen = new Seen();

@@ -123,8 +123,7 @@ class HazelcastTransportTest {
       toB.mend();
       await("together again", () -> seenByA.up.contains("b") && seenByB.up.contains("a"));
 
-      // The one that joined the other has restarted inside: it must still listen and be listened
-      // to.
+      // The joining member has restarted internally. It must still send and receive.
       await(
           "talk",
           () -> {
@@ -183,7 +182,7 @@ class HazelcastTransportTest {
     }
   }
 
-  /** As by the member of an application that was undeployed a moment ago. */
+  /** The member of a just-undeployed application may still hold the port. */
   @Test
   void aPortThatIsAboutToBeGivenUpIsWaitedFor() throws IOException {
     try (TransportFixture cluster = new TransportFixture("late", 1)) {
@@ -244,7 +243,7 @@ class HazelcastTransportTest {
     }
   }
 
-  /** Names of Hazelcast's threads, of whatever instance and helper. */
+  /** Returns the thread names of all Hazelcast instances and helpers. */
   private static Set<String> threads() {
     Set<String> names = new TreeSet<>();
     for (Thread thread : Thread.getAllStackTraces().keySet()) {

@@ -33,7 +33,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Damaged messages, as far as they decode, into the real core. */
+/** Feeds damaged messages that still decode into the real core. */
 class HostileMessagesTest {
   private static final int DAMAGED = 100_000;
   private static final SortedSet<String> NODES = new TreeSet<>(Set.of("a", "b"));
@@ -68,7 +68,7 @@ class HostileMessagesTest {
     return node;
   }
 
-  /** What a node "a" says to "b": digests, a push, a page; entries alone. */
+  /** Returns digests, a push and a page from "a" to "b". They cover only entries. */
   private static List<Message> genuine() {
     Sent sent = new Sent();
     CoreNode node = new CoreNode("a", sent);
@@ -84,7 +84,7 @@ class HostileMessagesTest {
     return sent.messages;
   }
 
-  /** What a node "a" pushes and answers that wrote cells of checkpoints of all kinds. */
+  /** Returns the pushes and answers of a node "a" that wrote every kind of checkpoint cell. */
   private static List<Message> checkpoints() {
     Sent sent = new Sent();
     CoreNode node = new CoreNode("a", sent);
@@ -169,7 +169,7 @@ class HostileMessagesTest {
         }
         node = receiver();
       } else if (node.gossip.status().statistics().messagesReceived() > 1000) {
-        // What it has counted and held must not grow with the test.
+        // Use a fresh node, so that its counts and held messages do not pile up.
         node = receiver();
       }
     }
@@ -192,7 +192,7 @@ class HostileMessagesTest {
     assertNotEquals(0, before.origins().size());
   }
 
-  /** False if it was refused by the codec. Only a push or a page may change the state. */
+  /** Returns false if the codec refuses the bytes. Only a push or a page may change the state. */
   private boolean feed(CoreNode node, byte[] bytes) {
     Message message;
     try {
@@ -201,7 +201,7 @@ class HostileMessagesTest {
       return false;
     }
     if (message == null) {
-      return true; // damaged so that it is one of a transfer
+      return true; // the damage turned it into a transfer message
     }
     Digest before = node.digest();
     node.turn(List.of(message), batch -> {});

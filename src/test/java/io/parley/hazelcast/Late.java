@@ -4,7 +4,7 @@ import io.parley.gossip.Message;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.Transport;
 
-/** Stands in for a transport that is made after the one who uses it. */
+/** Stands in for a transport that is created after its user. */
 final class Late implements Transport {
   Transport to;
 

@@ -21,7 +21,7 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that are named, not numbered. */
+/** Tests members addressed by host name instead of IP address. */
 class MemberNamesTest {
   private static final QueueBounds BOUNDS = new QueueBounds(100, 1 << 20);
 
@@ -68,7 +68,7 @@ class MemberNamesTest {
     assertEquals(List.of(), addresses.getMembers());
   }
 
-  /** A member whose names are in a file; prints what it sees. */
+  /** A member that resolves names from a file and prints what it sees. */
   static final class Named {
     public static void main(String[] arguments) throws Exception {
       ExecutorService executor = Executors.newCachedThreadPool();
@@ -87,13 +87,16 @@ class MemberNamesTest {
       System.out.println("alone " + transport.missed());
       TransportFixture.await("another one is up", () -> !seen.up.isEmpty());
       System.out.println("with " + seen.up + transport.missed());
-      // Until it is ended, or nobody is left who would.
+      // Run until the parent stops this process or dies.
       System.in.read();
       System.exit(0);
     }
   }
 
-  /** One looks for all behind a name, as containers do; the other for one member by its name. */
+  /**
+   * One member looks up all members under one name, as containers do. The other looks up a single
+   * member.
+   */
   @Test
   void membersFindOneAnotherByNamesThatAreKnownLater(@TempDir Path folder) throws Exception {
     Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n");

@@ -20,7 +20,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.Test;
 
-/** I12: what a node claims of itself it proves, to each receiver. */
+/** I12: a node proves its claims about itself to each receiver. */
 class MessageAuthenticatorTest {
   private final Map<String, List<Mac>> keys = new HashMap<>();
   private final Map<Mac, ReceivedKey> received = new HashMap<>();
@@ -69,7 +69,7 @@ class MessageAuthenticatorTest {
     connect("a", "d");
     connect("b", "d");
     assertNull(of("d").open(sealed), "who was not there");
-    // c has it, and sends it on as that of a.
+    // c forwards the message as if it came from a.
     assertNull(of("d").open(of("c").seal(List.of("d"), bytes("text"))), "not connected");
     byte[] asC = Sealed.parseFrom(sealed).toBuilder().setSender("c").build().toByteArray();
     assertNull(of("b").open(asC), "another sender");
@@ -140,7 +140,7 @@ class MessageAuthenticatorTest {
     for (int i = 0; i < 3 * ReceivedKey.WINDOW; i++) {
       sealed.add(sender.seal(List.of("b"), bytes("text " + i)));
     }
-    // Some overtake others.
+    // Reorder some messages.
     for (int i = 0; i < sealed.size(); i += 2) {
       assertEquals("a", receiver.open(sealed.get(i + 1)).sender());
       assertEquals("a", receiver.open(sealed.get(i)).sender());

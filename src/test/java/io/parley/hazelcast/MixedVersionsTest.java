@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Members of several versions of the protocol. */
+/** Tests members with different protocol versions. */
 class MixedVersionsTest {
   private static final ProtocolVersions LATER = new ProtocolVersions(7, 8);
 

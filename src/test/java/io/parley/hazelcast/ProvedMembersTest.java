@@ -41,7 +41,7 @@ import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** I12: members that have proved who they are, and what becomes of the others. */
+/** I12: tests members that prove their identity and members that do not. */
 class ProvedMembersTest {
   private static final ClusterSecret SECRET =
       ClusterSecret.of("0123456789abcdefghijklmnopqrstuvwxyz");
@@ -65,7 +65,7 @@ class ProvedMembersTest {
     }
   }
 
-  /** Waits until the other side closes it. */
+  /** Waits until the other side closes the socket. */
   private static void end(Socket socket) {
     try {
       answer(socket);
@@ -146,7 +146,7 @@ class ProvedMembersTest {
           cluster.transport(cluster.settings("n1", 0), identity("n1", SECRET), first);
       begin(n1);
       Seen strangers = new Seen();
-      // Each looks for others for some seconds, and so both at once.
+      // Start both at once, because each spends seconds looking for members.
       Stream.of(
               cluster.transport(cluster.settings("n2", 1), identity("n2", OTHER), strangers),
               cluster.transport(cluster.settings("n3", 2), null, strangers))
@@ -301,7 +301,7 @@ class ProvedMembersTest {
     }
   }
 
-  /** Runs where it is sent to, if it is. */
+  /** Runs on the receiver, if it gets there. */
   static final class Mark implements Runnable, Serializable {
     private static final long serialVersionUID = 1;
     static final AtomicInteger RUNS = new AtomicInteger();
@@ -319,7 +319,7 @@ class ProvedMembersTest {
       HazelcastTransport n1 =
           cluster.transport(cluster.settings("n1", 0), identity("n1", SECRET), first);
       begin(n1);
-      // One of its own making, that has the secret: it sends what it likes.
+      // A custom member that has the secret and can send anything.
       HazelcastTransport n2 =
           cluster.transport(cluster.settings("n2", 1), identity("n2", SECRET), new Seen());
       begin(n2);
@@ -338,7 +338,7 @@ class ProvedMembersTest {
               () -> intruder.getReliableTopic("parley.live").publish("x"),
               () -> intruder.getTopic("parley.node.n1").publish(new Mark()),
               () -> intruder.getCluster().changeClusterState(ClusterState.FROZEN))) {
-        // Some wait long for an answer that does not come.
+        // Some attempts wait a long time for an answer that never comes.
         cluster.executor.execute(attempt);
       }
       TransportFixture.await(
@@ -390,7 +390,7 @@ class ProvedMembersTest {
     }
   }
 
-  /** It would keep it after the other one has gone, and let nobody join. */
+  /** The member would keep that state after the sender left, and would let nobody join. */
   @Test
   void aMemberTakesNoStateOfTheClusterFromAnotherOne() {
     try (TransportFixture cluster = new TransportFixture("tls", 2)) {
@@ -465,7 +465,9 @@ class ProvedMembersTest {
     }
   }
 
-  /** Its internal types are those of one version: see the package of TLS before another comes. */
+  /**
+   * We use the internal types of one Hazelcast version. Review the TLS package before upgrading.
+   */
   @Test
   void hazelcastIsOfTheVersionWhoseInternalTypesAreUsed() {
     assertEquals("5.7.0", BuildInfoProvider.getBuildInfo().getVersion());

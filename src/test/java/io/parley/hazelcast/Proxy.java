@@ -11,8 +11,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 
 /**
- * A TCP way to a port of this machine that can be cut and mended, and that accepts connections and
- * says nothing while the port is closed, as the system of a frozen process does.
+ * A TCP proxy to a local port that tests can cut and restore. While the port is closed, the proxy
+ * accepts connections but stays silent, like a frozen process.
  */
 final class Proxy implements Closeable {
   private final ServerSocket server;
@@ -50,7 +50,7 @@ final class Proxy implements Closeable {
         executor.execute(() -> copy(from, to));
         executor.execute(() -> copy(to, from));
       } catch (IOException e) {
-        // The next one may do better; a closed server ends the loop.
+        // The next connection may work. A closed server ends the loop.
       }
     }
   }
@@ -60,11 +60,11 @@ final class Proxy implements Closeable {
         to) {
       from.getInputStream().transferTo(to.getOutputStream());
     } catch (IOException e) {
-      // One side has gone: so does the other.
+      // One side has closed, so close the other.
     }
   }
 
-  /** Breaks what is open and lets nothing through. */
+  /** Breaks open connections and blocks new ones. */
   void cut() {
     cut = true;
     for (Socket socket : sockets) {

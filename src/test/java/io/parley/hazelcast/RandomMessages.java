@@ -39,7 +39,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Messages of all kinds, with extreme values as often as ordinary ones; the same for a seed. */
+/** Generates messages of all kinds from a seed. Extreme values are as common as ordinary ones. */
 final class RandomMessages {
   private static final String NODE_CHARS = "abcXYZ0189._-";
 
@@ -190,7 +190,10 @@ final class RandomMessages {
     return new Delta(origin, from, to, cells, head);
   }
 
-  /** 1 mostly; or so much that this many fit a quarter of what a long holds. */
+  /**
+   * Usually returns 1. Otherwise returns a step that fits {@code count} times into a quarter of a
+   * long's range.
+   */
   private long step(int count) {
     return random.nextInt(3) > 0 ? 1 : 1 + atLeast(0) / (4L * count + 4);
   }

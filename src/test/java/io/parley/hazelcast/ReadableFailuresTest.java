@@ -29,7 +29,7 @@ import java.util.jar.JarFile;
 import org.junit.jupiter.api.Test;
 
 class ReadableFailuresTest {
-  /** Whose operations members send one another. */
+  /** The parts of Hazelcast whose operations members exchange. */
   private static final List<String> USED =
       List.of(
           "com/hazelcast/core/",
@@ -86,7 +86,7 @@ class ReadableFailuresTest {
         failure.addSuppressed(new IOException("suppressed"));
         made.add(failure);
       } catch (ReflectiveOperationException | IOException | RuntimeException e) {
-        // It wants other things; another constructor does.
+        // This constructor needs other arguments. Another one will do.
         unmade.add(constructor);
       }
     }
@@ -98,7 +98,7 @@ class ReadableFailuresTest {
     try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
       out.writeObject(failure);
     } catch (NullPointerException e) {
-      // One that was made for reading alone.
+      // This instance was made only for deserialization.
       return;
     }
     try (ObjectInputStream in =

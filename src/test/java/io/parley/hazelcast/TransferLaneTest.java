@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 class TransferLaneTest {
   private static final int MIB = 1 << 20;
 
-  /** A transfer that one thread drives: what arrives wakes it. */
+  /** A transfer driven by one thread, which wakes when a message arrives. */
   private static final class Driven implements AutoCloseable {
     final MemoryChunkStore store = new MemoryChunkStore();
     final HazelcastTransport transport;
@@ -143,7 +143,7 @@ class TransferLaneTest {
         a.send("b", bulk);
         long sent = i;
         await("sent", () -> total(a.transferStatistics()) == sent);
-        // Who is heard may be sent more.
+        // A peer that answers may receive more.
         long before = a.transferStatistics().messagesReceived();
         b.send("a", new ListRequest(i, Hash.sha256(chunk), false));
         await("heard", () -> a.transferStatistics().messagesReceived() > before);

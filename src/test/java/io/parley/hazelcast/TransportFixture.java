@@ -29,13 +29,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 
-/** Transports of one cluster on loopback, and waiting for what they do. */
+/** Creates a cluster's transports on loopback and helps tests wait for them. */
 final class TransportFixture implements AutoCloseable {
   static final int MAX_MESSAGE = 1 << 20;
 
   private static final QueueBounds BOUNDS = new QueueBounds(4096, 64 << 20);
 
-  /** What an observer was told. */
+  /** Records the calls to an observer. */
   static final class Seen implements MembershipObserver {
     final Set<String> up = new ConcurrentSkipListSet<>();
     final List<String> events = new CopyOnWriteArrayList<>();
@@ -70,7 +70,7 @@ final class TransportFixture implements AutoCloseable {
     ports.forEach(port -> addresses.add("127.0.0.1:" + port));
   }
 
-  /** Below the ports that systems give to outgoing connections: one would take it by chance. */
+  /** Picks ports below the ephemeral range, so that no outgoing connection takes them. */
   static List<Integer> freePorts(int count) {
     Set<Integer> free = new HashSet<>();
     for (int attempt = 0; attempt < 100 && free.size() < count; attempt++) {
@@ -78,7 +78,7 @@ final class TransportFixture implements AutoCloseable {
       try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
         free.add(socket.getLocalPort());
       } catch (IOException e) {
-        // Taken; the next one.
+        // The port is taken. Try the next.
       }
     }
     if (free.size() < count) {
@@ -122,7 +122,7 @@ final class TransportFixture implements AutoCloseable {
         inbox);
   }
 
-  /** The same node, speaking these versions alone. */
+  /** The same node, speaking only these versions. */
   static HazelcastSettings speaking(ProtocolVersions versions, HazelcastSettings of) {
     return new HazelcastSettings(
         of.nodeId(),
@@ -142,7 +142,7 @@ final class TransportFixture implements AutoCloseable {
     return Hazelcast.getHazelcastInstanceByName("parley-" + nodeId + "-" + port(index));
   }
 
-  /** A push of one entry of so many bytes. */
+  /** Returns a push with one entry of the given size. */
   static PushMessage push(String node, int bytes) {
     Origin origin = new Origin(node, 7);
     Entry entry =
@@ -177,7 +177,7 @@ final class TransportFixture implements AutoCloseable {
     return transport(settings, observer, wakeUp, () -> {}, join);
   }
 
-  /** One that shows this, and lets in whom it lets in. */
+  /** Returns a transport that presents this identity and uses it to admit members. */
   HazelcastTransport transport(
       HazelcastSettings settings, MemberIdentity identity, MembershipObserver observer) {
     return transport(settings, identity, observer, () -> {}, () -> {}, Duration.ofSeconds(5));

@@ -60,7 +60,7 @@ class WireCodecLawsTest {
     byte[] bytes = new byte[length];
     random.nextBytes(bytes);
     if (random.nextBoolean() && length > 1) {
-      // Past the version, which nearly all random bytes fail at.
+      // Get past the version check, which rejects nearly all random bytes.
       bytes[0] = 1 << 3;
       bytes[1] = (byte) (random.nextBoolean() ? 2 : 3);
     }
@@ -88,7 +88,7 @@ class WireCodecLawsTest {
     assertEquals(Reason.WRONG_VERSION, refused.reason());
   }
 
-  /** Whether the bytes are a message; any other exception than the one promised fails the test. */
+  /** Returns whether the bytes decode. Any undocumented exception fails the test. */
   private boolean decodes(byte[] bytes) {
     try {
       codec.decode(bytes);

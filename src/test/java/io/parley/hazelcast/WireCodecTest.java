@@ -82,7 +82,7 @@ class WireCodecTest {
 
   private final WireCodec codec = new WireCodec(Limits.MIN_MESSAGE_BYTES);
 
-  /** The longest of its kind; all of them differ. */
+  /** Returns a distinct origin of maximum length for each number. */
   private static Origin longest(int number) {
     return new Origin("n".repeat(59) + String.format("%05d", number), -1L - number);
   }
@@ -130,7 +130,7 @@ class WireCodecTest {
             VersionVector.of(versions)));
   }
 
-  /** Kinds in turn, each as long as it can be but for its value. */
+  /** Cycles through the cell kinds. Every field except the value has its maximum length. */
   private static List<io.parley.replica.Cell> cells(Origin origin, int count) {
     String name = "😀".repeat(Limits.MAX_NAME_CHARS);
     String type = "😀".repeat(Limits.MAX_MEDIA_TYPE_CHARS);
@@ -171,7 +171,10 @@ class WireCodecTest {
     return cells;
   }
 
-  /** Of the longest id, expecting nodes of the longest ids; stamped as late as its timeout lets. */
+  /**
+   * Returns a barrier with the longest checkpoint and node ids. Its stamp is as late as its timeout
+   * allows.
+   */
   private static BarrierCell barrier(Origin origin, long stamp, int expected) {
     TreeSet<String> nodes = new TreeSet<>();
     for (int i = 0; i < expected; i++) {
@@ -395,7 +398,7 @@ class WireCodecTest {
               .setTimestampStep(1)
               .setContent(ByteString.copyFrom(CONTENT)));
     }
-    // Shared out over two deltas, so that none has too many alone.
+    // Split over two deltas, so that neither exceeds the limit alone.
     Delta first =
         delta.clone().clearCells().addAllCells(delta.getCellsList().subList(0, 5)).build();
     Delta rest =

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
-/** I9: whatever bytes a member sends, each is a message or a refusal with a reason. */
+/** I9: the codec decodes any bytes into a message or refuses them with a reason. */
 class WireFuzzTest {
   private final WireCodec codec = new WireCodec(TransportFixture.MAX_MESSAGE);
 

@@ -14,20 +14,20 @@ import java.time.Instant;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 
-/** The PEM files that an administrator gives to a node, by an authority of his own. */
+/** A node's PEM files, issued by the administrator's own certificate authority. */
 public final class CertificateFiles {
   private final Path folder;
   private final SecretAuthority authority;
 
   /**
-   * @param seed another one is another authority; 32 characters or more
+   * @param seed determines the authority; at least 32 characters
    */
   public CertificateFiles(Path folder, String seed) {
     this.folder = folder;
     this.authority = new SecretAuthority(ClusterSecret.of(seed));
   }
 
-  /** What a node with these files shows, and whom it lets in. */
+  /** Returns the identity of a node that uses these files. */
   public MemberIdentity identity(String node) throws GeneralSecurityException, IOException {
     KeyPair keys = keys();
     X509Certificate certificate = authority.certify(node, keys, BigInteger.TEN, Instant.now());

@@ -39,7 +39,7 @@ class MemberIdentityTest {
     return assertThrows(IllegalArgumentException.class, making::run).getMessage();
   }
 
-  /** Nodes of different releases make the same authority, or they do not know one another. */
+  /** All releases must derive the same authority, or their nodes reject each other. */
   @Test
   void theAuthorityOfASecretIsTheSameForEver() {
     assertEquals(

@@ -22,11 +22,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Who may call what, on a real server. */
+/** Tests access control on a real server. */
 class AccessIT extends ApiTest {
   private static final String PASSWORD = "a good password";
 
-  /** A call of the API, with values for what its path leaves open. */
+  /** An API call with its path parameters filled in. */
   private record Call(String method, String path, Role least) {
     boolean isPlainRead() {
       return method.equals("GET") && !List.of("/log/events", "/watch").contains(path);
@@ -82,7 +82,7 @@ class AccessIT extends ApiTest {
       }
       for (Map.Entry<String, Role> caller : known.entrySet()) {
         boolean may = caller.getValue().includes(call.least());
-        // Who may make a call is told what is wrong with it: nothing changes, no stream opens.
+        // An authorized caller gets a validation error, so nothing changes and no stream opens.
         String path = call.path() + (call.isPlainRead() ? "" : "?unheard-of=1");
         int status = as(caller.getKey(), call.method(), path).status();
         List<Integer> right = call.isPlainRead() ? List.of(200, 404) : List.of(400);
@@ -101,7 +101,7 @@ class AccessIT extends ApiTest {
         && answer.header("WWW-Authenticate") != null;
   }
 
-  /** Passwords that were wrong too often are not even looked at. */
+  /** After too many failures, the node stops checking passwords. */
   private static boolean isUnread(Answer answer) {
     return fault(answer, 429, "too-many-requests") == null
         && answer.text().contains("this one was not checked");
@@ -117,7 +117,7 @@ class AccessIT extends ApiTest {
     return api.call(method, path, hasBody ? bytes("{}") : null, headers.toArray(String[]::new));
   }
 
-  /** What is in them is in the release, and the same everywhere. */
+  /** These files ship with the release and are the same on every node. */
   @Test
   void thePagesFilesAreForEverybodyAndNothingBesideThemIs() throws Exception {
     for (String path : List.of("/parley/", "/parley/page/main.js", "/parley/page/uplot/LICENSE")) {
@@ -176,7 +176,7 @@ class AccessIT extends ApiTest {
     String head = "POST BASE/log/entries HTTP/1.1\nHost: localhost\nContent-Type: text/plain\n";
     int first = api.raw(head + "Content-Length: 9\nExpect: 100-continue\n\n").get(0);
     assertEquals(OwnAnswers.tested().firstToExpect() == 100 ? 100 : 401, first);
-    // As much as the server is told to take in before it asks the application, and no more.
+    // Send only as much as the server buffers before it calls the application.
     String some = "x".repeat(300 * 1024);
     assertEquals(401, api.raw(head + "Content-Length: 100000000\n\n" + some).get(0));
   }
@@ -267,7 +267,7 @@ class AccessIT extends ApiTest {
 
   @Test
   void aStreamEndsWithTheTokenThatOpenedIt() throws Exception {
-    // Its clock and ours may differ by 30 seconds, which the server bears with.
+    // The server tolerates 30 seconds of clock skew.
     HttpResponse<InputStream> stream =
         api.stream("/log/events", Admin.HEADER, Tokens.ending(Role.READER, -25));
     assertEquals(200, stream.statusCode());
@@ -290,7 +290,7 @@ class AccessIT extends ApiTest {
 
   @Test
   void whereACallComesFromIsSaidByTheTrustedProxyAlone() throws Exception {
-    // So long a password is nobody's, and refused without being hashed.
+    // No valid password is this long, so the node refuses it without hashing.
     String guess =
         "GET BASE/stats HTTP/1.1\nHost: localhost\nConnection: close\nX-Forwarded-For: %s\n"
             + Admin.HEADER
@@ -311,7 +311,7 @@ class AccessIT extends ApiTest {
             () -> api.get("/audit?limit=1000").is(200).text(),
             all -> all.contains("\"from\":\"203.0.113.2\""));
     assertFalse(audit.contains("203.0.113.3"), audit);
-    // Nor does the server take a call for an encrypted one because it says so.
+    // The server also ignores a call's own claim to be encrypted.
     String index = api.get("", "X-Forwarded-Proto", "https").is(200).text();
     assertTrue(index.contains("http://") && !index.contains("https://"), index);
   }

@@ -24,17 +24,17 @@ final class Admin {
     static final String BASIC = basic(NAME, password());
   }
 
-  /** The fewest that Parley takes. */
+  /** The minimum that Parley accepts. */
   private static final int ITERATIONS = 100_000;
 
   private Admin() {}
 
-  /** What the {@code Authorization} of its calls says. */
+  /** Returns the administrator's {@code Authorization} header. */
   static String authorization() {
     return Credentials.BASIC;
   }
 
-  /** The same for any user. */
+  /** Returns the {@code Authorization} header for any user. */
   static String basic(String name, String password) {
     byte[] both = (name + ":" + password).getBytes(StandardCharsets.UTF_8);
     return "Basic " + Base64.getEncoder().encodeToString(both);
@@ -48,7 +48,7 @@ final class Admin {
     }
   }
 
-  /** A file of users that has the administrator alone, with a password that is hashed quickly. */
+  /** Returns a users file in which the administrator's password hashes quickly. */
   static synchronized Path users() {
     Path users = Nodes.folder().resolve("users").toAbsolutePath();
     if (Files.exists(users)) {
@@ -65,7 +65,7 @@ final class Admin {
               .formatted(ITERATIONS, base64.encodeToString(salt), base64.encodeToString(hash));
       Files.write(
           users, List.of(NAME + " parley-admin " + hashed, READER + " parley-reader " + hashed));
-      // Else the node refuses it.
+      // The node refuses a file that others can read.
       users.toFile().setReadable(false, false);
       users.toFile().setReadable(true, true);
       return users;

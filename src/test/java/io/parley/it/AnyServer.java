@@ -8,7 +8,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trusts every server: those of tests have certificates that they made for themselves. */
+/** Trusts every server, because test servers have self-signed certificates. */
 final class AnyServer extends X509ExtendedTrustManager {
   private AnyServer() {}
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Many writes in one request. */
 class ApiBatchIT extends ApiTest {
-  /** Not those that other classes list by the prefix of this run. */
+  /** Keeps these names out of the lists that other classes fetch by this run's prefix. */
   private static final String NAMES = "batch-" + RUN;
 
   private static final String LINES = "application/x-ndjson";

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Checkpoints of one node: opened, fed, complete, given up, removed. */
+/** Tests opening, filling, completing, aborting and removing checkpoints on one node. */
 class ApiCheckpointIT extends ApiTest {
   private static final String ZEROS = "0".repeat(64);
 
@@ -96,7 +96,7 @@ class ApiCheckpointIT extends ApiTest {
     assertEquals("0", complete.getString("minLogicalTime"));
     assertEquals(Long.toString(Long.MAX_VALUE), complete.getString("maxLogicalTime"));
 
-    // The same again is the same answer, the stated root included; another one is a conflict.
+    // The same submission gets the same answer, even with a stated root. A different one conflicts.
     Answer again =
         checkpoints.submit(id, two, 0, state, "Parley-Root", last.json().getString("root")).is(201);
     assertEquals(last.json(), again.json());

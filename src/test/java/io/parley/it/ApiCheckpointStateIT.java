@@ -104,7 +104,7 @@ class ApiCheckpointStateIT extends ApiTest {
     assertEquals(tag, unchanged.header("ETag"));
     assertNull(fault(api.get(path, "If-None-Match", "x"), 400, "invalid-request"));
     assertNull(fault(api.get(path, "Accept", "text/html"), 406, "not-acceptable"));
-    // More than are read at once: each has given its place back.
+    // Read more often than the concurrency limit, to show that each read frees its slot.
     for (int i = 0; i < 20; i++) {
       Answer head = api.call("HEAD", path, null).is(200);
       assertEquals("200000", head.header("Content-Length"));
@@ -141,7 +141,7 @@ class ApiCheckpointStateIT extends ApiTest {
       }
       assertEquals("503", status, "with " + stalled.size() + " that do not read");
       eventually("a place", () -> api.get(path), answer -> answer.status() == 200);
-      // The others follow; one that is read before gets all of it.
+      // The other readers are cut off later. One that resumes in time gets the whole state.
       assertTrue(restOf(stalled.get(0)) < state.length, "the first that stopped is cut off");
     } finally {
       for (Socket reader : stalled) {
@@ -221,7 +221,7 @@ class ApiCheckpointStateIT extends ApiTest {
     assertProved(1, root, files.resolve("proof0"), "--state", read);
   }
 
-  /** Runs the command as anybody would, with the classes alone. */
+  /** Runs the command as a user would, with only the classes. */
   private static void assertProved(int wanted, String root, Path proof, String what, Path file)
       throws IOException, InterruptedException {
     List<String> command =

@@ -44,13 +44,13 @@ final class ApiClient {
     this.port = port;
   }
 
-  /** An answer, whole. */
+  /** A complete response. */
   record Answer(int status, Map<String, List<String>> headers, byte[] body) {
     String text() {
       return new String(body, StandardCharsets.UTF_8);
     }
 
-    /** Numbers that are JSON, but more than the reader here makes a value of, become strings. */
+    /** Valid JSON numbers become strings if they exceed this parser's limits. */
     JsonObject json() {
       String readable = IMMENSE.matcher(text()).replaceAll("\"$0\"");
       return Json.createReader(new StringReader(readable)).readObject();
@@ -70,7 +70,7 @@ final class ApiClient {
     }
   }
 
-  /** What was called: "METHOD path status". */
+  /** Returns the calls so far, each as "METHOD path status". */
   Set<String> seen() {
     return seen;
   }
@@ -90,7 +90,7 @@ final class ApiClient {
     return call("POST", path, body.getBytes(StandardCharsets.UTF_8), all);
   }
 
-  /** A call; a null body is none. */
+  /** Makes a call. Pass null to send no body. */
   Answer call(String method, String path, byte[] body, String... headers) {
     return exchange(
         method,
@@ -124,7 +124,7 @@ final class ApiClient {
     }
   }
 
-  /** The administrator's credentials, where there are no others. */
+  /** Adds the administrator's credentials unless the headers have others. */
   private static void add(HttpRequest.Builder request, String... headers) {
     if (headers.length > 0) {
       request.headers(headers);
@@ -149,8 +149,8 @@ final class ApiClient {
   }
 
   /**
-   * Sends what no client library would, and returns the statuses that came, a final one the last;
-   * none if the server closed the connection.
+   * Sends a request that no client library would send. Returns the statuses, with the final one
+   * last. Returns none if the server closed the connection.
    */
   List<Integer> raw(String requestHead) throws IOException {
     try (Socket socket = open(requestHead)) {
@@ -158,7 +158,7 @@ final class ApiClient {
     }
   }
 
-  /** As {@link #raw}, by the proxy that the node trusts. */
+  /** Like {@link #raw}, but through the trusted proxy. */
   List<Integer> byProxy(String requestHead) throws IOException {
     InetAddress proxy = InetAddress.getByName(ApiServer.PROXY);
     try (Socket socket = new Socket(loopback(), port, proxy, 0)) {
@@ -185,7 +185,7 @@ final class ApiClient {
     return statuses;
   }
 
-  /** All that comes until the server closes the connection, which it must. */
+  /** Reads until the server closes the connection. Fails if it stays open. */
   String untilClosed(String request) throws IOException {
     try (Socket socket = open(request)) {
       socket.setSoTimeout((int) Eventually.DEADLINE.toMillis());
@@ -193,7 +193,7 @@ final class ApiClient {
     }
   }
 
-  /** Sends, and hands over the connection to a client that takes little at a time. */
+  /** Sends the request and returns a connection that receives little at a time. */
   Socket begin(String request) throws IOException {
     Socket socket = new Socket();
     socket.setReceiveBufferSize(4096);
@@ -203,7 +203,7 @@ final class ApiClient {
     return socket;
   }
 
-  /** What has come of an answer's head within a second; empty: nothing. */
+  /** Returns the part of the response head that arrives within a second. It may be empty. */
   static String head(Socket socket) throws IOException {
     socket.setSoTimeout(1000);
     StringBuilder head = new StringBuilder();
@@ -219,7 +219,7 @@ final class ApiClient {
     return head.toString();
   }
 
-  /** Sends and leaves. */
+  /** Sends the request and disconnects. */
   void hangUp(String requestHead) throws IOException {
     open(requestHead).close();
   }

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.chrome.ChromeDriver;
 
 /**
- * What a page of an attacker can do to a node from a browser in which an administrator is logged
- * in. Each attack is tried on a server without defences as well, where it succeeds.
+ * Attacks a node from a hostile page in a logged-in administrator's browser. Each attack also runs
+ * against an undefended server, where it succeeds.
  */
 class ApiForeignPageIT extends ApiTest {
   private static final String BASE = "/parley/api/v1";
 
-  /** Runs where it is shown, and writes by whoever looks at it. */
+  /** This page runs when displayed and writes with the viewer's credentials. */
   private static final String PAGE =
       """
       <!DOCTYPE html><title>shown</title><body>page<script>
@@ -32,7 +32,7 @@ class ApiForeignPageIT extends ApiTest {
       fetch('/parley/api/v1/log/entries', {method: 'POST', body: 'by a stored script'});
       </script>""";
 
-  /** Asks for a page's address as the page itself would, and says what it sees of the answer. */
+  /** Fetches an address as the page would, and reports the visible part of the response. */
   private static final String FETCH =
       """
       const [url, method, mode, done] = arguments;
@@ -95,7 +95,7 @@ class ApiForeignPageIT extends ApiTest {
     return server;
   }
 
-  /** It knows who calls, and believes that they mean it. */
+  /** This server authenticates callers and assumes that they intended each call. */
   private void withoutDefences(HttpExchange exchange) throws IOException {
     if (!Admin.authorization().equals(exchange.getRequestHeaders().getFirst(Admin.HEADER))) {
       exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=\"open\"");
@@ -108,7 +108,7 @@ class ApiForeignPageIT extends ApiTest {
     answer(exchange, 200, "taken");
   }
 
-  /** The next call is a new connection, and so a new look where the name leads. */
+  /** Makes the next call open a new connection and resolve the name again. */
   private static void answer(HttpExchange exchange, int status, String page) throws IOException {
     exchange.getRequestBody().readAllBytes();
     exchange.getResponseHeaders().add("Connection", "close");

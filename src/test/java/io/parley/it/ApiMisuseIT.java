@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Every call badly used: it gets its problem and changes nothing. */
+/** Misuses every call. Each must return the right problem and change nothing. */
 class ApiMisuseIT extends ApiTest {
   @Test
   void everyBadCallGetsItsProblemAndChangesNothing() throws Exception {
@@ -66,7 +66,7 @@ class ApiMisuseIT extends ApiTest {
         .toString();
   }
 
-  /** Who stands before the server may see one call where the server sees two. */
+  /** A proxy may see one call where the server sees two. */
   @Test
   void noCallIsHiddenInTheBodyOfAnother() throws Exception {
     String hidden = "POST BASE/counters/" + RUN + ".hidden/increments HTTP/1.1\nHost: x\n\n";
@@ -190,7 +190,7 @@ class ApiMisuseIT extends ApiTest {
     long before = entries();
     List<String> wrong = new ArrayList<>();
     for (BadCalls.Framed bad : BadCalls.FRAMED) {
-      // Behind it stands another request, which must not be read.
+      // A second request follows. The server must not read it.
       String answer = api.untilClosed(bad.request() + "GET BASE/counters HTTP/1.1\nHost: x\n\n");
       if (!answer.matches("(?s)HTTP/1\\.[01] " + bad.status() + " .*")
           || answer.indexOf("\nHTTP/1.") >= 0) {
@@ -210,7 +210,7 @@ class ApiMisuseIT extends ApiTest {
     assertEquals(before, entries());
   }
 
-  /** Java's own does so on each new connection, until somebody tells it not to. */
+  /** By default, Java's HTTP client offers HTTP/2 on each new connection. */
   @Test
   void aClientThatOffersHttp2IsServed() throws Exception {
     HttpClient offering = HttpClient.newHttpClient();
@@ -326,7 +326,8 @@ class ApiMisuseIT extends ApiTest {
   }
 
   /**
-   * A proxy in front may pass these on and read them otherwise: what it let in would be another.
+   * A proxy may forward these headers but parse them differently. It would then approve a different
+   * request.
    */
   @Test
   void headersThatOthersReadOtherwiseAreRefused() throws Exception {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class ApiNodeIT extends ApiTest {
   private static final Pattern METRIC = Pattern.compile("\\bparley(_[a-z0-9]+)+");
 
-  /** An alert on a metric that is none never comes. */
+  /** An alert on a missing metric never fires. */
   @Test
   void everyMetricThatAnAlertOrTheDashboardNamesIsThere() throws IOException {
     String metrics = api.get("/metrics").is(200).text();
@@ -54,7 +54,7 @@ class ApiNodeIT extends ApiTest {
         Set.of("completed", "failedVerifications", "latest", "averageStateBytes"),
         stats.getJsonObject("checkpoints").keySet());
     Answer metrics = api.get("/metrics").is(200);
-    // The parameters in any order: servers write a media type as they like.
+    // Accept the media type's parameters in any order, because servers differ.
     assertEquals(
         Set.of("text/plain", "version=0.0.4", "charset=utf-8"),
         Set.of(metrics.header("Content-Type").toLowerCase(Locale.ROOT).split("; *")));
@@ -154,13 +154,14 @@ class ApiNodeIT extends ApiTest {
             .is(200)
             .json();
     assertEquals("PT0.5S", restored.getString("interval"));
-    // None comes at the interval before.
+    // No round would run at the previous interval.
     int wanted = rounds() + 5;
     eventually("rounds at the new interval", this::rounds, now -> now >= wanted);
   }
 
   /**
-   * Against a longer one on the same machine; some servers let no timer beat more often than it.
+   * Compares with a longer interval on the same machine. Some servers fire no timer faster than
+   * that.
    */
   @Test
   void theLeastIntervalIsKept() {

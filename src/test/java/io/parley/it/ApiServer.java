@@ -21,7 +21,7 @@ final class ApiServer {
     this.server = server;
   }
 
-  /** The node, ready; started if it does not run, without whatever else still runs. */
+  /** Returns the ready node. If it is not running, stops the other servers and starts it. */
   static ApiServer running(ContainerController containers) throws IOException {
     if (shared == null) {
       for (String other : List.of("n1", "n2", "n3")) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Streams of events. The last of the API's tests: one of them undeploys the WAR. */
+/** Tests event streams. Runs last among the API tests, because one test undeploys the WAR. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ApiStreamIT extends ApiTest {
   @Test
@@ -114,7 +114,7 @@ class ApiStreamIT extends ApiTest {
         api.stream("/log/events" + after, Admin.HEADER, Tokens.good(Role.READER));
     assertEquals(200, others.statusCode(), "there is room for others");
     others.body().close();
-    // The server has fewer threads than there are streams: none of them holds one.
+    // Streams outnumber the server's threads, so a stream must not hold a thread.
     api.get("/stats").is(200);
     List<Integer> statuses = new ArrayList<>();
     for (HttpResponse<InputStream> closed : open) {

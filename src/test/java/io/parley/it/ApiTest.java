@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Calls of the API of one node, well and badly used. */
+/** Base class for tests of valid and invalid API calls to one node. */
 @ExtendWith(ArquillianExtension.class)
 @RunAsClient
 @Tag("product")
@@ -33,7 +33,7 @@ abstract class ApiTest {
   static final String JSON = "application/json";
   static final String LINES = "application/x-ndjson";
 
-  /** A name of this run: the node may have what other tests wrote. */
+  /** A unique name for this run, because the node may hold data from other tests. */
   static final String RUN = "api-" + UUID.randomUUID();
 
   @ArquillianResource private ContainerController containers;
@@ -52,7 +52,7 @@ abstract class ApiTest {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Makes a call for each of them, some at the same time. */
+  /** Makes a call for each item, some at the same time. */
   static <T> void someAtOnce(List<T> all, Consumer<T> call) {
     ExecutorService threads = Executors.newFixedThreadPool(16);
     try {
@@ -76,7 +76,7 @@ abstract class ApiTest {
         .longValue();
   }
 
-  /** Reads of what has this tag are answered by the steps of RFC 9110, section 13.2.2. */
+  /** Asserts that conditional reads with this tag follow RFC 9110, section 13.2.2. */
   void assertConditionsHold(String path, String tag) {
     record Read(int status, List<String> headers) {}
     String date = "Fri, 01 Jan 2100 00:00:00 GMT";
@@ -109,7 +109,7 @@ abstract class ApiTest {
         Answer answer = api.call(method, path, null, read.headers().toArray(String[]::new));
         boolean tagged = read.status() >= 400 || tag.equals(answer.header("ETag"));
         String length = answer.header("Content-Length");
-        // Of a 304 it is that of the 200, or none (RFC 9110, 8.6).
+        // A 304 has the same Content-Length as the 200, or none (RFC 9110, 8.6).
         boolean fits = read.status() != 304 || length == null || length.equals(whole);
         if (answer.status() != read.status() || !tagged || !fits) {
           wrong.add(
@@ -121,7 +121,7 @@ abstract class ApiTest {
     assertEquals(List.of(), wrong);
   }
 
-  /** What is wrong with a problem; null: nothing. */
+  /** Describes the fault in a problem response, or returns null if it is correct. */
   static String fault(Answer answer, int status, String type) {
     String got = answer.status() + " " + answer.text();
     if (answer.status() != status
@@ -138,7 +138,7 @@ abstract class ApiTest {
     return right ? null : got;
   }
 
-  /** Every status that a test has seen is one that the API's description names. */
+  /** The API description must list every status that the tests saw. */
   @AfterEach
   void everyStatusThatWasSeenIsDescribed() throws Exception {
     if (server == null || !server.deployments().isDeployed("parley.war")) {
@@ -171,7 +171,7 @@ abstract class ApiTest {
     assertEquals(List.of(), undescribed);
   }
 
-  /** Where the paths are: servers say it in the paths, or once for all. */
+  /** Returns the base path. Servers state it either in each path or once. */
   private static String base(JsonObject description) {
     if (!description.containsKey("servers") || description.getJsonArray("servers").isEmpty()) {
       return "";

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
-/** Nobody takes a node of 512 MiB down by what he stores, reads, or sends slowly. */
+/** No client can take down a 512 MiB node by storing, reading or sending slowly. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ApiUnderPressureIT extends ApiTest {
   private static final int READERS = 12;
@@ -38,7 +38,7 @@ class ApiUnderPressureIT extends ApiTest {
 
       """;
 
-  /** What costs most for its length, if somebody makes objects of it. */
+  /** The JSON that costs most per byte when parsed into objects. */
   private static final String NESTED = "[" + "[],".repeat(87_000) + "[]]";
 
   /** Each append would wait for 20 s if slow senders held the server's threads. */
@@ -63,7 +63,7 @@ class ApiUnderPressureIT extends ApiTest {
         readers.add(CompletableFuture.runAsync(() -> read(done, pages), threads));
       }
       for (int i = 0; i < SLOW; i++) {
-        // Every other one has not said who it is, and goes on though it was refused.
+        // Every second sender is unauthenticated and keeps sending after the refusal.
         slow.add(api.begin(i % 2 == 0 ? HEAD : HEAD.replace("Host: x", "Host: localhost")));
       }
       var unused =
@@ -92,7 +92,7 @@ class ApiUnderPressureIT extends ApiTest {
     assertFalse(server.log().contains("java.lang.OutOfMemoryError"), "the server's log");
   }
 
-  /** Behind the entries of the test before, which no connection holds. */
+  /** Relies on the previous test's entries, which overflow any connection's buffers. */
   @Test
   @Order(2)
   void aStreamThatNobodyReadsKeepsNoApplicationFromEnding() throws Exception {
@@ -109,7 +109,7 @@ class ApiUnderPressureIT extends ApiTest {
     }
   }
 
-  /** Whole pages, or 503 where the readers together would hold too much. */
+  /** Expects whole pages, or 503 if the readers together would use too much memory. */
   private void read(AtomicBoolean done, AtomicInteger pages) {
     while (!done.get()) {
       ApiClient.Answer page = api.get("/log/entries?limit=1000");
@@ -122,7 +122,7 @@ class ApiUnderPressureIT extends ApiTest {
     }
   }
 
-  /** One that the server has cut off, as it should, comes again. */
+  /** Reconnects if the server has rightly cut the sender off. */
   private Socket trickle(Socket socket) {
     try {
       socket.getOutputStream().write('x');

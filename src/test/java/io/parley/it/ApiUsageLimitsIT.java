@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * What one caller takes leaves enough for the others, and what is full says so. The last of the
- * API's tests: it leaves more in the log than others look through.
+ * One caller must leave enough for the others, and the node must report full limits. Runs last
+ * among the API tests, because it leaves more log entries than the others scan.
  */
 class ApiUsageLimitsIT extends ApiTest {
   private static final String ABSENT = "never-there";
 
-  /** More than Payara has threads, and what one user may have by default. */
+  /** The default limit per user. It exceeds Payara's thread count. */
   private static final int CALLS = 512;
 
   private Answer open(int number) {
@@ -32,12 +32,12 @@ class ApiUsageLimitsIT extends ApiTest {
     return api.post("/checkpoints", JSON, body);
   }
 
-  /** This node contributes to each; the other one never does, so all of them stay open. */
+  /** The other node never contributes, unlike this one, so all checkpoints stay open. */
   @Test
   @Tag(PayaraSuite.WILDFLY_ALONE)
   void thereIsRoomForSoManyOpenCheckpointsAndThenNoneUntilOneIsEnded() {
     api.call("PUT", "/peers/" + ABSENT, null).is(200);
-    // The first ones at once, the last ones one by one.
+    // Open the first checkpoints concurrently and the last ones one by one.
     int opened = 900;
     someAtOnce(IntStream.range(0, opened).boxed().toList(), i -> open(i).is(201));
     try {
@@ -56,7 +56,7 @@ class ApiUsageLimitsIT extends ApiTest {
       open(0).is(200);
       String first = "/checkpoints/" + RUN + "-0";
       api.call("DELETE", first, null).is(200);
-      // It is aborted, which is worth knowing; nobody has to know it for long.
+      // The node remembers the aborted checkpoint, but need not keep it for long.
       api.call("DELETE", first, null);
       eventually("it is removed", () -> api.get(first), gone -> gone.status() == 404);
       open(opened).is(201);
@@ -73,7 +73,7 @@ class ApiUsageLimitsIT extends ApiTest {
         "{\"password\":\"a good password\",\"roles\":[\"%s\"]}".formatted(Role.WRITER.label());
     api.call("PUT", "/users/" + name, bytes(body), "Content-Type", JSON);
     String authorization = Admin.basic(name, "a good password");
-    // Of many who come at once, not all would be asked for a password that was never checked.
+    // Log in once first. The node would refuse some concurrent calls with an unchecked password.
     api.get("/stats", Admin.HEADER, authorization).is(200);
     return authorization;
   }
@@ -125,7 +125,7 @@ class ApiUsageLimitsIT extends ApiTest {
           }
         },
         ""::equals);
-    // Each has given its place back: as many may come again.
+    // Each call has freed its slot, so the full number is available again.
     for (int i = 0; i < 2 * CALLS; i++) {
       eventually(
           "a place",
@@ -134,7 +134,7 @@ class ApiUsageLimitsIT extends ApiTest {
     }
   }
 
-  /** Half of them have said who they are. */
+  /** Half of the uploads are authenticated. */
   @Test
   void thousandsOfUploadsThatStandStillHoldUpNobody() throws Exception {
     String call =
@@ -179,9 +179,9 @@ class ApiUsageLimitsIT extends ApiTest {
   }
 
   /**
-   * Each page is more than a connection takes for a client that reads nothing. Where a server has
-   * fewer threads than one user may have calls, the others would wait for as long as the node has
-   * patience, which is longer than this test, if one user could hold them all.
+   * Each page overflows the buffers of a client that reads nothing. Some servers have fewer threads
+   * than one user may have calls. If that user could hold every thread, the others would wait for
+   * the node's timeout, which outlasts this test.
    */
   @Test
   void whoStopsReadingHoldsUpNobodyElse() throws Exception {
@@ -195,7 +195,7 @@ class ApiUsageLimitsIT extends ApiTest {
       holdAsManyAsOneMay(open);
       othersAreServed();
     } finally {
-      // The setting stays: the tests of patience have run before this class.
+      // Leave the setting. The timeout tests run before this class.
       close(open);
     }
   }

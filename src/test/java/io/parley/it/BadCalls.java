@@ -11,7 +11,7 @@ final class BadCalls {
   private static final String JSON = ApiTest.JSON;
   private static final String LINES = ApiTest.LINES;
 
-  /** A request whose body's end is not certain; sent as it is. */
+  /** A request with an ambiguous body length, sent verbatim. */
   record Framed(int status, String request) {
     private static Framed coded(int status, String version, String headers) {
       return new Framed(

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Calls about checkpoints that are wrong whatever checkpoints there are. */
+/** Checkpoint calls that are invalid no matter which checkpoints exist. */
 final class BadCheckpointCalls {
   private static final String JSON = ApiTest.JSON;
   private static final String INVALID = "invalid-request";
@@ -100,7 +100,8 @@ final class BadCheckpointCalls {
     add("POST", "/checkpoints", "{\"id\":\"a\",\"id\":\"a\"}", 400, "serialisation");
     add("POST", "/checkpoints", " ".repeat(140_000), 413, "too-large");
     calls.add(new Bad("POST", "/checkpoints", "text/plain", "{}", 415, "unsupported-media-type"));
-    // As many as one may expect, and their ids are as long as may be: read, and not known.
+    // The maximum number of expected nodes, with the longest ids. The node parses them but knows
+    // none.
     String many =
         IntStream.range(0, 1024)
             .mapToObj(i -> "\"" + "n".repeat(60) + (1000 + i) + "\"")

@@ -26,7 +26,7 @@ final class BareMember implements AutoCloseable {
   private final ExecutorService executor = Executors.newCachedThreadPool();
   private final HazelcastTransport transport;
 
-  /** Joins the cluster's servers; returns when each of them and it know each other. */
+  /** Joins the cluster. Returns when this member and every server know each other. */
   BareMember(Cluster cluster, String node) throws IOException {
     this.cluster = cluster;
     this.node = node;
@@ -84,17 +84,17 @@ final class BareMember implements AutoCloseable {
     return transport;
   }
 
-  /** Hazelcast's own view of it. */
+  /** Returns the underlying Hazelcast instance. */
   HazelcastInstance instance() {
     return Hazelcast.getHazelcastInstanceByName("parley-" + node + "-" + port);
   }
 
-  /** Ends with it. */
+  /** Returns an executor that stops with this member. */
   ExecutorService executor() {
     return executor;
   }
 
-  /** Leaves, and is a peer of nobody any more. */
+  /** Leaves the cluster and removes itself from all peer lists. */
   @Override
   public void close() {
     transport.close();

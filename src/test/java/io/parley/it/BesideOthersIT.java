@@ -25,21 +25,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Parley on a server that has another application, and of Parley's configuration only what is
- * needed: each works as if it were alone.
+ * Runs Parley with minimal configuration beside another application. Each must work as if it were
+ * alone.
  */
 @ExtendWith(ArquillianExtension.class)
 @RunAsClient
 @Tag(WithOthersSuite.TAG)
 class BesideOthersIT {
-  /** What the build makes of {@code src/example}. */
+  /** The WAR built from {@code src/example}. */
   private static final Path EXAMPLE = Deployments.WAR.resolveSibling("parley-example.war");
 
   private static final String NAME = "J%C3%BCrgen%20%E2%82%AC";
 
   @ArquillianResource private ContainerController containers;
 
-  /** As clients are: they ask for HTTP/2 where there is some. */
+  /** Like typical clients, this one uses HTTP/2 where available. */
   private final HttpClient http =
       HttpClient.newBuilder()
           .sslContext(AnyServer.trusted())
@@ -118,7 +118,7 @@ class BesideOthersIT {
     }
   }
 
-  /** An application whose transactions take part in what it does with Parley. */
+  /** Tests an application that uses Parley within its own transactions. */
   private void ordersAreBilledOnce(Server server, Deployments deployments) throws Exception {
     deployments.deploy(
         ShrinkWrap.create(WebArchive.class, "ledger.war")

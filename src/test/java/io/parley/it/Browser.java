@@ -11,15 +11,15 @@ import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 
-/** Starts a Chromium that shows nothing on a screen. */
+/** Starts a headless Chromium. */
 final class Browser {
   private static final String DRIVER = "chromedriver";
 
   private Browser() {}
 
   /**
-   * One without any state, whose names lead where {@code names} says; loopback it reaches itself.
-   * Whoever starts it quits it. Without a driver on this machine the test is skipped.
+   * Starts a fresh browser that resolves names through {@code names} and reaches loopback directly.
+   * The caller must quit it. Skips the test if this machine has no driver.
    */
   static ChromeDriver start(NameProxy names) {
     Optional<Path> driver =
@@ -41,7 +41,7 @@ final class Browser {
         "--disable-sync",
         "--no-first-run",
         "--proxy-server=socks5://127.0.0.1:" + names.port(),
-        // Else it is the browser that keeps pages from this machine, and not all browsers do.
+        // Otherwise the browser itself blocks access to this machine. Not all browsers do.
         "--disable-features=LocalNetworkAccessChecks");
     if (System.getProperty("user.name").equals("root")) {
       options.addArguments("--no-sandbox");

@@ -23,12 +23,12 @@ final class CheckpointApi {
     this.run = run;
   }
 
-  /** A name of this test alone. */
+  /** Returns a name unique to this test. */
   String name(String what) {
     return what + NUMBERS.incrementAndGet() + "-" + run;
   }
 
-  /** A peer that nothing but this name is known of; checkpoints may expect it. */
+  /** Adds a peer known only by name. Checkpoints may expect it. */
   String peer() {
     String peer = name("p");
     api.call("PUT", "/peers/" + peer, null).is(200);
@@ -36,7 +36,7 @@ final class CheckpointApi {
     return peer;
   }
 
-  /** So that later checkpoints do not expect them. */
+  /** Removes the peers, so that later checkpoints do not expect them. */
   void removePeers() {
     peers.forEach(peer -> api.call("DELETE", "/peers/" + peer, null).is(200));
   }
@@ -45,7 +45,7 @@ final class CheckpointApi {
     return api.post("/checkpoints", ApiTest.JSON, body);
   }
 
-  /** Opens one to which only applications submit. */
+  /** Opens a checkpoint to which only applications submit. */
   String opened(String... expected) {
     String id = name("c");
     open(opening(id, List.of(expected))).is(201);
@@ -84,7 +84,7 @@ final class CheckpointApi {
     return api.call("PUT", path(id, node) + "?logicalTime=" + logicalTime, state, headers);
   }
 
-  /** One of one node, complete with this state. */
+  /** Opens a checkpoint for one node and completes it with this state. */
   String completed(String node, long logicalTime, byte[] state) {
     String id = opened(node);
     submit(id, node, logicalTime, state).is(201);
@@ -108,7 +108,7 @@ final class CheckpointApi {
         "PATCH", "/checkpoints/policy", ApiTest.bytes(change), "Content-Type", ApiTest.JSON);
   }
 
-  /** Bytes that are the same in each run, and no two chunks alike. */
+  /** Returns reproducible bytes in which all chunks differ. */
   static byte[] random(int size) {
     byte[] bytes = new byte[size];
     new Random(size).nextBytes(bytes);

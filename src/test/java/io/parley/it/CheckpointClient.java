@@ -39,7 +39,7 @@ final class CheckpointClient {
   /**
    * A state of random bytes, the same for the same seed.
    *
-   * @param changed the index of a chunk that is another one; -1: none
+   * @param changed the index of a chunk that differs, or -1 for none
    */
   record State(long seed, int chunks, int changed) {
     private static final int CHUNK = 64 * 1024;
@@ -117,7 +117,7 @@ final class CheckpointClient {
     return server.client().call("GET", "/checkpoints/" + id, null, null).expect(200).json();
   }
 
-  /** Waits until this node says so. */
+  /** Waits until this node reports the status. */
   JsonObject await(String id, String status) {
     return eventually(
             server + " says that " + id + " is " + status,
@@ -126,7 +126,7 @@ final class CheckpointClient {
         .json();
   }
 
-  /** Submits a state; the answer's status. */
+  /** Submits a state and returns the response status. */
   int submit(String id, String node, long logicalTime, State state) {
     Supplier<InputStream> body = state::open;
     HttpRequest request =

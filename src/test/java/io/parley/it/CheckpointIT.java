@@ -19,7 +19,10 @@ class CheckpointIT extends ClusterTest {
     return new CheckpointClient(cluster.server(server));
   }
 
-  /** One that it has submitted to is completed by it later; one that it misses expires. */
+  /**
+   * The killed node later completes a checkpoint that it submitted to. A checkpoint that it misses
+   * expires.
+   */
   @Test
   void aNodeIsKilledInTheMiddle() {
     State first = new State(1, 100, -1);
@@ -29,7 +32,7 @@ class CheckpointIT extends ClusterTest {
     checkpoints(1).await("killed", "collecting");
     assertEquals(200, checkpoints(1).submit("killed", "n2", 7, second));
     assertEquals(200, checkpoints(0).submit("killed", "n1", 5, first));
-    // The others have its header by gossip; of its bytes, nobody knows how many.
+    // The others get the header by gossip. They may have any share of the bytes.
     cluster.awaitEqual();
     cluster.server(1).kill();
     checkpoints(2).await("killed", "collecting");
@@ -70,8 +73,8 @@ class CheckpointIT extends ClusterTest {
   }
 
   /**
-   * Opens one that this node alone misses. How long the others need is not what is tested: where
-   * one of them was too late, once more with twice the time.
+   * Opens a checkpoint that only this node misses. Retries with twice the timeout if another node
+   * is late, because speed is not under test.
    */
   private String expiredWithout(String node) {
     List<String> tried = new ArrayList<>();
@@ -95,8 +98,8 @@ class CheckpointIT extends ClusterTest {
   }
 
   /**
-   * 80 MiB into servers of 512 MiB, where all bodies together may hold 64 MiB; and with a changed
-   * chunk once more, into the other product.
+   * Submits 80 MiB to a 512 MiB server that allows 64 MiB for all bodies together. Then changes one
+   * chunk and submits the state to the other product.
    */
   @Test
   void aLargeStateIsTakenInWhileAppendsGoOnAndAChangedChunkTravelsAlone() {
@@ -122,7 +125,8 @@ class CheckpointIT extends ClusterTest {
     assertEquals(changed.head(), checkpoints(2).read("changed", "n1"));
     double sent = checkpoints(2).metrics().get("parley_transfer_received_bytes_total") - stored;
     System.out.printf("One chunk of %d changed: %.0f bytes fetched%n", CHUNKS, sent);
-    // The chunk, and 32 bytes for each of them all; a slow answer is asked for once more.
+    // Expect the changed chunk plus 32 bytes for every chunk. A slow answer causes a repeat
+    // request.
     assertTrue(sent > 64 * 1024 && sent < 16 * 64 * 1024, "bytes: " + sent);
     for (String id : List.of("large", "changed")) {
       cluster.client(0).call("DELETE", "/checkpoints/" + id, null, null).expect(200);
@@ -131,8 +135,8 @@ class CheckpointIT extends ClusterTest {
   }
 
   /**
-   * Appends one after the other, so many at least, until {@code work} has ended; the time of each,
-   * ns, ascending.
+   * Appends at least {@code least} times and until {@code work} ends. Returns the latencies in
+   * nanoseconds, in ascending order.
    */
   private List<Long> latencies(int least, CompletableFuture<?> work) {
     List<Long> latencies = new ArrayList<>();

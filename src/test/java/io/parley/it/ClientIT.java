@@ -95,14 +95,15 @@ class ClientIT extends ClusterTest {
       start(threads, append, writing);
       awaitMore(answered, 500);
       cluster.server(2).kill();
-      // Those who wait for it to come back go on only then.
+      // Start more writers, because those waiting for the killed node block until it returns.
       start(threads, append, writing);
       awaitMore(answered, 500);
       cluster.server(0).process().freeze();
       start(threads, append, writing);
       awaitMore(answered, 200);
       cluster.server(0).process().thaw();
-      // Beside thousands of writes a second its start takes a minute, and shows no more.
+      // Slow down. Under thousands of writes a second, the node takes a minute to start and we
+      // learn nothing more.
       slowly.set(true);
       cluster.server(2).start();
       slowly.set(false);
@@ -141,8 +142,7 @@ class ClientIT extends ClusterTest {
     byte[] state = CheckpointApi.random(200_000);
     try (Parley writer = connect(0);
         Parley reader = connect(1)) {
-      // A node of its own, because logical times only grow and other tests use those of the
-      // servers.
+      // Use a separate node id. Logical times only grow, and other tests use the servers' ids.
       cluster.client(0).call("PUT", "/peers/" + id, null, null).expect(200);
       assertEquals(Optional.empty(), reader.checkpoints().get(id));
       assertEquals(List.of(id), writer.checkpoints().open(id, Set.of(id)).missingNodes());
@@ -219,7 +219,7 @@ class ClientIT extends ClusterTest {
     eventually("writes go on", answered::size, size -> size >= before + more);
   }
 
-  /** Of a consumer that begins anew with each test. */
+  /** The cursor of a consumer that starts over in each test. */
   private static final class CursorInMemory implements CursorStore {
     private String kept = "";
 

@@ -79,14 +79,15 @@ class ClockIT extends ClusterTest {
     interval(wrong, "PT0.1S");
     try {
       for (int step = 1; step <= 3; step++) {
-        // Longer than this test may take: a timer that waits for the old time waits in vain.
+        // The jump exceeds the test's deadline, so a timer that waits for the old time never fires.
         clock.by(Eventually.DEADLINE.multipliedBy(-2L * step));
         long rounds = rounds(wrong);
         long done = checkpoints(wrong);
         eventually("rounds go on", () -> rounds(wrong), now -> now >= rounds + 20);
         eventually("so do checkpoints", () -> checkpoints(wrong), now -> now >= done + 2);
       }
-      // The others open them as long as it hears of them; alone it has to do so by its own timer.
+      // The other nodes open checkpoints while this one hears them. Once isolated, it must use its
+      // own timer.
       split(wrong, cluster.without(wrong));
       long opened = opened(wrong);
       eventually("it opens some itself", () -> opened(wrong), now -> now >= opened + 2);
@@ -97,7 +98,7 @@ class ClockIT extends ClusterTest {
     }
   }
 
-  /** From now on it takes nothing from these. */
+  /** Makes the server ignore messages from the others. */
   private static void split(Server server, List<Server> others) {
     String nodes = others.stream().map(other -> "\"" + other + "\"").collect(joining(","));
     server
@@ -106,7 +107,7 @@ class ClockIT extends ClusterTest {
         .expect(200);
   }
 
-  /** Checkpoints that the policy had this node open, which their ids tell. */
+  /** Counts the checkpoints that this node opened by policy. Their ids identify them. */
   private static long opened(Server server) {
     return server
         .client()
@@ -131,7 +132,7 @@ class ClockIT extends ClusterTest {
         "it says so itself",
         () -> wrong.client().problems(),
         problems -> problems.contains("clock: this node's is PT"));
-    // Payara closes its connections again and again then.
+    // Payara keeps closing its connections in this state.
     eventually("it is not ready", () -> wrong.client().health().status(), status -> status == 503);
     eventually(
         "it takes writes", () -> wrong.client().append("{\"clock\":\"before 1970\"}"), a -> true);
@@ -140,7 +141,9 @@ class ClockIT extends ClusterTest {
     cluster.awaitEqual();
   }
 
-  /** Before 1970 Payara closes its connections again and again, so nobody can deploy by them. */
+  /**
+   * With a clock before 1970, Payara keeps closing its connections, so deploying over them fails.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"wildfly", "payara"})
   void aClockThatNoTimestampCanSayStopsTheDeploymentAndIsNamed(String product) {
@@ -156,7 +159,7 @@ class ClockIT extends ClusterTest {
     cluster.awaitEqual();
   }
 
-  /** Alone, nobody tells it that its clock is wrong. */
+  /** An isolated node has no peer to tell it that its clock is wrong. */
   @Test
   void whatWasStampedAheadIsStampedAnewAtItsOwner() throws Exception {
     choose("payara");
@@ -202,7 +205,7 @@ class ClockIT extends ClusterTest {
     wrong.awaitReady();
   }
 
-  /** Of two restampings at once while a peer is frozen, the smaller one first. */
+  /** Runs two restampings at once while a peer is frozen. Returns their statuses, lowest first. */
   private static List<Integer> statusesBeside(Server silent, NodeClient node) {
     eventually("it hears " + silent, () -> node.peer(silent.name()), ClockIT::hasTheSameTime);
     silent.process().freeze();

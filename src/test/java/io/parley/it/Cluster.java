@@ -11,10 +11,10 @@ import java.util.concurrent.CompletableFuture;
 import org.jboss.arquillian.container.test.api.ContainerController;
 
 /**
- * The three servers, shared by all test classes: starting them takes longer than most tests. They
- * are of both products, and what may depend on the product is tested with one of each. A test finds
- * them running, equal and live, with whatever earlier tests have written; what it counts it names
- * as nobody else does.
+ * The three servers. All test classes share them, because starting them takes longer than most
+ * tests. They cover both products, and product-specific behaviour is tested on each. A test finds
+ * them running, equal and live, with data from earlier tests. So each test uses unique names for
+ * the data it counts.
  */
 final class Cluster {
   private static Cluster shared;
@@ -25,7 +25,7 @@ final class Cluster {
     this.servers = List.copyOf(servers);
   }
 
-  /** The cluster, running; a fresh one if it cannot be brought to rest as it is. */
+  /** Returns the running cluster. Starts a fresh one if the current one does not settle. */
   static Cluster running(ContainerController containers) throws IOException {
     ApiServer.stop();
     if (shared == null) {
@@ -47,7 +47,7 @@ final class Cluster {
     return shared;
   }
 
-  /** A cluster of a test's own, in the shared one's place; whoever starts it stops it. */
+  /** Starts a private cluster in place of the shared one. The caller must stop it. */
   static Cluster started(List<Server> servers) throws IOException {
     stopShared();
     Cluster cluster = new Cluster(servers);
@@ -73,7 +73,7 @@ final class Cluster {
     return servers;
   }
 
-  /** The last one on this product. */
+  /** Returns the last server that runs this product. */
   Server on(String product) {
     return servers.stream()
         .filter(server -> server.setup().product().equals(product))
@@ -94,7 +94,7 @@ final class Cluster {
     return servers.get(index).client();
   }
 
-  /** Starts again what an earlier test has left down, if any. */
+  /** Restarts any server that an earlier test left down. */
   private void repair() {
     for (Server server : servers) {
       if (!server.isAlive()) {

@@ -8,8 +8,8 @@ import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
 /**
- * What operators do with a cluster, and see of it. These tests have a cluster of their own: in one
- * row with the others they would take longer than all the rest.
+ * Tests operating and monitoring a cluster. These tests have their own cluster. In sequence with
+ * the other cluster tests, they would take longer than all the rest.
  */
 @Suite
 @SelectPackages("io.parley.it")

@@ -8,7 +8,7 @@ import org.junit.platform.suite.api.IncludeTags;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
-/** What the nodes of a cluster do among themselves; they run on both products. */
+/** Tests how the nodes of a cluster interact. The nodes run on both products. */
 @Suite
 @SelectPackages("io.parley.it")
 @IncludeEngines("junit-jupiter")

@@ -15,7 +15,7 @@ import java.util.List;
 /**
  * An event of data/commits.ndjson.
  *
- * @param line as it stands in the file
+ * @param line the raw line from the file
  */
 record Commit(String line, String id, String author, long added, long deleted, List<String> areas) {
 

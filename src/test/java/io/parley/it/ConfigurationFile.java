@@ -14,15 +14,14 @@ import org.w3c.dom.Text;
 import org.xml.sax.SAXException;
 
 /**
- * What a server's configuration in XML says: each element, with what names it and its own text, and
- * each attribute of one.
+ * A server's XML configuration: each element with its name and text, and each attribute.
  *
- * @param says values of attributes, and nothing of elements, by where they stand
+ * @param says maps each location to the attribute's value; elements have no value
  */
 record ConfigurationFile(Map<String, String> says) {
   private static final List<String> NAMES = List.of("name", "id", "ref", "module", "jndi-name");
 
-  /** What each node has of its own, and what Payara writes into whatever it writes. */
+  /** Node-specific settings, and those that Payara adds whenever it saves the file. */
   private static final List<String> OTHERS =
       List.of("port", "address", "special-admin-indicator", "version");
 
@@ -62,7 +61,7 @@ record ConfigurationFile(Map<String, String> says) {
     }
   }
 
-  /** What is not as it was before; an attribute may have gone, for it may have been the default. */
+  /** Lists the changes. Ignores removed attributes, because they may have held the default. */
   List<String> changedSince(ConfigurationFile before) {
     return before.says.entrySet().stream()
         .filter(

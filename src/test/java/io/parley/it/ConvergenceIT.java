@@ -16,7 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** The commits of a project, split by author over three nodes, are one state on all of them. */
+/** Splits a project's commits by author over three nodes. All nodes must reach the same state. */
 class ConvergenceIT extends ClusterTest {
   private static final int BATCH = 50;
   private static final Comparator<LogEntry> LOG_ORDER =
@@ -55,7 +55,7 @@ class ConvergenceIT extends ClusterTest {
     checkLines(log, parts);
   }
 
-  /** All lines are there once, each node's in the order in which it took them, byte for byte. */
+  /** Checks that each line appears once, byte for byte, in the order its node accepted it. */
   private void checkLines(List<LogEntry> log, Map<Integer, List<Commit>> parts) {
     List<LogEntry> commits = log.stream().filter(e -> !e.text("commit").isEmpty()).toList();
     parts.forEach(
@@ -96,9 +96,9 @@ class ConvergenceIT extends ClusterTest {
   }
 
   /**
-   * For each area, its commits in the order of the file, each on its author's node; where one node
-   * has several in a row, the last of them. The nodes share this machine's clock, so that a write
-   * which begins after another was answered has a later stamp.
+   * Writes each area's commits in file order, each on its author's node. For consecutive commits on
+   * one node, writes only the last. The nodes share this machine's clock, so a write that starts
+   * after another was answered has a later stamp.
    */
   private List<Callable<Void>> registerWriters(List<Commit> commits) {
     Map<String, List<Commit>> areas = new LinkedHashMap<>();

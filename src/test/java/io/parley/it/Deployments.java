@@ -4,8 +4,9 @@ import java.nio.file.Path;
 import org.jboss.shrinkwrap.api.Archive;
 
 /**
- * What is deployed on one running server, and its system properties. Arquillian's own deployer
- * would take the WAR away after each test class; these stay until they are taken away. Thread-safe.
+ * Manages the deployments and system properties of a running server. Arquillian's deployer would
+ * undeploy the WAR after each test class. These deployments stay until a test removes them.
+ * Thread-safe.
  */
 interface Deployments {
   /** The built WAR. */
@@ -14,7 +15,7 @@ interface Deployments {
   /** Whether the server has started, so that it can be told to deploy. */
   boolean isStarted();
 
-  /** Deploys a WAR; a failure is an error that shows what the server says. */
+  /** Deploys a WAR. On failure, throws an error with the server's message. */
   default void deploy(Path war) {
     String failure = tryDeploy(war);
     if (!failure.isEmpty()) {
@@ -22,20 +23,20 @@ interface Deployments {
     }
   }
 
-  /** Deploys a WAR: what the server says if it fails, or an empty text. */
+  /** Deploys a WAR. Returns the server's error message, or an empty string on success. */
   String tryDeploy(Path war);
 
   /** Deploys an archive made by the test. */
   void deploy(Archive<?> archive);
 
   /**
-   * Whether it is there.
+   * Returns whether the archive is deployed.
    *
-   * @param name the file's, with its ending
+   * @param name the file name, with its extension
    */
   boolean isDeployed(String name);
 
-  /** Takes it away; there, or not. */
+  /** Undeploys the archive if it is deployed. */
   void undeploy(String name);
 
   /** Sets a system property of the server, until {@link #clearProperty}. */
@@ -43,6 +44,6 @@ interface Deployments {
 
   void clearProperty(String name);
 
-  /** Where the server takes HTTPS; only one that is not Parley's alone does. */
+  /** Returns the HTTPS port. Only a shared server has one. */
   int httpsPort();
 }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @see <a href="https://html.spec.whatwg.org/multipage/server-sent-events.html">the format</a>
  */
 final class EventStream implements AutoCloseable {
-  /** An event: its id, which resumes behind it, and its data. */
+  /** An event and its data. A client uses the id to resume after the event. */
   record Event(String id, JsonObject data) {}
 
   private final Stream<String> lines;
@@ -45,7 +45,7 @@ final class EventStream implements AutoCloseable {
             }
           });
     } catch (RuntimeException e) {
-      // Closed, here or there: whoever waits for more events will say so.
+      // One side closed the stream. A caller that waits for more events will report that.
     }
   }
 

@@ -6,30 +6,30 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.opentest4j.AssertionFailedError;
 
-/** Waits for a condition, looking again and again until a deadline. */
+/** Polls a condition until it holds or the deadline passes. */
 public final class Eventually {
   /** {@link #DEADLINE}, for annotations. */
   public static final int DEADLINE_MINUTES = 10;
 
   /**
-   * The one deadline of all tests. It ends what hangs, and measures nothing: a machine that is busy
-   * with something else keeps it by far.
+   * The deadline for all tests. It only stops hangs and measures nothing. Even a busy machine meets
+   * it easily.
    */
   public static final Duration DEADLINE = Duration.ofMinutes(DEADLINE_MINUTES);
 
-  /** The first pause between two looks; each is twice as long as the one before, up to the last. */
+  /** The first pause between polls. Pauses double up to a maximum. */
   private static final Duration FIRST_PAUSE = Duration.ofMillis(1);
 
   private static final Duration LAST_PAUSE = Duration.ofMillis(200);
 
   private Eventually() {}
 
-  /** A look that fails for as long as the condition does not hold. */
+  /** A check that throws until the condition holds. */
   public interface Check {
     void run() throws Exception;
   }
 
-  /** The first value that is wanted; a look that fails is a look in vain. */
+  /** Returns the first wanted value. Retries if {@code look} throws. */
   public static <T> T eventually(String what, Callable<T> look, Predicate<? super T> wanted) {
     long end = System.nanoTime() + DEADLINE.toNanos();
     long pause = FIRST_PAUSE.toNanos();

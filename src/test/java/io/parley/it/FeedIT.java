@@ -66,8 +66,8 @@ class FeedIT extends ClusterTest {
   }
 
   /**
-   * Writes entries, each on the next node as soon as that one shows the entry before, with others
-   * in between that nobody has seen.
+   * Writes a chain of entries. Each goes to the next node once that node shows the previous entry.
+   * Adds unrelated entries in between.
    *
    * @return the chain's keys, causes first
    */
@@ -94,7 +94,7 @@ class FeedIT extends ClusterTest {
     return page.getString("next", cursor);
   }
 
-  /** Returns the cursor behind the last entry. */
+  /** Returns the cursor after the last entry. */
   private static String readToEnd(NodeClient client, String from, List<LogEntry> delivered) {
     String cursor = from;
     int before;
@@ -105,7 +105,7 @@ class FeedIT extends ClusterTest {
     return cursor;
   }
 
-  /** Sorted, so that only what is missing or double makes a difference. */
+  /** Sorts the keys, so that only missing or duplicate ones matter. */
   private static List<String> keys(List<LogEntry> entries) {
     return entries.stream().map(LogEntry::key).sorted().toList();
   }

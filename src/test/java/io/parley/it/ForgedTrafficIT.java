@@ -28,16 +28,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/** I9, I12: a node that was taken over says what is not true, as fast as it can. */
+/** I9, I12: a compromised node sends forgeries as fast as it can. */
 class ForgedTrafficIT extends ClusterTest {
   private static final Origin LIAR = new Origin("liar", 1);
 
-  /** At least; it goes on until {@link #BESIDE} appends have been answered. */
+  /** The minimum duration. The flood continues until {@link #BESIDE} appends have been answered. */
   private static final Duration FLOOD = Duration.ofSeconds(30);
 
   private static final int PER_SECOND = 10_000;
 
-  /** Appends of a client before the flood, and beside it. */
+  /** The number of client appends before and during the flood. */
   private static final int QUIET = 500;
 
   private static final int BESIDE = 100;
@@ -77,7 +77,7 @@ class ForgedTrafficIT extends ClusterTest {
         false);
   }
 
-  /** Sends so many a second as was said, or as many as go out. */
+  /** Sends at the target rate, or as fast as possible if that is slower. */
   private void flood(HazelcastTransport liar, List<List<Message>> forgeries, BooleanSupplier on) {
     long begin = System.nanoTime();
     for (long sent = 0; on.getAsBoolean(); sent++) {
@@ -91,7 +91,10 @@ class ForgedTrafficIT extends ClusterTest {
     }
   }
 
-  /** Times of so many appends at least, one after the other, for so long at least; ns. */
+  /**
+   * Appends until it reaches both the minimum count and the minimum duration. Returns the latencies
+   * in nanoseconds.
+   */
   private List<Long> appends(int least, Duration atLeast) {
     List<Long> times = new ArrayList<>();
     long start = System.nanoTime();
@@ -142,7 +145,7 @@ class ForgedTrafficIT extends ClusterTest {
     }
     for (Server server : cluster.servers()) {
       assertEquals(200, server.client().health().status(), server + " is ready");
-      // One that is too busy to see how much comes has no room for it.
+      // A node that is too busy to notice the rate drops messages for lack of room.
       assertTrue(
           server.client().dropped("ignored") + server.client().dropped("inbox_full") > 0,
           server + " leaves out most of what it sends");

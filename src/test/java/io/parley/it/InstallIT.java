@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that root installs for another user, as {@code install.sh} and the service's unit do. */
 class InstallIT {
-  /** Payara's own, which it takes while it is configured. */
+  /** Payara binds these ports during configuration. */
   private static final List<Integer> PORTS = List.of(8181, 3700, 3820, 3920, 8686);
 
   private static final String PASSWORD = "of the administrator " + UUID.randomUUID();
@@ -55,7 +55,7 @@ class InstallIT {
     for (int port : PORTS) {
       assumeTrue(isFree(port), "a program has port " + port + ", which Payara takes for a moment");
     }
-    // The node's user gets as far as its own folder.
+    // Let the node's user reach its own folder.
     sh("chmod 711 " + folder);
   }
 
@@ -75,10 +75,10 @@ class InstallIT {
     }
   }
 
-  /** What commands say, which must end well. */
+  /** Runs the commands and returns their output. They must succeed. */
   private static String sh(String commands) throws IOException, InterruptedException {
     ProcessBuilder command = new ProcessBuilder("sh", "-euc", commands).redirectErrorStream(true);
-    // Whatever JVM it starts lives for a minute or two.
+    // Any JVM that these commands start lives for only a minute or two.
     command
         .environment()
         .put("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m");
@@ -126,7 +126,7 @@ class InstallIT {
             .formatted(folder));
   }
 
-  /** As the service's unit does, without systemd. */
+  /** Starts the node as the service unit does, but without systemd. */
   private void start(String product, Path home) throws IOException, InterruptedException {
     String command =
         product.equals("payara")
@@ -154,7 +154,7 @@ class InstallIT {
     return client.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode();
   }
 
-  /** What somebody whom nobody knows gets done, while it starts as well. */
+  /** Returns what an anonymous caller can do, even while the node starts. */
   private Set<String> open(String url) throws IOException, InterruptedException {
     Set<String> open = new TreeSet<>();
     for (String method : List.of("GET", "HEAD", "DELETE", "X")) {
@@ -174,7 +174,7 @@ class InstallIT {
     writeSettings();
     Path home = folder.resolve("home");
     Path unpacked = ServerSetup.of(product).installation().home();
-    // Else it may be configured while it is copied.
+    // Otherwise another test could configure the server during the copy.
     NodeContainer.alone(() -> sh("cp -a %s %s".formatted(unpacked, home)));
     sh("chown -R root:root %1$s; chmod -R go+rX,go-w %1$s".formatted(home));
     String said =

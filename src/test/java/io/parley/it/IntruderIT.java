@@ -36,11 +36,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** I12: a member that has the cluster's secret, and does with Hazelcast what it likes. */
+/** I12: a member has the cluster's secret and abuses Hazelcast. */
 class IntruderIT extends ClusterTest {
   private static final String INTRUDER = "intruder";
 
-  /** So many it may bring through each node. */
+  /** The number of origins that the intruder may introduce through each node. */
   private static final int MAX_ORIGINS = 256;
 
   /** Work for another member. */
@@ -55,7 +55,7 @@ class IntruderIT extends ClusterTest {
     new Socket(InetAddress.getLoopbackAddress(), port).close();
   }
 
-  /** Over a connection of its own that has proved itself: an object, and a packet of 1.9 GB. */
+  /** Sends an object and a 1.9 GB packet over a separate, authenticated connection. */
   private static void send(Server server, byte[] object) throws IOException {
     int port = Ports.of(server.name(), "hazelcast").number();
     try (Socket socket =
@@ -77,7 +77,7 @@ class IntruderIT extends ClusterTest {
     }
   }
 
-  /** The object itself in the place of what members do, and of what they tell. */
+  /** Wraps the object in an operation packet and an event packet. */
   static byte[] packets(byte[] object) {
     ByteBuffer packets = ByteBuffer.allocate(2 * object.length + 100);
     for (Packet.Type type : List.of(Packet.Type.OPERATION, Packet.Type.EVENT)) {
@@ -93,7 +93,7 @@ class IntruderIT extends ClusterTest {
     return object.array();
   }
 
-  /** Of nodes that nobody knows; all of them have made the same deletion. */
+  /** Returns a page from invented nodes that all made the same deletion. */
   private static PageMessage invented(int count) {
     List<Delta> deltas = new ArrayList<>();
     for (int i = 1; i <= count; i++) {
@@ -110,7 +110,7 @@ class IntruderIT extends ClusterTest {
         .count();
   }
 
-  /** Objects instead of messages, the one that is built first among them. */
+  /** Publishes the given object and a task instead of messages. */
   private static void publish(HazelcastInstance intruder, byte[] object) {
     for (String topic : List.of("live", "node.n1", "node.n2", "node.n3")) {
       intruder.getTopic("parley." + topic).publish(new HeapData(object));
@@ -118,7 +118,7 @@ class IntruderIT extends ClusterTest {
     }
   }
 
-  /** What the others are to do for it, and to become. */
+  /** Returns commands that try to run work on the other members or change their state. */
   private static List<Runnable> commands(HazelcastInstance intruder) {
     List<Member> others =
         intruder.getCluster().getMembers().stream().filter(one -> !one.localMember()).toList();
@@ -148,7 +148,7 @@ class IntruderIT extends ClusterTest {
       HazelcastInstance intruder = member.instance();
       publish(intruder, heapData(opener));
       for (Runnable command : commands(intruder)) {
-        // Some wait long for an answer that does not come.
+        // Some commands wait a long time for an answer that never comes.
         var unused = member.executor().submit(command);
       }
       for (int i = 0; i < 3; i++) {
@@ -163,7 +163,7 @@ class IntruderIT extends ClusterTest {
             server + " reads none",
             () -> server.client().dropped("malformed"),
             n -> n >= unread + 4);
-        // Later such a port may have been closed by itself, with what was built.
+        // Check now. Later the port may close by itself when the deserialized object goes away.
         assertThrows(ConnectException.class, () -> connect(port));
       }
     }

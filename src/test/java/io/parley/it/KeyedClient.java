@@ -14,15 +14,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A client that goes on while its node cannot write: it appends under idempotency keys, and again
- * until it gets its answer; and in turn without a key, once. It remembers what it was told. Its
- * names are its own.
+ * A client that keeps going while its node cannot write. It alternates between appends with and
+ * without an idempotency key. It retries keyed appends until they are answered and tries the others
+ * once. It records the answers and uses unique names.
  */
 final class KeyedClient extends Thread {
   private final NodeClient node;
   private volatile boolean stopping;
 
-  /** Each entry's key by the payload id of an append that was answered. */
+  /** Maps the payload id of each answered append to its entry's key. */
   private final Map<String, String> answered = new HashMap<>();
 
   /** Payload ids that were refused, and not tried again. */
@@ -84,7 +84,7 @@ final class KeyedClient extends Thread {
     return errors;
   }
 
-  /** Returns when the append under way has its answer; the node must take writes. */
+  /** Waits for the answer to the current append. The node must be accepting writes. */
   void end() throws InterruptedException {
     stopping = true;
     join(Eventually.DEADLINE.toMillis());
@@ -92,8 +92,8 @@ final class KeyedClient extends Thread {
   }
 
   /**
-   * Fails unless the log holds each answered append, once, at the place that was answered; none
-   * that was refused; and each that is unconfirmed once at most. For after {@link #end}.
+   * Checks the log after {@link #end}. Each answered append must appear once, at the reported
+   * position. Refused appends must be absent. Unconfirmed appends may appear at most once.
    */
   void check(List<LogEntry> log) {
     if (failure != null) {

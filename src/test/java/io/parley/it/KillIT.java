@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** I1: a killed node has what it answered, and gives no number twice. */
+/** I1: a killed node keeps its acknowledged writes and never reuses a number. */
 class KillIT extends ClusterTest {
   private static final int CLIENTS = 8;
 
@@ -43,7 +43,7 @@ class KillIT extends ClusterTest {
         done -> done);
     assertTrue(clients.stream().allMatch(Thread::isAlive), "clients write until the kill");
     JsonObject shown = node.replica();
-    // It must join long before its next round.
+    // The node must join long before its next round.
     interval(victim, "PT1H");
     victim.kill();
     for (WritingClient client : clients) {
@@ -82,7 +82,7 @@ class KillIT extends ClusterTest {
     }
   }
 
-  /** What somebody without credentials was told by a starting node that is no refusal. */
+  /** Returns the statuses, other than refusals, that a starting node gave an anonymous caller. */
   private static Set<Integer> toldToStrangers(Server server) {
     Set<Integer> told = new TreeSet<>();
     String replica = server.url() + "/parley/api/v1/replica";
@@ -105,7 +105,7 @@ class KillIT extends ClusterTest {
         .expect(200);
   }
 
-  /** It may show more: what it had committed when it was killed, and had not shown yet. */
+  /** The node may show more: writes that were committed but not yet visible at the kill. */
   private static void assertShowsAll(JsonObject before, JsonObject after) {
     Map<String, Long> versions = versions(after);
     versions(before)

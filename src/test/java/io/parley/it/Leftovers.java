@@ -2,11 +2,11 @@ package io.parley.it;
 
 import java.util.Locale;
 
-/** What a server keeps of an application that was undeployed, and the threads that are its own. */
+/** Describes a server's own threads and what it retains after an undeployment. */
 enum Leftovers {
   /**
-   * H2 starts the threads that write its file when it first has something to write. They keep the
-   * classes of who was there then, once, for as long as the server has the database open.
+   * H2 starts its writer threads on the first write. They retain the classes of that one deployment
+   * while the server has the database open.
    */
   WILDFLY(
       "deployment.parley.war",
@@ -16,16 +16,16 @@ enum Leftovers {
           + " default|EE-Managed|Weld|ServerService|default|management|Attach).*"),
 
   /**
-   * A known fault: the server keeps the connection of a client that has left a stream of events
-   * just before the application ended, and by it the classes; see operating.md. So class loaders
-   * are not counted here.
+   * A known fault: if a client leaves an event stream just before undeployment, the server keeps
+   * its connection. That connection retains the classes; see operating.md. So we do not count class
+   * loaders here.
    */
   PAYARA(
       "org.glassfish.web.loader.WebappClassLoader",
       1,
       Integer.MAX_VALUE,
-      // Its pools grow with each command, under many names; what bears ours is looked for by
-      // itself.
+      // Payara's pools grow with each command and have many names. A separate check looks for our
+      // threads.
       ".*");
 
   private final String classLoader;
@@ -40,34 +40,34 @@ enum Leftovers {
     this.pools = pools;
   }
 
-  /** What {@link ServerSetup#product} calls it. */
+  /** Returns the name that {@link ServerSetup#product} uses. */
   String product() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** How the JVM calls a class loader of an application, among others. */
+  /** Returns part of the JVM's name for an application class loader. */
   String classLoader() {
     return classLoader;
   }
 
-  /** So many that one class loader kept by each would be more than {@link #classLoaders()}. */
+  /** Enough redeployments to exceed {@link #classLoaders()} if each leaks one class loader. */
   int redeployments() {
     return redeployments;
   }
 
-  /** At most so many class loaders stay, however often something is deployed. */
+  /** The maximum number of class loaders left after any number of deployments. */
   int classLoaders() {
     return classLoaders;
   }
 
-  /** Ends the server with the tests; it belongs to the command that starts it, not to the WAR. */
+  /** This thread stops the server when the tests end. It belongs to the launcher, not the WAR. */
   private static final String WATCH = "parley-parent-watch";
 
   /**
-   * Whether a thread is the JVM's, or of a pool of the server's, which come and go as there is
-   * work.
+   * Returns whether a thread belongs to the JVM or a server pool. Such threads come and go with the
+   * load.
    *
-   * @param name with {@code #} in the place of each number
+   * @param name the thread's name, with {@code #} replacing each number
    */
   boolean owns(String name) {
     return name.equals(WATCH) || name.matches(pools);

@@ -17,7 +17,7 @@ record LogEntry(String origin, long sequence, String timestamp, JsonObject json)
         item.get("json") instanceof JsonObject payload ? payload : null);
   }
 
-  /** What names the entry on every node. */
+  /** Identifies the entry on every node. */
   String key() {
     return origin + "/" + sequence;
   }

@@ -14,8 +14,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Leads a browser's names to ports of this machine, and elsewhere a moment later, as a name server
- * can that an attacker runs: a SOCKS proxy (RFC 1928).
+ * A SOCKS proxy (RFC 1928) that maps a browser's host names to local ports. It can remap them at
+ * any time, like an attacker's name server.
  */
 final class NameProxy implements AutoCloseable {
   private static final byte VERSION = 5;
@@ -51,7 +51,7 @@ final class NameProxy implements AutoCloseable {
           try {
             work.run();
           } catch (IOException e) {
-            // One of the two has left, or this is closed.
+            // One side has disconnected, or the proxy is closed.
             return;
           }
         });

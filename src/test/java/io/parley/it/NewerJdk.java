@@ -11,16 +11,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A JDK on this machine that is newer than the one that runs this. */
+/** Finds a local JDK that is newer than the running one. */
 final class NewerJdk {
-  /** The least version that Jakarta EE 11 servers run on. */
+  /** The lowest version that Jakarta EE 11 servers run on. */
   static final int MIN = 21;
 
   private static final Pattern VERSION = Pattern.compile("\"?(\\d+).*");
 
   private NewerJdk() {}
 
-  /** That which {@code it.jdk} names, or else the newest beside this JDK; of {@link #MIN} on. */
+  /**
+   * Returns the JDK that {@code it.jdk} names, or else the newest beside this JDK. Its version must
+   * be at least {@link #MIN}.
+   */
   static Optional<Path> find() throws IOException {
     String named = System.getProperty("it.jdk", "");
     if (!named.isEmpty()) {
@@ -39,7 +42,7 @@ final class NewerJdk {
     }
   }
 
-  /** The first number of a JDK's version; 0 if this is none. */
+  /** Returns the JDK's major version, or 0 if the path is not a JDK. */
   private static int version(Path jdk) {
     Path release = jdk.resolve("release");
     if (!Files.isRegularFile(release) || !Files.isExecutable(jdk.resolve("bin/javac"))) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The WAR on servers of Jakarta EE 11, and beside them on one of Jakarta EE 10. */
+/** Runs the WAR on Jakarta EE 11 servers, alongside a Jakarta EE 10 server. */
 @ExtendWith(ArquillianExtension.class)
 @RunAsClient
 class NewerServersIT {
@@ -48,7 +48,7 @@ class NewerServersIT {
     }
   }
 
-  /** Nodes n1, n2, … on these, with empty databases. */
+  /** Starts nodes n1, n2, … on these servers, with empty databases. */
   private Cluster started(List<ServerSetup> setups) throws IOException {
     return Cluster.started(
         IntStream.range(0, setups.size())
@@ -56,7 +56,7 @@ class NewerServersIT {
             .toList());
   }
 
-  /** What every node writes, all have, proved by what they hash. */
+  /** Checks by hash that every node has every node's writes. */
   private static void checkThatAllConverge(Cluster cluster) {
     List<Server> servers = cluster.servers();
     for (Server server : servers) {
@@ -72,7 +72,7 @@ class NewerServersIT {
     }
   }
 
-  /** One that the nodes take part in by themselves, and one whose states are submitted. */
+  /** Checks one automatic checkpoint and one with submitted states. */
   private static void checkThatCheckpointsComplete(Cluster cluster) {
     List<Server> servers = cluster.servers();
     String[] nodes = servers.stream().map(Server::name).toArray(String[]::new);

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * REST calls to one node. An answer with another status than the call is good for is an {@link
- * AssertionError} that shows it; no answer is an {@link UncheckedIOException}. Thread-safe.
+ * Makes REST calls to one node. An unexpected status causes an {@link AssertionError} that shows
+ * the response. A missing response causes an {@link UncheckedIOException}. Thread-safe.
  */
 final class NodeClient {
   static final String JSON = "application/json";
@@ -43,7 +43,7 @@ final class NodeClient {
     this.health = "http://127.0.0.1:" + managementPort + "/health/";
   }
 
-  /** An answer as it came. */
+  /** A raw response. */
   record Answer(int status, HttpHeaders headers, String body) {
     JsonObject json() {
       try (JsonReader reader = Json.createReader(new StringReader(body))) {
@@ -173,7 +173,7 @@ final class NodeClient {
 
   // Counters and registers
 
-  /** Adds to a counter: the counter after it. */
+  /** Adds to a counter and returns the updated counter. */
   JsonObject increment(String counter, long by) {
     String path = "/counters/" + encoded(counter) + "/increments";
     return call("POST", path, JSON, "{\"by\":" + by + "}").expect(200).json();
@@ -206,7 +206,7 @@ final class NodeClient {
     return get("/replica").expect(200).json();
   }
 
-  /** Who writes now: node and incarnation. */
+  /** Returns the current origin: node and incarnation. */
   String origin() {
     return replica().getString("origin");
   }
@@ -225,7 +225,7 @@ final class NodeClient {
     return get("/peers/" + encoded(node)).expect(200).json();
   }
 
-  /** Why it is not ready; empty: it is. */
+  /** Returns why the node is not ready, or an empty string if it is. */
   String problems() {
     JsonObject status = get("/status").expect(200).json();
     return status.getBoolean("ready") ? "" : status.getJsonArray("problems").toString();
@@ -236,7 +236,7 @@ final class NodeClient {
     return health("ready");
   }
 
-  /** What the server says of one kind of health: live, ready, started. */
+  /** Returns one of the server's health checks: live, ready or started. */
   Answer health(String kind) {
     return get(health + kind);
   }
@@ -245,7 +245,7 @@ final class NodeClient {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  /** How many messages of others were dropped for a reason. */
+  /** Returns how many incoming messages the node dropped for this reason. */
   double dropped(String reason) {
     return call("GET", "/metrics", null, null)
         .expect(200)

@@ -23,18 +23,17 @@ import org.jboss.arquillian.container.spi.client.protocol.metadata.ProtocolMetaD
 import org.jboss.shrinkwrap.api.Archive;
 
 /**
- * Starts and stops servers for Arquillian as the run command does, whatever product they are. What
- * a container of arquillian.xml starts, a test says before. Deploys nothing: {@link Deployments}
- * does.
+ * Starts and stops servers of any product for Arquillian, as the run command does. A test first
+ * sets what each container in arquillian.xml starts. {@link Deployments} handles deployment.
  */
 public final class NodeContainer implements DeployableContainer<NodeContainerConfiguration> {
   /**
    * A server to start.
    *
-   * @param scripts what configures it
-   * @param environment what the process finds there beside what this one has
-   * @param deployed what the server finds there when it starts, as after a restart
-   * @param optimised whether code that runs very often is, as that which checks passwords
+   * @param scripts the configuration scripts
+   * @param environment variables to add to the inherited environment
+   * @param deployed archives that are already deployed at startup, as after a restart
+   * @param optimised whether the JVM optimises hot code, such as password checks
    */
   record Launch(
       ServerProduct product,
@@ -46,8 +45,8 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
       boolean optimised) {}
 
   /**
-   * For servers that live for minutes: a simple collector, that does not run for each few classes
-   * that are loaded, and no verification of these.
+   * Options for short-lived servers. They pick a simple collector, avoid collections during class
+   * loading, and skip class verification.
    */
   private static final List<String> SHORT_LIVED =
       List.of(
@@ -56,7 +55,7 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
           // Simple code has a small cache by default, which each redeployment would fill and sweep.
           "-XX:ReservedCodeCacheSize=240m",
           "-XX:-MethodFlushing",
-          // Not every system and JDK has the next ones.
+          // Some systems and JDKs lack the following options.
           "-XX:+IgnoreUnrecognizedVMOptions",
           "-XX:+UseTransparentHugePages",
           "-XX:+UnlockExperimentalVMOptions",
@@ -70,7 +69,7 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
    */
   private static final String SIMPLE_CODE = "-XX:TieredStopAtLevel=1";
 
-  /** As the JVMs of the tests. */
+  /** The same options as the test JVMs. */
   private static final String AS_TESTS = "@" + Path.of("src/test/jvm.options").toAbsolutePath();
 
   private static final Map<String, Launch> LAUNCHES = new ConcurrentHashMap<>();
@@ -78,7 +77,7 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
 
   private String name;
 
-  /** What the container of this name starts from now on. */
+  /** Sets the server that the named container starts from now on. */
   static void use(String container, Launch launch) {
     LAUNCHES.put(container, launch);
   }
@@ -117,7 +116,7 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
       Files.createDirectories(node.log().getParent());
       List<String> line = new ArrayList<>(launch.product().command(node));
       line.addAll(1, SHORT_LIVED);
-      // The server's own thresholds are those of a node that lives for months.
+      // The server's default thresholds suit a node that runs for months.
       line.removeIf(option -> option.startsWith("-XX:CompileCommand"));
       line.add(1, launch.optimised() ? AS_TESTS : SIMPLE_CODE);
       ProcessBuilder command =
@@ -150,7 +149,7 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
     }
   }
 
-  /** What is done to an unpacked server, which others test with as well. */
+  /** A change to an unpacked server that other tests share. */
   interface Change {
     void run() throws IOException, InterruptedException, RunFailure;
   }

@@ -3,7 +3,7 @@ package io.parley.it;
 import org.jboss.arquillian.container.spi.ConfigurationException;
 import org.jboss.arquillian.container.spi.client.container.ContainerConfiguration;
 
-/** What arquillian.xml says of a container: its name, by which a test says what it starts. */
+/** A container's settings in arquillian.xml. Tests use its name to choose the server it starts. */
 public final class NodeContainerConfiguration implements ContainerConfiguration {
   private String node;
 

@@ -5,18 +5,18 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where the databases and logs of the nodes are that this JVM tests. */
+/** Locates the databases and logs of the nodes that this JVM tests. */
 final class Nodes {
   private static Path folder = Path.of(System.getProperty("it.nodes"));
 
   private Nodes() {}
 
-  /** Gives a suite a folder of its own; before the first node is started. */
+  /** Gives a suite its own folder. Call this before starting the first node. */
   static void of(String suite) {
     folder = folder.resolveSibling(suite);
   }
 
-  /** The folder, which is there. */
+  /** Returns the folder, which always exists. */
   static Path folder() {
     try {
       return Files.createDirectories(folder);

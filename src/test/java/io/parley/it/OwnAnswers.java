@@ -2,14 +2,14 @@ package io.parley.it;
 
 import java.util.regex.Pattern;
 
-/** What a server says by itself where Parley is not asked: nothing that Parley could change. */
+/** Responses that a server sends without calling Parley. Parley cannot change them. */
 enum OwnAnswers {
   WILDFLY(400, "(?!)", 404),
 
   /**
-   * Its reader of paths refuses a zero byte with an empty 400; of a malformed escape it logs an
-   * exception, and sends the answer as it is by then, an empty 200. It promises to read a body
-   * before it asks the application whether it wants it.
+   * Payara refuses a zero byte in a path with an empty 400. For a malformed escape, it logs an
+   * exception and sends an empty 200. It sends 100 Continue before asking whether the application
+   * wants the body.
    */
   PAYARA(200, ".*%00.*", 100);
 
@@ -25,7 +25,7 @@ enum OwnAnswers {
     this.firstToExpect = firstToExpect;
   }
 
-  /** Those of the product that this run is for. */
+  /** Returns the answers of the product under test. */
   static OwnAnswers tested() {
     return ServerSetup.tested().isPayara() ? PAYARA : WILDFLY;
   }
@@ -45,7 +45,7 @@ enum OwnAnswers {
     return firstToExpect;
   }
 
-  /** Whether the server logged an error, in the words of any of these servers. */
+  /** Returns whether the log has an error in any of these servers' formats. */
   static boolean hasError(String log) {
     return ERROR.matcher(log).find();
   }

@@ -21,12 +21,12 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 
-/** The page for people, in a browser. */
+/** Tests the web page in a browser. */
 @Tag(ClusterOperationSuite.TAG)
 class PageIT extends ClusterTest {
   private static final String AXE = "/META-INF/resources/webjars/axe-core/4.6.3/axe.min.js";
 
-  /** Each part of the page, and what it shows once it has looked. */
+  /** Each part of the page, and what it shows once loaded. */
   private static final Map<String, String> VIEWS =
       Map.of(
           "cluster", "Up for",
@@ -38,7 +38,7 @@ class PageIT extends ClusterTest {
           "administration", "parley-admin",
           "split", "with all others");
 
-  /** What a screen reader or a keyboard cannot get past, each with an element that has it. */
+  /** Finds obstacles for screen readers and keyboards, with an example element for each. */
   private static final String LOOK =
       """
       const done = arguments[0];
@@ -47,7 +47,7 @@ class PageIT extends ClusterTest {
         .map(one => `${one.id}: ${one.nodes[0].html}`)));\
       """;
 
-  /** Fetches a chunk and its proof as the page does, and says what comes of it when it is bent. */
+  /** Fetches a chunk and its proof as the page does, and reports the result of tampering. */
   private static final String VERIFY =
       """
       const [id, bend, done] = arguments;
@@ -208,7 +208,7 @@ class PageIT extends ClusterTest {
     cluster.awaitEqual();
   }
 
-  /** The latest that happened to n3, the newest first. */
+  /** Waits for n3's latest events, given newest first. */
   private void awaitEvents(String... kinds) {
     eventually(
         "events of n3",
@@ -232,7 +232,7 @@ class PageIT extends ClusterTest {
   void aSplitIsMadeAndHealsBeforeOnesEyes() {
     logIn(cluster.server(0), Admin.password());
     see("split", "A split, and how it heals");
-    // One that has just been started may be the last to answer the page, and the play is with n3.
+    // A freshly started node may answer the page last, and the demo needs n3.
     awaitTile("n3", "with all others");
     browser.findElement(By.cssSelector(".actions button")).click();
     see("n3 is cut off: nothing goes to it");

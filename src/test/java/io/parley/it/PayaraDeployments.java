@@ -18,11 +18,11 @@ import java.nio.file.Path;
 import org.jboss.shrinkwrap.api.Archive;
 import org.jboss.shrinkwrap.api.exporter.ZipExporter;
 
-/** By the REST interface of a Payara's administration. */
+/** Deploys through Payara's REST administration interface. */
 final class PayaraDeployments implements Deployments {
   /**
-   * Now and then a start has an administration thread without a class loader, on which the first
-   * deployment fails by this; the next one works.
+   * Payara sometimes starts with an administration thread that has no class loader. The first
+   * deployment then fails with this exception. The next one works.
    */
   private static final String RACE = "com.sun.enterprise.security.SecurityLifecycleException";
 
@@ -32,7 +32,7 @@ final class PayaraDeployments implements Deployments {
           .connectTimeout(Eventually.DEADLINE)
           .build();
 
-  /** Lies in the domain for those applications alone that ask for it, if Parley is not alone. */
+  /** On a shared server, only applications that ask for this domain library get it. */
   private static final String HIBERNATE = "hibernate.jar";
 
   private final String base;
@@ -41,7 +41,7 @@ final class PayaraDeployments implements Deployments {
 
   /**
    * @param directory where archives are put for the server to read
-   * @param log the server's log: an answer says that a deployment failed, this says why
+   * @param log the server's log, which explains why a deployment failed
    */
   PayaraDeployments(int adminPort, Path directory, Path log) {
     this.base = "http://127.0.0.1:" + adminPort + "/management/domain/";

@@ -17,8 +17,8 @@ import org.junit.platform.suite.api.Suite;
 @ExcludeTags(PayaraSuite.WILDFLY_ALONE)
 class PayaraSuite {
   /**
-   * Of tests that fill the node with a thousand things: the server has no part in what they find,
-   * so they run on WildFly alone.
+   * Tags tests that fill the node with a thousand items. Their results do not depend on the server,
+   * so they run only on WildFly.
    */
   static final String WILDFLY_ALONE = "wildfly-alone";
 

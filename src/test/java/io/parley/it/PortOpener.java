@@ -9,11 +9,11 @@ import java.rmi.server.RemoteObject;
 import java.rmi.server.RemoteServer;
 import java.rmi.server.UnicastRemoteObject;
 
-/** An object of the JDK's own: whoever builds it from its bytes opens a port by that. */
+/** A JDK object that opens a port when it is deserialized. */
 final class PortOpener {
   private PortOpener() {}
 
-  /** In Java's serialization. */
+  /** Returns the object in Java's serialized form. */
   static byte[] bytes(int port) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);

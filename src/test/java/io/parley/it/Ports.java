@@ -14,14 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
-/**
- * The ports of the nodes that this JVM tests: each was free when it was first asked for, and stays
- * the node's.
- */
+/** Assigns free ports to the nodes that this JVM tests. A node keeps its ports. */
 final class Ports {
-  /**
-   * Below those that systems give to outgoing connections: one of these would take it by chance.
-   */
+  /** Below the ephemeral range, so that no outgoing connection takes these ports. */
   private static final int FIRST = 20_000;
 
   private static final int END = 30_000;
@@ -38,7 +33,7 @@ final class Ports {
     return PORTS.computeIfAbsent(purpose + " of " + node, Ports::free);
   }
 
-  /** Keeps it from other JVMs that test at the same time, for the node may not listen yet. */
+  /** Reserves the port against other test JVMs, because the node may not be listening yet. */
   private static boolean reserve(int number) {
     try {
       Path folder = Path.of(System.getProperty("it.nodes")).resolveSibling("ports");

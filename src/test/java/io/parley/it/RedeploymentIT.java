@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The WAR comes and goes on a running server and leaves nothing of itself behind. */
+/** Redeploying the WAR on a running server leaves nothing behind. */
 @Tag(ClusterOperationSuite.TAG)
 class RedeploymentIT extends ClusterTest {
-  /** What the WAR's threads are called, but for the one that ends the server with the tests. */
+  /** Matches the WAR's threads, except the one that stops the server after the tests. */
   private static final String OWN = "hz\\..*|parley-(?!parent-watch).*";
 
   private static final Pattern THREAD = Pattern.compile("^\"(.*?)\" #", Pattern.MULTILINE);
@@ -47,7 +47,7 @@ class RedeploymentIT extends ClusterTest {
     cluster.awaitEqual();
   }
 
-  /** Servers let go of what their idle threads hold when they end these, after a minute. */
+  /** Idle threads hold references until the server ends them after a minute. */
   private void awaitClassLoadersGone(Server server) {
     eventually(
         "class loaders of applications are at most " + leftovers.classLoaders(),
@@ -74,9 +74,7 @@ class RedeploymentIT extends ClusterTest {
         .count();
   }
 
-  /**
-   * How many threads there are of a kind: names without numbers, and without the server's pools.
-   */
+  /** Counts threads by name, ignoring numbers and the server's pools. */
   private Map<String, Long> threads(Server server) throws IOException, InterruptedException {
     Matcher names = THREAD.matcher(server.process().jcmd("Thread.print"));
     return names

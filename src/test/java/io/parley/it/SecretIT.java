@@ -28,14 +28,16 @@ import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The cluster's secret: who has none stays out, and it is changed while everything goes on. */
+/**
+ * Members without the cluster's secret cannot join. The secret can change while the cluster runs.
+ */
 @Tag(ClusterOperationSuite.TAG)
 class SecretIT extends ClusterTest {
   private static double changes(Server server) {
     return new CheckpointClient(server).metrics().get("parley_credential_changes");
   }
 
-  /** Puts the lines in the file's place, and waits until each node goes by them. */
+  /** Replaces the file with these lines and waits until every node uses them. */
   private void change(String... lines) throws IOException {
     List<Double> before = cluster.servers().stream().map(SecretIT::changes).toList();
     Path file = Server.secret();
@@ -82,7 +84,7 @@ class SecretIT extends ClusterTest {
     }
     assertEquals(0, clients.stream().mapToInt(KeyedClient::errors).sum(), "refused writes");
 
-    // It lets the servers in, so that it is they who refuse what it shows.
+    // This member accepts the servers, so any refusal comes from them.
     MemberIdentity late =
         MemberIdentity.ofSecrets(
             "n9",
@@ -123,7 +125,7 @@ class SecretIT extends ClusterTest {
           socket.getOutputStream().write(new byte[] {4, 0, 0, 0, 0, 0, 0, 0x71, 0x3f, -1, -1});
           answer = socket.getInputStream().readAllBytes().length;
         } catch (SocketException e) {
-          // It was closed before all was sent.
+          // The server closed the connection before we sent everything.
         }
         assertTrue(answer < 20, "bytes: " + answer + ", want an alert at most");
       }

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.ContainerController;
 
 /**
- * One of the servers in arquillian.xml: its process, its deployments and its database. For the
- * test's thread alone, except for what says otherwise.
+ * One of the servers in arquillian.xml: its process, its deployments and its database. Only the
+ * test's thread may use it, unless a method says otherwise.
  */
 final class Server {
   private final String name;
@@ -52,7 +52,7 @@ final class Server {
             .collect(joining(",")));
     settings.putIfAbsent("parley.cluster.secret-file", secret().toString());
     if (!settings.containsKey("parley.admin-password-file")) {
-      // Each start would hash the password at full length.
+      // Otherwise each start would hash the password at full cost.
       settings.putIfAbsent("parley.users-file", Admin.users().toString());
     }
     this.node =
@@ -71,7 +71,7 @@ final class Server {
             : new WildFlyDeployments(management);
   }
 
-  /** That of all clusters of these tests. */
+  /** Returns the secret file that all test clusters share. */
   static Path secret() {
     try {
       return Secrets.file(Nodes.folder().resolve("secret"));
@@ -80,7 +80,7 @@ final class Server {
     }
   }
 
-  /** Gives it a wall clock of its own from the next boot on, where that can be made. */
+  /** Gives the server its own wall clock from the next boot, where possible. */
   Server withItsOwnClock() {
     try {
       clock = Optional.of(new ShiftedClock(Nodes.folder().resolve("clock." + name)));
@@ -99,7 +99,7 @@ final class Server {
     return this;
   }
 
-  /** Its own wall clock; empty if it has this machine's. */
+  /** Returns the server's own wall clock, or empty if it uses the machine's. */
   Optional<ShiftedClock> clock() {
     return clock;
   }
@@ -114,12 +114,12 @@ final class Server {
     return name;
   }
 
-  /** What it runs on. */
+  /** Returns the server's product and settings. */
   ServerSetup setup() {
     return setup;
   }
 
-  /** Its root over HTTP. */
+  /** Returns the root HTTP URL. */
   String url() {
     return "http://127.0.0.1:" + node.http().number();
   }
@@ -158,7 +158,7 @@ final class Server {
 
   private void boot(NodeContainer.Launch launch) {
     if (containers.isStarted(name)) {
-      // It ended by itself; to the controller it still runs.
+      // The server exited by itself, but the controller thinks it still runs.
       containers.stop(name);
     }
     NodeContainer.use(name, launch);
@@ -183,7 +183,7 @@ final class Server {
     deploy();
   }
 
-  /** Starts it as a machine does that starts anew: with the WAR deployed. */
+  /** Starts the server with the WAR already deployed, as after a reboot. */
   void restart() {
     boot(launch(List.of(Deployments.WAR)));
     awaitReady();
@@ -206,14 +206,14 @@ final class Server {
     return node.data();
   }
 
-  /** How the server is configured; one that Parley shares. */
+  /** Returns the configuration of a server that Parley shares with others. */
   ConfigurationFile configuration() throws IOException {
     return ConfigurationFile.read(
         node.server()
             .resolve(setup.isPayara() ? "config/domain.xml" : "configuration/parley-shared.xml"));
   }
 
-  /** What the server wrote. */
+  /** Returns the server's log. */
   String log() throws IOException {
     return Files.readString(node.log());
   }
@@ -223,7 +223,7 @@ final class Server {
     delete(data());
   }
 
-  /** Copies the database as it is in one moment: the process is frozen meanwhile. */
+  /** Freezes the process and takes a consistent copy of the database. */
   void copyDatabase(Path to) throws IOException {
     process.freeze();
     try {
@@ -234,7 +234,7 @@ final class Server {
     }
   }
 
-  /** Puts a copy in the database's place; the server must be down. */
+  /** Replaces the database with a copy. The server must be down. */
   void restoreDatabase(Path from) throws IOException {
     wipe();
     copy(from, data());

@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A server's process: killed, frozen and thawed by its id. It never outlives this JVM: a guard, a
- * shell that waits for the end of its input, kills it when this JVM is gone, however that ended.
+ * Kills, freezes and thaws a server's process by its id. The process never outlives this JVM. A
+ * guard shell kills it when the shell's input closes, however this JVM ends.
  */
 final class ServerProcess {
   private final ProcessHandle handle;
@@ -28,7 +28,7 @@ final class ServerProcess {
       handle.destroyForcibly();
       throw new UncheckedIOException(e);
     }
-    // A guard must not outlive its server: another process may get the number.
+    // A guard must not outlive its server: another process may reuse the process id.
     this.guardEnd = handle.onExit().thenApply(ended -> guard.destroyForcibly());
   }
 
@@ -71,7 +71,7 @@ final class ServerProcess {
     }
   }
 
-  /** What the JVM answers to a diagnostic command. */
+  /** Runs a JVM diagnostic command and returns its output. */
   String jcmd(String command) throws IOException, InterruptedException {
     String jcmd = System.getProperty("java.home") + "/bin/jcmd";
     Process process =

@@ -8,21 +8,21 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * What a server of a test is: the product, where it was unpacked, and what it runs with.
+ * Describes a test server: its product, installation and settings.
  *
  * @param product one of {@link ServerProduct#NAMES}
- * @param settings Parley's, beyond those that follow from the node
+ * @param settings Parley settings in addition to those derived from the node
  */
 record ServerSetup(String product, Installation installation, Map<String, String> settings) {
 
   private static String tested = System.getProperty("it.server", "wildfly");
 
-  /** From now on the tests of one node are for this product. */
+  /** Selects the product for the single-node tests. */
   static void test(String product) {
     tested = product;
   }
 
-  /** The product that the tests of one node are for, with H2. */
+  /** Returns the product for the single-node tests, with H2. */
   static ServerSetup tested() {
     return of(tested);
   }
@@ -46,14 +46,17 @@ record ServerSetup(String product, Installation installation, Map<String, String
         Map.of("parley.db.url", url, "parley.db.user", user, "parley.db.password", password));
   }
 
-  /** The same with what Parley needs, and all that the server has for others. */
+  /**
+   * Returns this setup with only the changes Parley needs. The server keeps its features for other
+   * applications.
+   */
   ServerSetup shared() {
     return new ServerSetup(
         product,
         new Installation(
             installation.home(), installation.javaHome(), installation.database(), false),
         Map.of(
-            // Of WildFly; Payara's own were moved when it was configured.
+            // For WildFly. Payara's ports were moved during configuration.
             "jboss.https.port",
             Integer.toString(Ports.of("n2", "http").number()),
             // Payara's default database can be reached by others.
@@ -61,7 +64,7 @@ record ServerSetup(String product, Installation installation, Map<String, String
             "127.0.0.1"));
   }
 
-  /** How the server was configured before anybody came. */
+  /** Returns the server's stock configuration. */
   ConfigurationFile asItComes() throws IOException {
     return ConfigurationFile.read(
         installation
@@ -80,7 +83,7 @@ record ServerSetup(String product, Installation installation, Map<String, String
     return ServerProduct.of(product, installation);
   }
 
-  /** The files that configure it. */
+  /** Returns the server's configuration scripts. */
   Path scripts() {
     return Path.of("server-config", product);
   }

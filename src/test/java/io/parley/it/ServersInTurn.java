@@ -6,8 +6,8 @@ import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.ClassOrdererContext;
 
 /**
- * Runs test classes that share servers one after the other, so that these start once: the tests of
- * the API, which have one, then those of the cluster, then those with servers of their own.
+ * Groups test classes that share servers, so that the servers start once. API tests run first, then
+ * cluster tests, then tests with their own servers.
  */
 public final class ServersInTurn implements ClassOrderer {
   @Override

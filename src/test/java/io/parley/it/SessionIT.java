@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a caller may rely on from one node to the next. */
+/** Tests the guarantees for a caller that switches nodes. */
 @Tag(ClusterOperationSuite.TAG)
 class SessionIT extends ClusterTest {
   private static final String CURSOR = "Parley-Cursor";
@@ -28,7 +28,7 @@ class SessionIT extends ClusterTest {
         .expect(200);
   }
 
-  /** Returns what its writer has seen then. */
+  /** Writes the value and returns what the writer has seen afterwards. */
   private static String write(Server server, String value) {
     return server
         .client()

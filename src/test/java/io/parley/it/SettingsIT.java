@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Settings that are not allowed stop the deployment, and say which, what and what is. */
+/**
+ * An invalid setting stops the deployment. The error names the setting, its value and the allowed
+ * values.
+ */
 @Tag(ClusterOperationSuite.TAG)
 class SettingsIT extends ClusterTest {
 
@@ -79,7 +82,7 @@ class SettingsIT extends ClusterTest {
     } finally {
       deployments.undeploy("parley.war");
       deployments.clearProperty("parley.node-id");
-      // A server forgets with it what it was started with.
+      // Clearing the property also erases the value that the server started with.
       deployments.setProperty("parley.node-id", later.name());
     }
     later.deploy();

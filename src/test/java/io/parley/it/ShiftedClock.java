@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The wall clock of one process, and of nothing else on the machine: a small library in C that the
- * process loads first. It needs a compiler, {@code cc}.
+ * Shifts the wall clock of a single process by preloading a small C library. Needs the compiler
+ * {@code cc}.
  */
 final class ShiftedClock {
   private static final Path SOURCE = Path.of("src/test/resources/clock/shift.c");
@@ -51,12 +51,12 @@ final class ShiftedClock {
     }
   }
 
-  /** What the environment of the process must have. */
+  /** Returns the environment variables that the process needs. */
   Map<String, String> environment() {
     return Map.of("LD_PRELOAD", library.toString(), "CLOCK_SHIFT", shift.toString());
   }
 
-  /** How far the clock is from the true one from now on; negative: behind. */
+  /** Sets the clock's offset from the true time. A negative offset puts it behind. */
   void by(Duration duration) {
     try (var file =
         Files.newByteChannel(shift, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

@@ -37,7 +37,7 @@ public class StoreBreaker extends HttpServlet {
               run(exclusive ? "SET EXCLUSIVE 2" : "SELECT origin_no FROM parley_origin FOR UPDATE");
               return null;
             });
-    // Not by this thread: a server may take connections back when the request has ended.
+    // Use another thread: a server may take connections back when the request has ended.
     new Thread(taking).start();
     try {
       taking.get();
@@ -64,7 +64,7 @@ public class StoreBreaker extends HttpServlet {
     }
   }
 
-  /** Each server has it under another name; both are constants. */
+  /** Each server uses a different name for the data source. Both names are constants. */
   @SuppressWarnings("BanJNDI")
   private static DataSource dataSource() throws NamingException {
     InitialContext names = new InitialContext();

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A database that cannot be written costs its node's writers a 503, and nothing else: nothing that
- * was not committed is counted or gossiped, and it goes on by itself.
+ * An unwritable database only causes 503s for that node's writers. The node counts and gossips
+ * nothing uncommitted, and recovers by itself.
  */
 @Tag(ClusterOperationSuite.TAG)
 class StoreFailureIT extends ClusterTest {
@@ -75,7 +75,7 @@ class StoreFailureIT extends ClusterTest {
   /**
    * Does something while a server's database takes no writes.
    *
-   * @param way how it is taken away, see {@link StoreBreaker}
+   * @param way how to block the database; see {@link StoreBreaker}
    */
   static void withoutStore(Server server, String way, Runnable meanwhile) {
     NodeClient node = server.client();
@@ -111,7 +111,7 @@ class StoreFailureIT extends ClusterTest {
         .toList();
   }
 
-  /** How much a node has of an origin. */
+  /** Returns the node's version of an origin. */
   private static long version(NodeClient node, String origin) {
     return node.replica().getJsonArray("origins").getValuesAs(JsonObject.class).stream()
         .filter(o -> o.getString("origin").equals(origin))

@@ -14,19 +14,19 @@ import org.jboss.arquillian.core.spi.EventContext;
 import org.jboss.arquillian.core.spi.LoadableExtension;
 import org.jboss.arquillian.test.spi.event.suite.AfterSuite;
 
-/** Starts servers, and lets them run until all test classes are through. */
+/** Starts servers and keeps them running until all test classes finish. */
 public final class SuiteServers implements LoadableExtension {
   @Override
   public void register(ExtensionBuilder builder) {
     builder.service(DeployableContainer.class, NodeContainer.class).observer(Lifecycle.class);
   }
 
-  /** What Arquillian does after each class, done after the last. */
+  /** Delays Arquillian's per-class cleanup until after the last class. */
   public static final class Lifecycle {
     @Inject private Instance<ContainerRegistry> registry;
     @Inject private Event<ContainerControlEvent> control;
 
-    /** Does not proceed: the servers go on. */
+    /** Swallows the event, so the servers keep running. */
     void afterClass(@Observes EventContext<StopManualContainers> event) {}
 
     void afterSuite(@Observes AfterSuite event) {

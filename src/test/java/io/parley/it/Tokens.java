@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Bearer tokens, good ones and bad ones, of the issuer that the tests' servers believe. */
+/** Valid and invalid bearer tokens from the issuer that the test servers trust. */
 final class Tokens {
   static final String ISSUER = "https://issuer.example.org/";
   static final String AUDIENCE = "parley";
@@ -41,7 +41,7 @@ final class Tokens {
     return "Bearer " + KEYS.sign(algorithm, claims(role, 300).build());
   }
 
-  /** One that ends in some seconds. */
+  /** Returns a token that expires after the given seconds. */
   static String ending(Role role, int seconds) {
     return "Bearer " + KEYS.sign(JWSAlgorithm.ES256, claims(role, seconds).build());
   }
@@ -59,7 +59,7 @@ final class Tokens {
     return claims(Role.ADMIN, 300);
   }
 
-  /** By what is wrong with it. */
+  /** Returns invalid tokens, keyed by their defect. */
   static Map<String, String> bad() {
     Map<String, String> bad = new LinkedHashMap<>();
     bad.put("expired", KEYS.sign(JWSAlgorithm.RS256, claims(Role.ADMIN, -300).build()));

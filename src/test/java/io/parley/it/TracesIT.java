@@ -25,7 +25,7 @@ import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What a node leaves on its machine, after the tests that come before this one. */
+/** Checks what a node leaves on its machine after the earlier tests. */
 class TracesIT extends ApiTest {
   private static final String PASSWORD = "not-to-be-found-anywhere";
 
@@ -58,7 +58,7 @@ class TracesIT extends ApiTest {
     assertEquals(List.of(), found, "files with secrets");
   }
 
-  /** Whether others may read it, if they may enter the node's folder. */
+  /** Returns whether other users who can enter the node's folder can read the file. */
   private static boolean isOpen(Path folder, Path file) throws IOException {
     if (!Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
       return false;
@@ -75,7 +75,7 @@ class TracesIT extends ApiTest {
     return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
   }
 
-  /** With threads of its own, it may leave a damaged file when it is killed. */
+  /** With its own writer threads, H2 may leave a damaged file after a kill. */
   @Test
   void h2StoresInNoThreadOfItsOwn() throws Exception {
     assertFalse(server.process().jcmd("Thread.print").contains("\"H2-"), "threads of H2");

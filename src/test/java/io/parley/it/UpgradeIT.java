@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that speak the version before are upgraded one by one, and nobody notices. */
+/** Upgrades nodes from the previous protocol version one by one. Clients must not notice. */
 @Tag(ClusterOperationSuite.TAG)
 class UpgradeIT extends ClusterTest {
   private static final String PIN = "parley.gossip.max-protocol";
@@ -32,7 +32,7 @@ class UpgradeIT extends ClusterTest {
     server.deployments().clearProperty(PIN);
   }
 
-  /** What a failure has left; the next test starts nodes that are not there. */
+  /** Cleans up after a failure. The next test starts any missing nodes. */
   @AfterEach
   void unpinAll() {
     for (Server server : cluster.servers()) {
@@ -104,7 +104,7 @@ class UpgradeIT extends ClusterTest {
     }
 
     awaitSpoken(5);
-    // What only the new version has.
+    // Only the new version supports this call.
     assertEquals(200, raiseMaximum(cluster.server(0)).status());
     cluster.awaitEqual();
     for (Server server : cluster.servers()) {

@@ -41,7 +41,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the WAR carries: each library for a reason, and nothing that only has holes. */
+/** Every library in the WAR must be needed. Unused code only adds vulnerabilities. */
 class WarIT {
   private static final Path WAR = Path.of(System.getProperty("it.war", "target/parley.war"));
   private static final String LIB = "WEB-INF/lib/";
@@ -98,7 +98,10 @@ class WarIT {
     }
   }
 
-  /** Of what makes certificates a part was left out, and each kind of them needs another. */
+  /**
+   * The WAR omits part of the certificate library. Each kind of certificate needs different classes
+   * from it.
+   */
   @Test
   void theWarCarriesAllThatMembersNeedToProveWhoTheyAre(@TempDir Path folder) throws Exception {
     List<URL> urls = new ArrayList<>();

@@ -14,7 +14,7 @@ import org.wildfly.plugin.tools.DeploymentManager;
 import org.wildfly.plugin.tools.DeploymentResult;
 import org.wildfly.plugin.tools.UndeployDescription;
 
-/** By the management interface of a WildFly. */
+/** Deploys through WildFly's management interface. */
 final class WildFlyDeployments implements Deployments {
   private final int managementPort;
 

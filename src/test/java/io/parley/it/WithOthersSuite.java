@@ -7,7 +7,7 @@ import org.junit.platform.suite.api.IncludeTags;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
-/** Parley on servers that have other applications. The shortest, and so the last one. */
+/** Parley on servers that have other applications. This suite is the shortest, so it runs last. */
 @Suite
 @SelectPackages("io.parley.it")
 @IncludeEngines("junit-jupiter")

@@ -29,9 +29,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The cluster with PostgreSQL in H2's place, configured by the files that an administrator gets.
- * Each node has a PostgreSQL server of its own; those of n1 and n2 are stopped, and connections of
- * n2 and n3 broken by proxies.
+ * Runs the cluster on PostgreSQL instead of H2, with the configuration files that administrators
+ * get. Each node has its own PostgreSQL server. The tests stop those of n1 and n2. Proxies break
+ * the connections of n2 and n3.
  */
 @ExtendWith(ArquillianExtension.class)
 @RunAsClient
@@ -74,7 +74,7 @@ class WithPostgresIT {
     return resource;
   }
 
-  /** As the script says, under another name. */
+  /** Creates the database as the script does, under another name. */
   private static void makeDatabase(PostgresServer server, String name)
       throws IOException, SQLException {
     String script =
@@ -179,7 +179,7 @@ class WithPostgresIT {
         .toList();
   }
 
-  /** Waits until each of these has been answered so often. */
+  /** Waits until every client has {@code each} answered writes. */
   private static void awaitWrites(List<KeyedClient> clients, int each) {
     eventually(
         "every client has written",
@@ -192,7 +192,7 @@ class WithPostgresIT {
     return clients.stream().mapToInt(KeyedClient::written).max().orElseThrow() * clients.size();
   }
 
-  /** What is certain is certain: nothing that was refused as not written may be there. */
+  /** A write that the node reported as not written must be absent. */
   @ParameterizedTest
   @CsvSource({
     "wildfly, COMMIT, AFTER, unconfirmed, true",

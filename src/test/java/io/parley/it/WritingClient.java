@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A client that writes entries, batches, a counter and a register to one node, one write at a time,
- * until a write is not answered; it remembers what was. Its names are its own.
+ * A client that writes entries, batches, a counter and a register to one node, one at a time. It
+ * stops at the first unanswered write. It records the answered writes and uses unique names.
  */
 final class WritingClient extends Thread {
   private static final int LINES = 5;
@@ -24,7 +24,7 @@ final class WritingClient extends Thread {
   private final NodeClient node;
   private final String name;
 
-  /** Payload id by the entry's key, for each append that was answered. */
+  /** Maps the entry key of each answered append to its payload id. */
   private final Map<String, String> answered = new HashMap<>();
 
   /** Payload ids of all appends, answered or not. */
@@ -54,7 +54,7 @@ final class WritingClient extends Thread {
         }
       }
     } catch (UncheckedIOException e) {
-      // The node is gone: what was under way has no answer.
+      // The node is gone, so the current write gets no answer.
     } catch (AssertionError e) {
       refused = e;
     }
@@ -111,7 +111,7 @@ final class WritingClient extends Thread {
 
   /**
    * Fails unless {@code node} holds each answered write, once, and nothing that was never tried.
-   * For after the end of this thread.
+   * Call this after the thread ends.
    *
    * @param log the node's whole log
    */

@@ -1,5 +1,5 @@
 /**
- * Integration tests: the built WAR on real WildFly servers. Use the REST surface alone, nothing of
+ * Integration tests: the built WAR on real WildFly servers. They use only the REST API and none of
  * Parley's classes.
  */
 package io.parley.it;

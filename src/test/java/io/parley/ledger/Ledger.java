@@ -3,6 +3,6 @@ package io.parley.ledger;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 
-/** An application whose own database and Parley's log say the same. */
+/** An application that keeps its database consistent with Parley's log. */
 @ApplicationPath("/")
 public class Ledger extends Application {}

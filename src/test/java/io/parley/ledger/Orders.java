@@ -57,7 +57,7 @@ public class Orders {
 
   private Outbox outbox;
 
-  /** Threads of its own: what the server lends to all applications may be in use. */
+  /** Uses its own threads, because the server's shared pool may be busy. */
   @PostConstruct
   void begin() {
     try (Connection connection = database.getConnection();
@@ -94,14 +94,14 @@ public class Orders {
     seen.put("orders", orders.value().orElseThrow().toString());
   }
 
-  /** What other applications have changed. */
+  /** Returns the changes made by other applications. */
   @GET
   @Path("seen")
   public String seen() {
     return seen.toString();
   }
 
-  /** Takes an order and one that is taken back. */
+  /** Commits one order and rolls back another. */
   @POST
   @Path("{name}")
   public void take(@PathParam("name") String name) throws Exception {
@@ -126,7 +126,7 @@ public class Orders {
     }
   }
 
-  /** How many were taken, and the bills. */
+  /** Returns the number of orders and the bills. */
   @GET
   public String all() throws SQLException {
     try (Connection connection = database.getConnection();
@@ -139,7 +139,7 @@ public class Orders {
     }
   }
 
-  /** Calls Parley's EJB without the client; the status of its answer. */
+  /** Calls Parley's EJB without the client. Returns the response status. */
   @POST
   @Path("directly/{origin}")
   @SuppressWarnings("BanJNDI") // The name is a constant, and local.

@@ -69,7 +69,7 @@ class MerkleTreeLawsTest {
     for (List<Hash> path : mutants(proof.path(), leaf, root)) {
       assertFalse(new InclusionProof(index, size, path).verify(leaf, root));
     }
-    // The root of a taller tree, of which this one is a side.
+    // The root of a taller tree that has this tree as one child.
     List<Hash> taller = new ArrayList<>(proof.path());
     taller.add(STRANGER);
     InclusionProof tooLong = new InclusionProof(index, size, taller);

@@ -2,7 +2,7 @@ package io.parley.merkle;
 
 import java.util.List;
 
-/** RFC 9162, section 2.1.1, word for word: what the fast forms are compared with. */
+/** A literal implementation of RFC 9162, section 2.1.1. Tests compare the fast versions with it. */
 public final class NaiveTree {
 
   private NaiveTree() {}

@@ -55,7 +55,7 @@ class SetHashLawsTest {
       @ForAll @Size(SetHash.SIZE) byte[] bytes, @ForAll("sets") List<byte[]> elements) {
     SetHash any = SetHash.decode(bytes);
     assertEquals(any, SetHash.decode(any.encode()));
-    // From any lanes, also full ones: what is added overflows and comes back.
+    // Start from any lanes, even full ones. Removing an element undoes the overflow from adding it.
     SetHash.Accumulator set = any.accumulate();
     elements.forEach(set::add);
     elements.forEach(set::remove);

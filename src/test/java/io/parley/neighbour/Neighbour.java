@@ -3,6 +3,6 @@ package io.parley.neighbour;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
 
-/** All of its resources are found by the server. */
+/** The server discovers all resources of this application. */
 @ApplicationPath("/")
 public class Neighbour extends Application {}

@@ -15,7 +15,7 @@ import java.sql.Statement;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 
-/** Counts who was here, in the server's default database. */
+/** Counts visits in the server's default database. */
 @Path("visits/{name}")
 @RequestScoped
 public class Visits {
@@ -25,7 +25,7 @@ public class Visits {
 
   @Resource private ManagedExecutorService executor;
 
-  /** One more visit, and one that is taken back; answers who it was, and how many there were. */
+  /** Commits one visit and rolls back another. Returns the visitor and the visit count. */
   @POST
   public String visit(@PathParam("name") String name) throws Exception {
     try (Connection connection = database.getConnection();
@@ -61,7 +61,7 @@ public class Visits {
     }
   }
 
-  /** Keeps all threads busy that the server has for the tasks of its applications. */
+  /** Occupies all threads that the server has for application tasks. */
   @POST
   @Path("crowd")
   public void crowd() {

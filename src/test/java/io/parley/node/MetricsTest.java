@@ -34,7 +34,7 @@ class MetricsTest {
     assertTrue(scraped.contains("parley_messages_sent_total 7.0"), scraped);
   }
 
-  /** As a node does: with what nobody else holds. */
+  /** Registers suppliers that nothing else references, as a node does. */
   private static void watch(Metrics metrics, long seven) {
     metrics.watch(
         () -> new ReplicaState(new Origin("a", seven), new TreeMap<>()),

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Verification over a store in memory that says what is read of it. */
+/** Tests verification on an in-memory store that records its reads. */
 class VerificationTest {
   private static final int ENTRIES = 1_500;
   private static final byte[] BYTES = {1, 2, 3};
@@ -38,7 +38,7 @@ class VerificationTest {
       Replica.open("n1", store, 7, Replicas.MAX_AHEAD, new SplittableRandom(1));
   private int quietRuns;
 
-  /** Tells what is read, and lets a test write in between. */
+  /** Records reads and lets a test write between them. */
   private static final class Watched implements Store {
     private final MemoryStore memory = new MemoryStore();
     private final List<String> reads = new ArrayList<>();
@@ -132,7 +132,7 @@ class VerificationTest {
     assertEquals(0, quietRuns);
   }
 
-  /** Live counters and registers: those of the log among them. */
+  /** Counts live counters and registers, including the log's. */
   private long cells() {
     OriginState own = replica.state().of(replica.state().current());
     return store.memory.named(own.origin(), 0, own.version(), 10_000, 1 << 30).size();

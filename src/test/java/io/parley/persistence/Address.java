@@ -5,10 +5,10 @@ import io.parley.postgres.SharedPostgres;
 import java.nio.file.Path;
 import java.sql.SQLException;
 
-/** Where a database is, and as whom one gets in. */
+/** A database's URL and credentials. */
 public record Address(String url, String user, String password) {
 
-  /** An H2 database in a folder, as a node has it. */
+  /** An H2 database in a folder, with a node's settings. */
   public static Address h2(Path folder) {
     return h2(folder, Integer.MAX_VALUE);
   }

@@ -104,7 +104,7 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** As H2 does by itself when it cannot write: what its file lacks is gone. */
+  /** Shuts down as H2 does when it cannot write. Data not yet in the file is lost. */
   void crash() {
     try (Connection connection = connection();
         var statement = connection.createStatement()) {
@@ -112,11 +112,11 @@ public final class Database implements AutoCloseable {
     } catch (SQLException e) {
       // The connection has ended with the database.
     }
-    // Else the pool gives those out once more that were used just before.
+    // Otherwise the pool hands out recently used connections again.
     pool.getHikariPoolMXBean().softEvictConnections();
   }
 
-  /** Closes all as a stopped server does. */
+  /** Closes everything, as a server does when it stops. */
   @Override
   public void close() {
     factory.close();

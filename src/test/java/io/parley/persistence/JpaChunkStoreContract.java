@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 
-/** What is relied on of the chunk store, on every database. */
+/** The chunk store's contract on every database. */
 abstract class JpaChunkStoreContract extends ChunkStoreContract {
   private final AtomicReference<Failure> next = new AtomicReference<>();
   private Database database;

@@ -26,7 +26,7 @@ import net.jqwik.api.constraints.Size;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 
-/** The chunk store over a database does what the one over memory does, whatever happens. */
+/** The database chunk store must always behave like the in-memory one. */
 class JpaChunkStoreLawsTest {
   /** Few, so that states share them all the time. */
   private static final List<Chunk> CHUNKS =
@@ -86,7 +86,7 @@ class JpaChunkStoreLawsTest {
       this.store = store;
     }
 
-    /** Does what {@code step} says; returns what the store says. */
+    /** Runs the step and returns the store's result. */
     Object step(int step) {
       int argument = step / 10;
       List<Chunk> state = state(argument);

@@ -27,7 +27,7 @@ import net.jqwik.api.constraints.Size;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 
-/** Two replicas over databases do what the same two do over memory, whatever happens. */
+/** Two replicas must always behave the same on databases as in memory. */
 class JpaStoreLawsTest {
   private static final Duration AHEAD = Duration.ofSeconds(60);
 
@@ -82,7 +82,7 @@ class JpaStoreLawsTest {
               node == 0 ? "a" : "B", stores[node], incarnation, AHEAD, new SplittableRandom(1));
     }
 
-    /** What {@code step} says, at {@code node}. */
+    /** Runs the step at {@code node}. */
     void step(int step, long now) throws RefusedException {
       int node = step % 2;
       int what = step / 2 % 10;

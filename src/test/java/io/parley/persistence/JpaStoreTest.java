@@ -20,7 +20,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The store on H2, as the release runs it; beside what it promises on every database. */
+/** Tests the store on H2 with the release's settings, in addition to the shared contract. */
 class JpaStoreTest extends StoreContract {
   private static final Duration AHEAD = Duration.ofSeconds(60);
   private static final Origin A = new Origin("a", 1);
@@ -73,8 +73,8 @@ class JpaStoreTest extends StoreContract {
       database.statistics().clear();
       Replica replica = Replica.open("a", database.store(), 8, AHEAD, new SplittableRandom(1));
       assertEquals((long) batches * size, replica.state().entries());
-      // One origin, the one that is the current one, and the last commit's number; of checkpoints
-      // there are none.
+      // Loads one origin, the marker of the current origin, and the last commit's number. There are
+      // no checkpoints.
       assertEquals(3, database.statistics().getEntityLoadCount());
       assertEquals(6, database.statistics().getPrepareStatementCount());
       assertEquals(batches * size / TileRow.WIDTH, StoreContract.checkTiles(database, replica));
@@ -96,7 +96,7 @@ class JpaStoreTest extends StoreContract {
         other.setAutoCommit(false);
         statement.execute("update parley_origin set stamp = stamp");
         assertThrows(StoreException.class, () -> store.write(next));
-        // It may be about to be changed by a commit whose answer was lost.
+        // A commit whose answer was lost may be about to change the locked row.
         assertThrows(StoreException.class, store::load);
         other.rollback();
       }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Durable before visible: what was acknowledged is there after the process was killed. */
+/** Durable before visible: acknowledged writes survive a kill of the process. */
 class KillTest {
   private static final Duration AHEAD = Duration.ofSeconds(60);
 
@@ -38,8 +38,8 @@ class KillTest {
   }
 
   /**
-   * Appends for ever, and prints the version of each commit once it returned. The database writes
-   * its file all the time, and others write to it, so that the kill meets it at that.
+   * Appends forever and prints each version after its commit returns. Other writers also keep the
+   * database writing its file, so the kill interrupts a write.
    */
   static final class Appender {
     public static void main(String[] arguments) {
@@ -128,7 +128,7 @@ class KillTest {
         line = lines.readLine();
         last = line == null ? last : Long.parseLong(line);
       }
-      // By its handle, which leaves what it printed to be read.
+      // Kill through the handle, which keeps the output readable.
       process.toHandle().destroyForcibly();
       while ((line = lines.readLine()) != null) {
         if (!line.isEmpty() && Long.parseLong(line) > last) {

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 
-/** Transactions of the entity manager itself, where there is no server: tests and benchmarks. */
+/** Uses the entity manager's own transactions, for tests and benchmarks without a server. */
 public record LocalTransactions(EntityManagerFactory factory) implements Transactions {
 
   /** Over a resource-local persistence unit. */
@@ -23,9 +23,9 @@ public record LocalTransactions(EntityManagerFactory factory) implements Transac
    * Builds the persistence unit {@code parley} over a data source, without a server. The caller
    * closes it.
    *
-   * <p>Not for use with H2's own connection pool, except in tests: it hides from the driver what
-   * the driver keeps per connection, which the provider then asks the database for again after each
-   * statement; that costs several times what the statement does.
+   * <p>Use H2's own connection pool only in tests. That pool defeats the driver's per-connection
+   * cache, so the provider queries the database again after each statement. This costs several
+   * times as much as the statement.
    */
   public static EntityManagerFactory open(DataSource dataSource) {
     return Persistence.createEntityManagerFactory(
@@ -33,7 +33,7 @@ public record LocalTransactions(EntityManagerFactory factory) implements Transac
         Map.of(
             "jakarta.persistence.transactionType",
             "RESOURCE_LOCAL",
-            // Also this one, else the provider looks up the name that stands in persistence.xml.
+            // Set this too, or the provider looks up the name in persistence.xml.
             "jakarta.persistence.jtaDataSource",
             dataSource,
             "jakarta.persistence.nonJtaDataSource",

@@ -33,7 +33,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LogReaderTest {
-  /** Names and incarnations that databases put in various orders; ours is by char and unsigned. */
+  /**
+   * Databases sort these names and incarnations differently. We sort names by char and incarnations
+   * as unsigned.
+   */
   private static final List<Origin> ORIGINS =
       List.of(
           new Origin("b", -1),
@@ -50,7 +53,7 @@ class LogReaderTest {
   private LogReader log;
   private ReplicaState state;
 
-  /** All that {@link #state} shows, in log order. */
+  /** All entries that {@link #state} shows, in log order. */
   private List<Entry> visible;
 
   /** A new, empty database. */
@@ -88,7 +91,7 @@ class LogReaderTest {
       origins.put(origin, logOf(origin, 50, lastVisible));
       committed.add(logOf(origin, 60, stamp));
     }
-    // An origin of which the state knows nothing yet, tied with all others.
+    // An origin that the state does not know yet. Its stamps tie with all the others.
     for (int sequence = 0; sequence < 40; sequence++) {
       hidden.add(entry(LATER, sequence + 1, sequence, 5));
     }

@@ -131,7 +131,7 @@ class MigrationTest {
       for (String row : Files.readAllLines(Path.of("src/test/resources/data/schema-6.tsv"))) {
         insert(connection, row.split("\t", -1));
       }
-      // One that was killed at its end, and one that failed.
+      // Simulate a migration that was killed at its end, then one that failed.
       Migration.run(pool, "8");
       try (var statement = connection.createStatement()) {
         String history = '"' + Migration.TABLE + '"';

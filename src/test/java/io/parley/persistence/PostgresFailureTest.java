@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a database that is a process of its own can do to a write. */
+/** Tests the ways a write can fail on a separate database server. */
 @ExtendWith(SharedPostgres.class)
 @Timeout(
     value = Eventually.DEADLINE_MINUTES,
@@ -105,7 +105,7 @@ class PostgresFailureTest {
     Address address = new Address(server.url(name), server.user(), server.password());
     try (var pool = Database.pool(address);
         Connection late = pool.getConnection()) {
-      // As the server sees a client that gave up: it still commits.
+      // Simulate a client that gave up while the server still commits its transaction.
       late.setAutoCommit(false);
       try (var statement = late.createStatement()) {
         statement.execute("update parley_origin set version = 2");

@@ -26,20 +26,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * What is read of a long log and of a large state, by PostgreSQL's own count: no page costs more
- * than its rows, wherever it is, so none needs to be streamed.
+ * Uses PostgreSQL's statistics to count reads of a long log and a large state. A page at any
+ * position costs only its own rows, so no page needs streaming.
  */
 @ExtendWith(SharedPostgres.class)
 class PostgresIndexTest {
   private static final int ORIGINS = 2;
 
-  /** Of each origin. */
+  /** Entries per origin. */
   private static final int ENTRIES = 60_000;
 
   private static final int CHUNKS = 100_000;
   private static final int PAGE = 100;
 
-  /** More often than PostgreSQL makes a plan for given values; then it uses one for all. */
+  /** Enough pages for PostgreSQL to switch from custom plans to a generic plan. */
   private static final int PAGES = 20;
 
   private static final Hash ROOT = Hash.of(new byte[Hash.SIZE]);
@@ -66,7 +66,7 @@ class PostgresIndexTest {
     try (Database database = Database.at(address)) {
       rows = readPages(database, state);
     }
-    // Sessions that have ended have told what they read.
+    // Closed sessions have reported their read statistics.
     try (var pool = Database.pool(address);
         Connection connection = pool.getConnection();
         var statement = connection.createStatement();

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What holds on H2 holds on PostgreSQL. */
+/** Runs the H2 tests on PostgreSQL too. */
 @ExtendWith(SharedPostgres.class)
 class PostgresTest {
 

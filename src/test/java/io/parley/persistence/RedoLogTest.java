@@ -95,7 +95,7 @@ class RedoLogTest {
     }
   }
 
-  /** Else it may store what is new before what came before, and a kill leaves neither whole. */
+  /** Otherwise H2 may store new data before older data, and a kill would damage both. */
   @Test
   void h2HasNoThreadThatStoresAlsoWhenItWasOpenedAnew() {
     writeMegabytes(30);

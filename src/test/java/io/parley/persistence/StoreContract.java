@@ -55,7 +55,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the replica relies on, on every database. */
+/** The store contract that the replica relies on, for every database. */
 abstract class StoreContract {
   private static final Origin A = new Origin("a", 1);
   private static final Origin B = new Origin("B", -1);
@@ -196,7 +196,7 @@ abstract class StoreContract {
     assertEquals(3, checkTiles(database, replica));
   }
 
-  /** How many there are over the entries of the replica's own log. */
+  /** Checks the tiles of the replica's own log and returns their number. */
   static int checkTiles(Database database, Replica replica) throws SQLException {
     Origin origin = replica.state().current();
     List<Hash> hashes =
@@ -278,7 +278,7 @@ abstract class StoreContract {
       assertTrue(after.get(i).timestamp() > after.get(i - 1).timestamp());
       assertTrue(after.get(i).timestamp() < Replicas.NOW + 100);
     }
-    // Reads all of it again: what is stored gives the hashes that are kept.
+    // Reread everything. The stored data must produce the recorded hashes.
     Restamping none =
         replica.restamping(Replicas.NOW, Replicas.NOW + Replicas.MAX_AHEAD.toMillis() * 1000);
     assertEquals(0, none.count());
@@ -375,7 +375,7 @@ abstract class StoreContract {
     }
   }
 
-  /** The port's promise, word by word. */
+  /** A literal implementation of the port's contract. */
   private static <C extends Cell> List<C> expected(
       List<C> cells, long after, long upTo, int max, long bytes) {
     List<C> expected = new ArrayList<>();
@@ -508,7 +508,7 @@ abstract class StoreContract {
     store.write(changes(A, List.of(state(A, 1)), List.of(), List.of(), List.of()));
     store.probe(600_000);
     assertEquals(0, probes());
-    // As a full disk, on which what is changed in place still fits.
+    // Simulate a full disk where in-place changes still fit.
     execute("alter table parley_probe add constraint no_room check (probe_no < 0)");
     store.write(changes(A, List.of(state(A, 1)), List.of(), List.of(), List.of()));
     assertThrows(StoreException.class, () -> store.probe(1));
@@ -568,7 +568,7 @@ abstract class StoreContract {
     var totals = new CheckpointTotals(4, 8, (1L << 40) + 510);
     assertEquals(totals, checkpoints.totals());
 
-    // Two cells of one version: found when all is written.
+    // Two cells share a version. This shows only after everything is written.
     var twice =
         List.of(
             new CounterCell(new Stamp(A, 9, 9), "c", new PnCounter.Share(1, 0)),
@@ -618,7 +618,7 @@ abstract class StoreContract {
         payload);
   }
 
-  /** A state that no cells back: the store does not look. */
+  /** Returns a state with no cells behind it. The store does not check for them. */
   static OriginState state(Origin origin, long version) {
     return new OriginState(origin, version, version, Frontier.empty(), SetHash.empty(), Usage.NONE);
   }

@@ -27,7 +27,7 @@ import org.tukaani.xz.XZInputStream;
  */
 record PostgresBinaries(Path home, List<String> prefix) {
   /**
-   * Unpacks them into {@code folder}, unless they are there.
+   * Unpacks the binaries into {@code folder}, unless they are there.
    *
    * @throws TestAbortedException if they do not run on this machine, with the reason
    */
@@ -50,7 +50,7 @@ record PostgresBinaries(Path home, List<String> prefix) {
     return new TestAbortedException("PostgreSQL's binaries do not run here: " + reason);
   }
 
-  /** PostgreSQL refuses to run as root; in a user namespace of its own, root is somebody else. */
+  /** PostgreSQL refuses to run as root. A user namespace maps root to another user. */
   private static List<String> notAsRoot() {
     try {
       if (!output(List.of("id", "-u")).equals("0")) {
@@ -96,7 +96,7 @@ record PostgresBinaries(Path home, List<String> prefix) {
     }
   }
 
-  /** A program of PostgreSQL's, with nothing of the environment that would change what it does. */
+  /** Builds a PostgreSQL command without the environment variables that would affect it. */
   ProcessBuilder command(String program, String... arguments) {
     List<String> command = new ArrayList<>(prefix);
     command.add(home.resolve("bin").resolve(program).toString());
@@ -107,12 +107,12 @@ record PostgresBinaries(Path home, List<String> prefix) {
     return builder;
   }
 
-  /** Runs a program to its end; a failure is an error with what it said. */
+  /** Runs a program to completion. On failure, throws an error with its output. */
   void run(String program, String... arguments) throws IOException {
     output(command(program, arguments));
   }
 
-  /** Waits for the end of a process; false if it does not come. */
+  /** Waits for a process to end. Returns false on timeout. */
   static boolean ends(Process process) throws IOException {
     try {
       return process.waitFor(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS);

@@ -13,22 +13,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Stands between a client and a PostgreSQL server, and breaks a connection where it is told to. A
- * client must send its statements as text each time: {@link #url} sees to it. Thread-safe.
+ * A proxy for PostgreSQL that breaks a connection at a chosen statement. Clients must always send
+ * statements as text, which {@link #url} ensures. Thread-safe.
  */
 public final class PostgresProxy implements Closeable {
-  /** The text of a commit alone: it ends there, which READ COMMITTED does not. */
+  /** The trailing zero byte keeps this from matching READ COMMITTED. */
   public static final String COMMIT = "COMMIT\0";
 
   private static final String ENTRY = "insert into parley_entry";
 
   private static final int BUFFER = 64 * 1024;
 
-  /** What becomes of a statement at which the connection breaks. */
+  /** Says whether the connection breaks before or after the statement. */
   public enum Cut {
-    /** The server never gets it. */
+    /** The server never gets the statement. */
     BEFORE,
-    /** The server does it, and its answer is lost. */
+    /** The server runs the statement, but the answer is lost. */
     AFTER
   }
 
@@ -39,7 +39,7 @@ public final class PostgresProxy implements Closeable {
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private final AtomicReference<Armed> armed = new AtomicReference<>();
 
-  /** In front of this server. */
+  /** Creates a proxy for this server. */
   public PostgresProxy(PostgresServer server) throws IOException {
     this.server = server;
     this.listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -56,14 +56,14 @@ public final class PostgresProxy implements Closeable {
   }
 
   /**
-   * Breaks the connection on which the next statement comes that holds this text, once. A commit is
-   * meant only where log entries were written: other transactions come at any time.
+   * Breaks the connection at the next statement that contains this text, once. A commit matches
+   * only if it wrote log entries, because other transactions can run at any time.
    */
   public void cut(String statement, Cut cut) {
     armed.set(new Armed(statement, cut));
   }
 
-  /** Whether what was to be cut has come. */
+  /** Returns whether the requested cut has happened. */
   public boolean hasCut() {
     return armed.get() == null;
   }
@@ -89,7 +89,7 @@ public final class PostgresProxy implements Closeable {
           client.close();
         }
       } catch (IOException e) {
-        // Closed, or a client that gave up.
+        // The proxy is closed, or a client gave up.
       }
     }
   }
@@ -116,14 +116,14 @@ public final class PostgresProxy implements Closeable {
           }
           entries &= !commit;
         }
-        // From the server this is the answer that is lost: it has done what it was asked to.
+        // Bytes from the server are the answer to drop. The statement has already run.
         if (losing.get() == (statements ? Cut.BEFORE : Cut.AFTER)) {
           return;
         }
         out.write(buffer, 0, read);
       }
     } catch (IOException e) {
-      // One of the two is gone; the other one goes too.
+      // One side has closed, so close the other.
     } finally {
       open.remove(from);
       open.remove(to);

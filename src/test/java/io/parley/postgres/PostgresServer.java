@@ -16,19 +16,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A PostgreSQL server of a test's own, as durable as in production: it forces its log to the disk
- * at each commit. It listens on one port of 127.0.0.1 and on no socket file; its data are deleted
- * when it is closed. It never outlives this JVM: a guard, a shell that waits for the end of its
- * input, kills it when this JVM is gone, however that ended. For one thread at a time.
+ * A private PostgreSQL server for a test. As in production, it flushes its log to disk at each
+ * commit. It listens on one port of 127.0.0.1 and has no socket file. Closing it deletes its data.
+ * A guard shell kills it when the shell's input closes, so it never outlives this JVM. Not
+ * thread-safe.
  */
 public final class PostgresServer implements Closeable {
-  /** Binaries and data; nothing outside. */
+  /** All binaries and data stay in this folder. */
   private static final Path FOLDER = Path.of("target", "postgres").toAbsolutePath();
 
   private static final String USER = "postgres";
   private static final String PASSWORD = "of the tests";
 
-  /** How {@link #stop} ends the server, by the signal that the server takes for it. */
+  /** The ways {@link #stop} can end the server, each with its signal. */
   public enum Stop {
     /** Ends sessions and rolls back what they were doing. */
     FAST("INT"),
@@ -85,8 +85,8 @@ public final class PostgresServer implements Closeable {
   }
 
   /**
-   * Below the ports that systems give to outgoing connections, and above those that the build
-   * reserves for servers which may not run yet: either would be taken by chance.
+   * Picks a port below the ephemeral range and above the ports that the build reserves for servers.
+   * A port in either range could be taken at any time.
    */
   private static int freePort() throws IOException {
     for (int attempt = 0; attempt < 100; attempt++) {
@@ -94,7 +94,7 @@ public final class PostgresServer implements Closeable {
       try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
         return free.getLocalPort();
       } catch (IOException e) {
-        // Taken; the next one.
+        // The port is taken. Try the next.
       }
     }
     throw new IOException("ports: got none free of 100, want one");
@@ -108,7 +108,7 @@ public final class PostgresServer implements Closeable {
     return directory.resolve("log");
   }
 
-  /** Starts it on its port and data, and waits until it takes connections. */
+  /** Starts the server on its port and data. Waits until it accepts connections. */
   public void start() throws IOException {
     process =
         binaries
@@ -146,13 +146,13 @@ public final class PostgresServer implements Closeable {
     }
   }
 
-  /** Ends it and keeps its data; returns when the process is gone. */
+  /** Stops the server and keeps its data. Returns when the process is gone. */
   public void stop(Stop how) throws IOException {
     signal(how.signal);
     if (!PostgresBinaries.ends(process)) {
       throw new IOException("PostgreSQL did not stop: " + Files.readString(log()));
     }
-    // A guard must not outlive its server: another process may get the number.
+    // A guard must not outlive its server: another process may reuse the process id.
     guard.destroyForcibly();
   }
 

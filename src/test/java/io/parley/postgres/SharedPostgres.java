@@ -7,8 +7,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
 /**
- * One server for all test classes with this extension, each with databases of its own: started for
- * the first, closed after the last.
+ * Shares one server among all test classes with this extension. Each class has its own databases.
+ * The server starts before the first class and stops after the last.
  */
 public final class SharedPostgres implements BeforeAllCallback {
   private static PostgresServer server;

@@ -1,2 +1,2 @@
-/** A real PostgreSQL for tests, from binaries that the build brings. Knows nothing of Parley. */
+/** A real PostgreSQL for tests, from binaries that the build provides. Knows nothing of Parley. */
 package io.parley.postgres;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What must hold of every kind of cell that is listed. */
+/** The laws for every listed kind of cell. */
 class CellKindsLawsTest {
   private static final int TRIES = 2_000;
   private static final long NOW = 1_000;

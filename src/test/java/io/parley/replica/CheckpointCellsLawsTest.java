@@ -56,7 +56,7 @@ class CheckpointCellsLawsTest {
     };
   }
 
-  /** What the definition says: those that no other of them covers. */
+  /** Applies the definition: a cell is live if no other cell covers it. */
   private static Set<CheckpointCell> live(List<CheckpointCell> cells) {
     return cells.stream()
         .filter(cell -> cells.stream().noneMatch(by -> covers(by, cell)))

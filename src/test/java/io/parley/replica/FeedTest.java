@@ -33,7 +33,7 @@ class FeedTest {
     assertEquals(List.of(first), atB.entries());
     assertTrue(atB.more());
 
-    // What a has alone arrives late at the consumer, and what b has is not there yet.
+    // An entry that only a has reaches the consumer late. The entries of b have not reached a yet.
     Entry alone = append(a);
     Feed atA = read(a, atB.next(), 10);
     assertEquals(List.of(alone), atA.entries());

@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Cells of any kind, made by the kind's own reader of fields that are chosen here: ties and
- * extremes as often as ordinary values. The same for a seed.
+ * Generates cells of any kind by feeding seeded random fields to the kind's reader. Ties and
+ * extremes are as common as ordinary values.
  */
 public final class RandomCells implements FieldReader {
   private static final List<String> TEXTS = List.of("a", "b", "c", "c-1", "c*", "zz.9_z");
@@ -25,7 +25,7 @@ public final class RandomCells implements FieldReader {
       try {
         return kind.reader().apply(stamp, this);
       } catch (IllegalArgumentException | NullPointerException e) {
-        // Out of the kind's bounds; the next one.
+        // The fields are out of bounds for this kind. Try again.
       }
     }
   }

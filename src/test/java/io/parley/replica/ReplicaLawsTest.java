@@ -24,10 +24,10 @@ import net.jqwik.api.Provide;
 class ReplicaLawsTest {
   private static final List<String> NODES = List.of("a", "b", "c");
 
-  /** The first kind of step that is a merge; so are all above it. */
+  /** Step kinds from this value up are merges. */
   private static final int MERGE = 11;
 
-  /** What happens: a write at one node, or one node hears of another. */
+  /** One step: a node writes, or merges from another node. */
   record Step(int kind, int node, int other, int name) {}
 
   @Provide
@@ -194,7 +194,9 @@ class ReplicaLawsTest {
         .entries();
   }
 
-  /** All versions and all live cells; those of checkpoints are in memory as in the store. */
+  /**
+   * Returns all versions and live cells. Checkpoint cells must match in memory and in the store.
+   */
   private static Map<Origin, List<Object>> contents(Replica replica) {
     assertEquals(
         Set.copyOf(replica.store().load().checkpoints()),

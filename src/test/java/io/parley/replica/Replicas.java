@@ -7,11 +7,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** Replicas in memory, and what is done with them without a protocol. */
+/** Helpers for in-memory replicas that bypass the protocol. */
 public final class Replicas {
   public static final Duration MAX_AHEAD = Duration.ofSeconds(60);
 
-  /** What all clocks show, unless a test says otherwise. */
+  /** The time on all clocks, unless a test sets another. */
   public static final long NOW = 1_700_000_000_000_000L;
 
   /** Nobody guesses payloads here. */
@@ -23,7 +23,7 @@ public final class Replicas {
     return Replica.open(node, new MemoryStore(), 1, MAX_AHEAD, SALTS);
   }
 
-  /** A replica that holds the same, on a disk of its own. */
+  /** Copies a replica to a separate disk. */
   public static Replica copy(Replica replica) {
     String node = replica.state().current().node();
     return Replica.open(
@@ -51,7 +51,7 @@ public final class Replicas {
     replica.install(batch);
   }
 
-  /** All that {@code of} has and {@code lacking} has not, as one page. */
+  /** Returns one page with everything that {@code lacking} needs from {@code of}. */
   public static Page page(Replica of, Replica lacking) {
     return page(of, lacking.state().version(), 1 << 20);
   }

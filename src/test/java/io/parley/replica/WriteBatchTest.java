@@ -67,7 +67,7 @@ class WriteBatchTest {
     return applied;
   }
 
-  /** Refused for this reason, and nothing of it is staged. */
+  /** Asserts that the deltas are refused for this reason and that nothing is staged. */
   private static RefusedException refused(Replica replica, Refusal reason, Delta... deltas) {
     WriteBatch batch = replica.begin(Replicas.NOW);
     Changes before = batch.changes();
@@ -112,7 +112,7 @@ class WriteBatchTest {
     assertEquals(3, b.state().of(b.state().current()).version(), "no version is left out");
   }
 
-  /** So it can be dropped one day, and no digest changes. */
+  /** This lets us drop a deletion later without changing any digest. */
   @Test
   void aDeletionIsInNoHash() {
     Replica deleted = Replicas.open("d");
@@ -496,7 +496,7 @@ class WriteBatchTest {
     assertEquals(barrier, batch.checkpoints().of("x").get(0));
   }
 
-  /** Thousands may be deleted at once, each of the greatest value. */
+  /** One batch may delete thousands of values of maximum size. */
   @Test
   void whatIsReplacedHoldsNoValueUntilTheCommit() {
     Replicas.write(a, batch -> batch.put("large", "text/plain", new byte[100_000]));
@@ -506,7 +506,7 @@ class WriteBatchTest {
     assertTrue(batch.changes().removed().get(0).weight() < 1000);
   }
 
-  /** A few bytes may delete the greatest value, and databases hold it until the commit. */
+  /** A few bytes can delete a value of maximum size. Databases hold that value until the commit. */
   @Test
   void aPageOfDeletionsIsTakenInSeveralCommits() throws RefusedException {
     int count = 60;
@@ -533,7 +533,7 @@ class WriteBatchTest {
     assertEquals(a.digest(), b.digest());
   }
 
-  /** All that another replica lacks of this one's log and cells. */
+  /** Returns the entries and cells that the other replica lacks. */
   private Delta deltaTo(Replica other) {
     long from = other.state().version(origin());
     long to = a.state().version(origin());

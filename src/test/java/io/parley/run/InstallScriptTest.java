@@ -18,20 +18,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What root does in a node's folders, which the node's user may have prepared for it. */
+/** Tests what root does in a node's folders, where the node's user may have set traps. */
 class InstallScriptTest {
   @TempDir Path folder;
 
   @BeforeEach
   void onlyRootGivesFilesToOthers() throws Exception {
     assumeTrue(sh("id -u").output().equals("0"), "the scripts are root's, and this is not root");
-    // The node's user gets as far as its own folder.
+    // Let the node's user reach its own folder.
     assertEquals(0, sh("chmod 711 " + folder).code());
   }
 
   private record Result(int code, String output) {}
 
-  /** Runs commands with what both install scripts share; BASE is in {@link #folder}. */
+  /** Runs commands with the install scripts' shared code. BASE is in {@link #folder}. */
   private Result sh(String commands) throws IOException, InterruptedException {
     String script =
         "set -eu; . server-config/install-common.sh; user=nobody; group=$(id -gn nobody);"
@@ -51,7 +51,7 @@ class InstallScriptTest {
 
   @Test
   void theFolderIsRootsAndWhatLiesInItTheNodes() throws Exception {
-    // As older releases left it.
+    // Set up the folder as older releases left it.
     Path base = Files.createDirectories(folder.resolve("parley"));
     assertEquals(0, sh("chown nobody \"$base\"; chmod 775 \"$base\"").code());
     String commands = "own \"$base\"; hand_over \"$base/data\"; echo text | put \"$base/data/new\"";
@@ -129,7 +129,7 @@ class InstallScriptTest {
     assertTrue(shown.getCertificate("parley").toString().contains("CN=n1"));
   }
 
-  /** As {@code systemd-analyze security} judges a unit: 0 is best, 10 is worst. */
+  /** Uses the score of {@code systemd-analyze security}: 0 is best, 10 is worst. */
   @ParameterizedTest
   @ValueSource(strings = {"wildfly", "payara"})
   void aServiceReachesLittleOfItsMachine(String product) throws Exception {

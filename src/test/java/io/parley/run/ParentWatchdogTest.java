@@ -57,7 +57,7 @@ class ParentWatchdogTest {
     return new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8));
   }
 
-  /** Starts a server, says its process id and what it says first, and stays. */
+  /** Starts a server, prints its process id and first output, and keeps running. */
   static final class Parent {
     private Parent() {}
 

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** A server whose timers never beat, as while the wall clock that they wait by was set back. */
+/** Simulates a server whose timers never fire, as after the wall clock is set back. */
 class IntervalTimerTest {
   private final List<Timer> running = new ArrayList<>();
   private final AtomicLong nanos = new AtomicLong();
@@ -126,7 +126,7 @@ class IntervalTimerTest {
     assertTrue(timer.look(server));
   }
 
-  /** As WildFly does: it cancels no timer while its beat is under way. */
+  /** Like WildFly, this server cancels no timer while its callback runs. */
   @Test
   void aBeatUnderWayIsNotHeldUpByTheLookThatWaitsForIt() {
     timer.every(Duration.ofSeconds(1));

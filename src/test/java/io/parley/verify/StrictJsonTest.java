@@ -101,7 +101,7 @@ class StrictJsonTest {
     assertThrows(UnreadableException.class, () -> StrictJson.parse("[".repeat(1_000_000)));
   }
 
-  /** Pieces of JSON in any order: some are JSON, most are nearly. */
+  /** Joins JSON fragments in random order. Some results are valid, and most are nearly valid. */
   @Provide
   Arbitrary<String> nearlyJson() {
     return Arbitraries.of(

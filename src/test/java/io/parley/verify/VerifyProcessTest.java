@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command as people call it: a JDK, Parley's classes, and nothing else. */
+/** Runs the command as users do, with only a JDK and Parley's classes. */
 class VerifyProcessTest {
   private static final int STATE_BYTES = 48 << 20;
 

@@ -32,7 +32,7 @@ class BlockingBodyTest {
           }
         });
     assertEquals(PIECES + 1, bodies.size());
-    // The server reads the rest of it.
+    // The server reads the rest of the body.
     bodies.get(PIECES).arrived(1_000_000);
     bodies.get(PIECES).whole();
     BlockingBody small = new BlockingBody(calls, "ann", pieces, ended::incrementAndGet);

@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
-/** A server that hands over a body as it comes, and is told what becomes of the call. */
+/** Uses a fake server that delivers a body in pieces and records the call's outcome. */
 class BufferedBodyTest {
   private static final int MAX = 100_000;
 
@@ -73,7 +73,7 @@ class BufferedBodyTest {
   private static final List<String> CUT_OFF =
       List.of("setStatus 408", "setHeader Connection", "complete");
 
-  /** What has come and was not read yet. */
+  /** Bytes that have arrived but are still unread. */
   private static final class Input extends ServletInputStream {
     private byte[] next = new byte[0];
 
@@ -189,7 +189,7 @@ class BufferedBodyTest {
     assertThrows(IOException.class, () -> body.content().readAllBytes());
   }
 
-  /** Two that have come whole, each with a way to make its dispatch fail. */
+  /** Returns a large body that has fully arrived. Its dispatch fails if {@code gone} is set. */
   private BufferedBody large(String name, boolean gone) throws IOException {
     AsyncContext its =
         proxy(

@@ -30,7 +30,7 @@ class PacedOutputTest {
   private final Set<PacedOutput> writing = ConcurrentHashMap.newKeySet();
   private boolean closedInHaste;
 
-  /** What a client does with bytes. */
+  /** Consumes bytes as a client would. */
   private interface Client {
     void take(int length) throws IOException;
   }
@@ -102,7 +102,7 @@ class PacedOutputTest {
     assertThrows(IOException.class, () -> output.write(1), "for good");
   }
 
-  /** Such a client holds a thread as one does that takes nothing. */
+  /** A slow client holds a thread just like one that reads nothing. */
   @Test
   void howLongAClientKeepsTheNodeWaitingIsCountedOverItsWholeAnswer() throws IOException {
     List<Long> waited = new ArrayList<>();

@@ -31,7 +31,10 @@ class PageBudgetTest {
                 });
   }
 
-  /** Whether the page is read at all. Its reading fails, so it keeps all that it has reserved. */
+  /**
+   * Returns whether the budget admits the page. The read fails, so the page keeps its whole
+   * reservation.
+   */
   private boolean admits(ServletRequest request, long bytes) {
     RuntimeException failure =
         assertThrows(

@@ -11,7 +11,7 @@ class SenderSharesTest {
   private final SenderShares shares = new SenderShares();
   private final List<SenderShares.Place> places = new ArrayList<>();
 
-  /** As many as the caller may have. */
+  /** Takes as many shares as the caller may have. */
   private int taken(String caller) {
     int before = places.size();
     for (Optional<SenderShares.Place> place = shares.enter(caller);

@@ -23,7 +23,7 @@ class TrustedProxiesTest {
   private static final String HERE = "192.0.2.1";
   private static final String STRANGER = "198.51.100.7";
 
-  /** By what proxies say that a call was encrypted, or came from elsewhere. */
+  /** The headers that proxies use to report encryption or the original address. */
   private static final Map<String, List<String>> CLAIMS =
       Map.of(
           "x-forwarded-proto", List.of("https"),
@@ -95,10 +95,10 @@ class TrustedProxiesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        // Who is no proxy is believed nothing.
+        // Headers count only if they come from a proxy.
         "198.51.100.7 | 203.0.113.1                        | 198.51.100.7",
         "198.51.100.7 | 203.0.113.1, 10.0.0.1              | 198.51.100.7",
-        // The last one is what the proxy saw; what is before it, its client may have made up.
+        // The proxy saw the last address. The client may have forged the earlier ones.
         "10.0.0.1     | 203.0.113.1                        | 203.0.113.1",
         "10.0.0.1     | 127.0.0.1, rubbish, 203.0.113.1    | 203.0.113.1",
         "10.0.0.1     | 127.0.0.1; 203.0.113.1             | 203.0.113.1",
@@ -109,7 +109,7 @@ class TrustedProxiesTest {
         "10.0.0.1     | ::ffff:203.0.113.1                 | 203.0.113.1",
         "10.0.0.1     | 2001:DB8::1                        | 2001:db8:0:0:0:0:0:1",
         "10.0.0.1     | [2001:db8::1]:50123                | 2001:db8:0:0:0:0:0:1",
-        // Of what is no address, the proxy itself is the last that is known.
+        // If the value is not an address, the proxy is the last known hop.
         "10.0.0.1     | ''                                 | 10.0.0.1",
         "10.0.0.1     | 203.0.113.1,                       | 10.0.0.1",
         "10.0.0.1     | 203.0.113.1, unknown               | 10.0.0.1",
@@ -121,7 +121,7 @@ class TrustedProxiesTest {
         "10.0.0.1     | rubbish, fd00::1                   | fd00:0:0:0:0:0:0:1",
       })
   void aCallComesFromWhereTheLastProxySaysThatIsKnown(String remote, String lines, String from) {
-    // Several lines of a header are one list; here a semicolon parts them.
+    // Repeated header lines form one list. Here a semicolon separates them.
     Map<String, List<String>> headers = Map.of("x-forwarded-for", List.of(lines.split("; ", -1)));
     assertEquals(from, proxies.origin(call(false, HERE, remote, headers)));
   }

@@ -63,7 +63,7 @@ class CursorLawsTest {
     decodes(text.toString());
   }
 
-  /** What is accepted is the one text of its vector. */
+  /** An accepted text must be the canonical encoding of its vector. */
   private static void decodes(String text) {
     VersionVector vector;
     try {

@@ -42,7 +42,7 @@ class EntityTagsTest {
     assertEquals(Precondition.NONE, EntityTags.precondition(List.of(), List.of()));
   }
 
-  /** Of RFC 9110, section 13.2.2, the steps that need no date. */
+  /** The steps of RFC 9110, section 13.2.2 that need no date. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

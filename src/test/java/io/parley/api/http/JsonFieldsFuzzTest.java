@@ -7,7 +7,7 @@ import io.parley.api.problem.RequestException;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Whatever bytes a caller sends as a JSON object: each is understood, or refused with a reason. */
+/** Fuzzes JSON objects. The parser must accept each input or refuse it with a reason. */
 class JsonFieldsFuzzTest {
   private static final List<String> KNOWN = List.of("by", "id", "timeout", "expectedNodes");
 

@@ -20,7 +20,7 @@ class LimitedBodyTest {
     return new LimitedBody(body, limit, "the.limit", () -> now);
   }
 
-  /** A client that takes so long for each piece of so many bytes. */
+  /** A client that sends fixed-size pieces with a fixed delay. */
   private final class Slow extends InputStream {
     private final int bytes;
     private final long nanos;
@@ -82,7 +82,7 @@ class LimitedBodyTest {
     for (int i = 0; i < 1000; i++) {
       assertEquals(1 << 15, slow.read(new byte[1 << 15]));
       assertEquals(1 << 15, fast.read(new byte[1 << 15]));
-      // Time between reads is the reader's own.
+      // Time between reads does not count against the client.
       now += TimeUnit.MINUTES.toNanos(1);
     }
   }

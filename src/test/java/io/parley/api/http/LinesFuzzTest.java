@@ -10,7 +10,7 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Whatever bytes a caller sends as lines: none is lost, and each is JSON. */
+/** Fuzzes line input. No line may be lost, and each must be JSON. */
 class LinesFuzzTest {
   @FuzzTest
   void linesAreAllThereOrRefused(byte[] body) {

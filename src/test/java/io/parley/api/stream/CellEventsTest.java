@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever watches ends with what is there, whichever nodes he asks and whatever he loses. */
+/** A watcher ends up with the current state, even if it switches nodes or loses events. */
 class CellEventsTest {
   private static final int NAMES = 130;
 
@@ -44,7 +44,7 @@ class CellEventsTest {
 
   private final Map<String, Services> services = new HashMap<>();
 
-  /** What a node's API reads and writes. */
+  /** The services behind a node's API. */
   private record Services(
       CheckpointNodes.Member node,
       CellService cells,
@@ -124,7 +124,7 @@ class CellEventsTest {
     }
   }
 
-  /** A client that remembers what it got, and where to go on. */
+  /** A client that remembers what it got, and where to resume. */
   private final class Client {
     private final Random random;
     private final Map<String, String> seen = new TreeMap<>();
@@ -136,7 +136,7 @@ class CellEventsTest {
       this.changes = watch(services.get("n1"), Optional.empty());
     }
 
-    /** Reads a page, of which the end may be lost with the connection. */
+    /** Reads a page. A broken connection may lose the end of the page. */
     boolean read(boolean lossy) {
       later = false;
       EventSource.EventPage page = changes.next();
@@ -148,7 +148,7 @@ class CellEventsTest {
       }
       if (lost > 0) {
         if (position == null) {
-          // It begins anew, and hears nothing of what was deleted meanwhile.
+          // The client starts over and gets no events for deletions that it missed.
           seen.clear();
         }
         changes = watch(services.get("n" + (1 + random.nextInt(2))), Optional.ofNullable(position));
@@ -180,7 +180,7 @@ class CellEventsTest {
     }
   }
 
-  /** The other node has not what the client has seen, and counts on without it. */
+  /** The second node lacks an increment that the client has seen, and counts without it. */
   @Test
   void whatWasSeenElsewhereIsNewAgainWhenItArrives() {
     nodes.node("n1").away(true);
@@ -214,7 +214,7 @@ class CellEventsTest {
         .reduce("nothing", (before, next) -> next);
   }
 
-  /** What is watched, as it is by now. */
+  /** Returns the current values of the watched cells. */
   private Map<String, String> there() {
     Services at = services.get("n1");
     Map<String, String> there = new TreeMap<>();

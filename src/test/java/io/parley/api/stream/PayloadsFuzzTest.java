@@ -12,7 +12,7 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Whatever bytes were stored: a page copies them into its own JSON. */
+/** Fuzzes stored payloads, which a page copies into its own JSON. */
 class PayloadsFuzzTest {
   /** Nothing may break out of its field. */
   @FuzzTest

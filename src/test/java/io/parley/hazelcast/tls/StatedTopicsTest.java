@@ -57,7 +57,7 @@ class StatedTopicsTest {
     topics.known(invented).forEach(one -> present.put(one.getId(), one));
   }
 
-  /** As Hazelcast does it with what it has read. */
+  /** Handles a registration as Hazelcast does after reading it. */
   private boolean takes(Registration one, Address sender) {
     RegistrationOperation operation = new RegistrationOperation(one, 1, 1);
     return topics.bounded(operation, sender) == operation

@@ -10,7 +10,7 @@ import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 
 class TlsSessionTest {
-  /** An alert that only warns, which TLS passes over. */
+  /** A warning alert, which TLS ignores. */
   private static final byte[] WARNING = {21, 3, 3, 0, 2, 1, 90};
 
   @Test

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AccessTest {
   private static final String PASSWORD = "a good password";
 
-  /** Where WildFly says that its data is. */
+  /** The property that names WildFly's data folder. */
   private static final String SERVERS_FOLDER = "jboss.server.data.dir";
 
   @TempDir private Path folder;

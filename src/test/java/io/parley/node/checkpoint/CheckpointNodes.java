@@ -53,8 +53,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /**
- * Whole nodes, as far as checkpoints go, on databases of their own and in one thread: whatever a
- * call sets off has happened when it returns.
+ * Nodes with full checkpoint support, each with its own database. They share one thread, so all
+ * effects of a call finish before it returns.
  */
 public final class CheckpointNodes implements AutoCloseable {
   private final Path folder;
@@ -80,7 +80,7 @@ public final class CheckpointNodes implements AutoCloseable {
     return members.get(name);
   }
 
-  /** One task after the other, also those that tasks ask for. */
+  /** Runs tasks in order, including those that other tasks submit. */
   private void execute(Runnable task) {
     tasks.add(task);
     drain();
@@ -112,7 +112,7 @@ public final class CheckpointNodes implements AutoCloseable {
     drain();
   }
 
-  /** Tasks run at once, although something else has not ended. */
+  /** Runs tasks immediately, even while another action is unfinished. */
   void meanwhile(Runnable action) {
     boolean before = running;
     running = false;
@@ -123,7 +123,7 @@ public final class CheckpointNodes implements AutoCloseable {
     }
   }
 
-  /** What happens whenever nothing is left to do. */
+  /** Sets the action to run whenever no task is left. */
   void whenIdle(Runnable action) {
     idle = action;
   }
@@ -147,7 +147,7 @@ public final class CheckpointNodes implements AutoCloseable {
     }
   }
 
-  /** Kills a node's process, without a word, and starts it again. */
+  /** Kills a node's process without warning and starts it again. */
   public void restart(String name) {
     Member old = members.remove(name);
     old.database.close();
@@ -155,7 +155,7 @@ public final class CheckpointNodes implements AutoCloseable {
     settle();
   }
 
-  /** The same, with an empty database; it hears nothing yet. */
+  /** Restarts a node with an empty database. The node receives nothing yet. */
   Member wipe(String name) throws IOException {
     Member old = members.remove(name);
     old.database.close();
@@ -197,12 +197,15 @@ public final class CheckpointNodes implements AutoCloseable {
       this.transactions = transactions;
     }
 
-    /** What happens before each; what it throws, comes through, and nothing was done. */
+    /**
+     * Runs the action before each transaction. If it throws, the caller gets the exception and
+     * nothing changes.
+     */
     void before(Runnable action) {
       before = action;
     }
 
-    /** What happens after each commit. */
+    /** Runs the action after each commit. */
     void after(Runnable action) {
       after = action;
     }
@@ -303,12 +306,12 @@ public final class CheckpointNodes implements AutoCloseable {
       }
     }
 
-    /** Cuts it off in the middle of what happens now. */
+    /** Disconnects the node in the middle of the current action. */
     void cut() {
       away = true;
     }
 
-    /** Cuts it off, or connects it again. */
+    /** Disconnects or reconnects the node. */
     public void away(boolean cut) {
       away = cut;
       settle();
@@ -339,7 +342,7 @@ public final class CheckpointNodes implements AutoCloseable {
       public void answered(long nanos) {}
     }
 
-    // ---- what a test does with it ----
+    // ---- test actions ----
 
     public CheckpointView open(String id, boolean automatic, String... expected) {
       return checkpoints
@@ -355,7 +358,7 @@ public final class CheckpointNodes implements AutoCloseable {
       return submit(id, node, time, Optional.empty(), new ByteArrayInputStream(state));
     }
 
-    /** Throws what the submission ended with. */
+    /** Rethrows the exception of a failed submission. */
     Checkpoints.Submitted submit(
         String id, String node, long time, Optional<Hash> stated, InputStream state) {
       try {
@@ -371,7 +374,7 @@ public final class CheckpointNodes implements AutoCloseable {
       }
     }
 
-    /** All of a state. */
+    /** Reads a whole state. */
     byte[] read(String id, String node) {
       try (StoredState state = checkpoints.states().open(id, node)) {
         return read(state);
@@ -396,14 +399,14 @@ public final class CheckpointNodes implements AutoCloseable {
       checkpoints.service().end(id).toCompletableFuture().join();
     }
 
-    /** Beats until the keeper has looked, twice, for what nobody needs. */
+    /** Ticks until the keeper has swept twice for unused data. */
     public void sweep() {
       for (int i = 0; i < 130; i++) {
         checkpoints.beat();
       }
     }
 
-    /** The number of rows, or whatever one number the query gives. */
+    /** Runs a query that returns one number, such as a row count. */
     public long number(String sql) {
       try (var connection = database.connection();
           var statement = connection.createStatement();

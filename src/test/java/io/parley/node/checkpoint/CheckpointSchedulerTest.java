@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What nodes do about checkpoints by themselves. */
+/** Tests the checkpoint work that nodes do automatically. */
 class CheckpointSchedulerTest {
   @TempDir private Path folder;
   private CheckpointNodes nodes;
@@ -62,7 +62,7 @@ class CheckpointSchedulerTest {
     return at.checkpoints.service().all().stream().map(CheckpointView::checkpoint).toList();
   }
 
-  /** Who opened each, the earliest first. */
+  /** Returns the node that opened each checkpoint, earliest first. */
   private static List<String> openers(CheckpointNodes.Member at) {
     return all(at).stream()
         .sorted(java.util.Comparator.comparingLong(Checkpoint::openedAt))
@@ -335,7 +335,7 @@ class CheckpointSchedulerTest {
     n1.open("c", true, "n1", "n2");
     nodes.restart("n2");
     nodes.restart("n1");
-    // So long a peer is not asked again that did not know this node yet.
+    // The node waits this long before retrying a peer that did not know it yet.
     for (int i = 0; i < 4; i++) {
       nodes.settle();
     }
@@ -346,7 +346,7 @@ class CheckpointSchedulerTest {
     assertEquals(List.of(), nodes.node("n2").verify("c").mismatches());
   }
 
-  /** What the others have comes in pages: first that it is open, later that this node was in. */
+  /** The peers' data arrives in pages: first the opening, later this node's own submission. */
   @Test
   void aNodeWithoutItsDatabaseSubmitsNothingAgain() throws IOException {
     CheckpointNodes.Member n1 = start("n1", "n2");
@@ -387,7 +387,7 @@ class CheckpointSchedulerTest {
     }
   }
 
-  // ---- what is told of complete ones ----
+  // ---- reporting complete checkpoints ----
 
   @Test
   void whatIsToldOfCompleteOnesFollowsTheCells() {

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Faults made on purpose in one node's database, while another node has all of it whole. */
+/** Damages one node's database while another node has an intact copy. */
 class StateFaultsTest {
   private static final byte[] ONE = CheckpointNodes.bytes(1, 3 * Chunk.SIZE + 100);
   private static final byte[] TWO = CheckpointNodes.bytes(2, 2 * Chunk.SIZE);
@@ -116,7 +116,7 @@ class StateFaultsTest {
     damage(name, StateFaultsTest::flipped);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (StoredState state = n2.checkpoints.states().open("c", "n1")) {
-      // Nobody comes while it waits.
+      // No peer arrives while the node waits.
       nodes.whenIdle(() -> n2.checkpoints.stop(Duration.ZERO));
       CheckpointVerificationFailedException e =
           assertThrows(
@@ -134,7 +134,7 @@ class StateFaultsTest {
     assertTrue(nodes.node("n2").verify("c").valid());
   }
 
-  /** What can go wrong in the rows, as SQL; %1$s and %2$s are the states' numbers. */
+  /** SQL that damages the rows. %1$s and %2$s are the states' numbers. */
   enum Fault {
     TWO_PLACES_SWAPPED(
         "update parley_state_chunk set idx = 1 - idx + 100 where state_no = %1$s and idx < 2",

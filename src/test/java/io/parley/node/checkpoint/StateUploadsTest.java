@@ -33,9 +33,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Submissions to one node that takes one at a time: a permit that is kept would show at once. */
+/** The node accepts one submission at a time, so a leaked permit would show at once. */
 class StateUploadsTest {
-  /** More than is stored in one transaction. */
+  /** Too large for one transaction. */
   private static final byte[] STATE = CheckpointNodes.bytes(1, 17 * Chunk.SIZE + 1);
 
   @TempDir private Path folder;
@@ -111,7 +111,7 @@ class StateUploadsTest {
     assertThrows(UnknownNameException.class, () -> n1.submit("d", "n1", 1, STATE));
     assertNothingStays();
 
-    // Aborted while its bytes come.
+    // The checkpoint is aborted during the upload.
     assertThrows(
         StaleStateException.class,
         () ->

@@ -34,7 +34,7 @@ class MemberCredentialsTest {
         identity(Map.of("parley.hazelcast.bind", "192.0.2.7", "parley.cluster.secret", SECRET)));
   }
 
-  /** WildFly takes settings behind its main class, too. */
+  /** WildFly also accepts settings after its main class. */
   @Test
   void aSecretOnTheCommandLineIsRefusedAndNotShown() {
     String command = System.getProperty("sun.java.command", "");

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is noticed between two looks, and that it is kept. */
+/** Tests that the watch detects and stores changes between two polls. */
 class ClusterWatchTest {
   private static final Origin SELF = new Origin("n1", 1);
   private static final PeerClock RIGHT =
@@ -78,7 +78,7 @@ class ClusterWatchTest {
             NodeView.Lag.NONE));
   }
 
-  /** The kinds of what is told when this is seen. */
+  /** Returns the kinds of events that this observation produces. */
   private List<Kind> look(
       Origin own, List<NodeView> others, GossipStatus status, String... problems) {
     events.clear();

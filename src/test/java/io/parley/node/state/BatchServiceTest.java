@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Writes that come together, over a database. */
+/** Tests batched writes on a database. */
 class BatchServiceTest {
   private static final Precondition NEW =
       new Precondition(Optional.empty(), Optional.of(new Precondition.Stamps(true, Set.of())));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Appends under a key, over a database. */
+/** Tests keyed appends on a database. */
 class EventLogTest {
   @TempDir private Path folder;
   private CheckpointNodes nodes;
@@ -59,7 +59,7 @@ class EventLogTest {
   /** Stages the append in a batch in which the store then fails, before anything is written. */
   private void giveUp(String text, String key) {
     CompletableFuture<?>[] answers = new CompletableFuture<?>[2];
-    // Both come while the writer has something else to do, so they make one batch.
+    // Both appends arrive while the writer is busy, so they share a batch.
     node.writer.tell(
         gossip -> {
           answers[0] = append(text, key);

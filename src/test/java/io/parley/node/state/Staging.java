@@ -2,7 +2,7 @@ package io.parley.node.state;
 
 import io.parley.replica.WriteBatch;
 
-/** What the one writer does with the parts of a batch. */
+/** Stages the parts of a batch as the writer does. */
 public final class Staging {
   private Staging() {}
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What callers may store, held against what is there: of several nodes, on databases. */
+/** Tests storage limits against actual usage, on several nodes with databases. */
 class StorageLimitsTest {
   private static final Precondition NONE = Precondition.NONE;
 
@@ -97,7 +97,7 @@ class StorageLimitsTest {
   void writesOfOneBatchAreCountedTogether() {
     RegisterService registers = registers("n1", limits("parley.max-names", 3));
     List<CompletionStage<?>> answers = new ArrayList<>();
-    // All of them come while the writer has something else to do.
+    // All requests arrive while the writer is busy.
     nodes
         .node("n1")
         .writer

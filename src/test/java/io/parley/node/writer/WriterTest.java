@@ -186,7 +186,7 @@ class WriterTest {
     assertEquals(expected, order);
   }
 
-  /** A write that takes so many microseconds. */
+  /** Submits a write that takes {@code micros} microseconds. */
   private void submit(List<String> order, String name, int bytes, long micros) {
     var unused =
         writer.submit(
@@ -311,7 +311,7 @@ class WriterTest {
     assertEquals(1, written.join().version());
   }
 
-  /** It jumps, and stays there for so long that it is followed. */
+  /** Makes the clock jump and stay there until the node adopts the new time. */
   private void setClock(String time) {
     wall.set(NodeClock.micros(Instant.parse(time)));
     writer.roundDue();
@@ -422,7 +422,7 @@ class WriterTest {
     }
   }
 
-  /** A disk that is full but for so many bytes; what is written in place always fits. */
+  /** Simulates a disk with only {@code bytes} free. In-place writes always fit. */
   private void room(int bytes, List<Integer> probes) {
     store.beforeCommit(
         changes -> {

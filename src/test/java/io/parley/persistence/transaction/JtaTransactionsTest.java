@@ -23,17 +23,17 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The order of calls to the server; what a real server makes of them, the integration tests see.
+ * Checks the order of calls to the server. Integration tests cover their effect on a real server.
  */
 class JtaTransactionsTest {
   private final List<String> calls = new ArrayList<>();
 
-  /** What a call throws, by its name. */
+  /** Maps a call's name to the exception it throws. */
   private final Map<String, Throwable> failures = new HashMap<>();
 
   private int status = Status.STATUS_ACTIVE;
 
-  /** Of the thread's next transaction; 0 is what the server says. */
+  /** The timeout of the thread's next transaction. 0 means the server's default. */
   private int timeout;
 
   private int begunWith;
@@ -103,7 +103,7 @@ class JtaTransactionsTest {
         List.of("begin", "createEntityManager", "joinTransaction", "rollback", "close"), calls);
   }
 
-  /** WildFly's pool throws a RollbackException also where the answer to a commit was lost. */
+  /** WildFly's pool throws a RollbackException even when the answer to a commit was lost. */
   @Test
   void aCommitThatFailsIsInDoubtWhateverTheServerCallsIt() {
     for (Exception thrown :
