@@ -249,7 +249,7 @@ class ApiMisuseIT extends ApiTest {
         HttpRequest.BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(bytes("chunked")));
     assertEquals(
         ServerSetup.tested().isPayara() ? 400 : 200,
-        send(offering, "PUT", "/registers/offered-" + RUN, chunked));
+        send(HttpClient.newHttpClient(), "PUT", "/registers/offered-" + RUN, chunked));
   }
 
   private int send(HttpClient client, String method, String path, HttpRequest.BodyPublisher body)

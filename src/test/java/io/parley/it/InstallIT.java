@@ -200,6 +200,15 @@ class InstallIT {
         status -> status == 200);
     assertEquals(Set.of(), open);
     assertEquals(401, status(url));
+    assertEquals(
+        HttpClient.Version.HTTP_2,
+        client
+            .send(
+                HttpRequest.newBuilder(URI.create(url + "/parley/api/v1/replica"))
+                    .header(Admin.HEADER, admin)
+                    .build(),
+                HttpResponse.BodyHandlers.discarding())
+            .version());
     assertEquals(401, status("http://127.0.0.1:" + http));
   }
 }
