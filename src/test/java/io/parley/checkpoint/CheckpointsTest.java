@@ -9,11 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.checkpoint.CheckpointRefusedException.Reason;
 import io.parley.checkpoint.Checkpoints.Ended;
 import io.parley.checkpoint.Checkpoints.Submitted;
+import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.replica.BarrierCell;
+import io.parley.replica.Changes;
+import io.parley.replica.NamedCell;
+import io.parley.replica.RemovalCell;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Replicas;
+import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +26,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -361,5 +367,46 @@ class CheckpointsTest {
     run(batch -> batch.submit(later, "b", 2, head(3).size(), head(3).root()));
 
     assertEquals(List.of(head(2), head(3), head(1)), Checkpoints.states(a.state().checkpoints()));
+  }
+
+  @Test
+  void i8TheNodesThatCheckpointsExpectAreBounded() {
+    String[] nodes = IntStream.range(0, 1000).mapToObj(i -> "n" + i).toArray(String[]::new);
+    for (int i = 0; i < Checkpoints.MAX_EXPECTED / nodes.length; i++) {
+      open("c" + i, nodes);
+    }
+    refused(
+        Reason.TOO_MANY,
+        "nodes that checkpoints expect",
+        Replicas.NOW,
+        batch -> Checkpoints.open(batch, "more", NODES, SECOND, false));
+  }
+
+  @Test
+  void i8RecentRemovalsAreBounded() {
+
+    List<NamedCell> removals =
+        IntStream.range(0, Checkpoints.MAX_REMOVED)
+            .<NamedCell>mapToObj(
+                i -> new RemovalCell(new Stamp(new Origin("b", 1), i + 1, i + 1), "c" + i, 0))
+            .toList();
+    a.store().write(new Changes(a.state().current(), List.of(), List.of(), removals, List.of()));
+    a.reload();
+    refused(
+        Reason.TOO_MANY,
+        "removed lately",
+        Replicas.NOW,
+        batch -> Checkpoints.open(batch, "more", NODES, SECOND, false));
+  }
+
+  @Test
+  void aCheckpointSumsUpItsHeaders() {
+    open("x", "a", "b");
+    submit("x", "a", 7);
+    submit("x", "b", 9);
+    Checkpoint checkpoint = Checkpoint.all(a.state().checkpoints()).get(0);
+    assertEquals(
+        List.of(7L, 9L, 2 * head(1).size()),
+        List.of(checkpoint.minLogicalTime(), checkpoint.maxLogicalTime(), checkpoint.stateBytes()));
   }
 }
