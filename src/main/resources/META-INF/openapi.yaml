@@ -314,6 +314,47 @@ paths:
           $ref: '#/components/responses/Internal'
         '503':
           $ref: '#/components/responses/Unavailable'
+    post:
+      operationId: feedAfterBody
+      tags:
+      - log
+      summary: The same, for a cursor that is too long for a URL
+      parameters:
+      - $ref: '#/components/parameters/limit'
+      requestBody:
+        required: true
+        description: The cursor. At most `parley.max-lines-bytes`.
+        content:
+          text/plain:
+            schema:
+              type: string
+      responses:
+        '200':
+          description: As for GET. Nothing is changed.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/FeedPage'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
   /api/v1/watch:
     get:
       operationId: watch
@@ -445,6 +486,45 @@ paths:
           $ref: '#/components/responses/Forbidden'
         '406':
           $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+    post:
+      operationId: lagAfterBody
+      tags:
+      - log
+      summary: The same, for a cursor that is too long for a URL
+      requestBody:
+        required: true
+        description: The cursor. At most `parley.max-lines-bytes`.
+        content:
+          text/plain:
+            schema:
+              type: string
+      responses:
+        '200':
+          description: As for GET. Nothing is changed.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ConsumerLag'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '413':
+          $ref: '#/components/responses/TooLarge'
         '415':
           $ref: '#/components/responses/UnsupportedMediaType'
         '421':

@@ -28,6 +28,10 @@ public final class Permissions {
           "stats",
           "watch");
 
+  /** These calls take a long cursor in their body and change nothing. */
+  private static final Set<List<String>> READ_BY_POST =
+      Set.of(List.of("log", "feed"), List.of("log", "lag"));
+
   private Permissions() {}
 
   /**
@@ -43,7 +47,7 @@ public final class Permissions {
       }
       return READABLE.contains(first) ? Role.READER : Role.ADMIN;
     }
-    if (method.equals("OPTIONS")) {
+    if (method.equals("OPTIONS") || (method.equals("POST") && READ_BY_POST.contains(path))) {
       return Role.READER;
     }
     return writes(method, path, first) ? Role.WRITER : Role.ADMIN;

@@ -101,10 +101,17 @@ final class Calls {
                 : client.sendAsync(ready, BodyHandlers.ofByteArray()));
   }
 
-  /** Reads from a node that has what this application has seen. */
-  CompletableFuture<HttpResponse<byte[]>> get(
-      URI node, String path, Duration forHeaders, Duration forAll) {
-    return inSession(request(node, path, forHeaders), forAll);
+  /**
+   * Reads from a node that has what this application has seen: by GET, or by POST if the body is
+   * not empty.
+   */
+  CompletableFuture<HttpResponse<byte[]>> read(
+      URI node, String path, String body, Duration forHeaders, Duration forAll) {
+    HttpRequest.Builder request = request(node, path, forHeaders);
+    if (!body.isEmpty()) {
+      request.header("Content-Type", "text/plain").POST(BodyPublishers.ofString(body));
+    }
+    return inSession(request, forAll);
   }
 
   /** Writes to a node that has what this application has seen. */

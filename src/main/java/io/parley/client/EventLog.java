@@ -90,9 +90,9 @@ public final class EventLog {
     if (max < 1 || max > MAX_PAGE) {
       throw new IllegalArgumentException("max: got " + max + ", want 1 to " + MAX_PAGE);
     }
-    String after = cursor.isEmpty() ? "" : "&after=" + Nodes.segment(cursor);
+
     return nodes
-        .read("log/feed?limit=" + max + after)
+        .readAfter("log/feed?limit=" + max, cursor)
         .thenApply(Calls::object)
         .thenApply(EventLog::page);
   }
@@ -104,8 +104,8 @@ public final class EventLog {
 
   /** As {@link #lag}, without waiting. */
   public CompletableFuture<Lag> lagAsync(String cursor) {
-    String after = cursor.isEmpty() ? "" : "?after=" + Nodes.segment(cursor);
-    return nodes.read("log/lag" + after).thenApply(Calls::object).thenApply(Lag::of);
+
+    return nodes.readAfter("log/lag", cursor).thenApply(Calls::object).thenApply(Lag::of);
   }
 
   private static Page page(JsonObject page) {

@@ -18,6 +18,9 @@ import java.util.concurrent.Semaphore;
  * Thread-safe.
  */
 final class Nodes {
+  /** A longer cursor travels in a body, because servers limit the size of headers. */
+  private static final int MAX_URL_CURSOR = 2000;
+
   /** The memory that a write takes in addition to its bytes. */
   private static final int OVERHEAD = 512;
 
@@ -180,12 +183,23 @@ final class Nodes {
 
   /** Reads from the first node that answers. */
   CompletableFuture<HttpResponse<byte[]>> read(String path) {
-    return read(path, false, choice(), 0, System.nanoTime() + timeout.toNanos());
+    return read(path, "", false, choice(), 0, System.nanoTime() + timeout.toNanos());
+  }
+
+  /** Like {@link #read(String)}, after a cursor of the feed. An empty one is the beginning. */
+  CompletableFuture<HttpResponse<byte[]>> readAfter(String path, String cursor) {
+    if (cursor.length() > MAX_URL_CURSOR) {
+      return read(path, cursor, false, choice(), 0, System.nanoTime() + timeout.toNanos());
+    }
+    return read(
+        cursor.isEmpty()
+            ? path
+            : path + (path.contains("?") ? "&" : "?") + "after=" + segment(cursor));
   }
 
   /** Like {@link #read(String)}, but an answer that has begun may take the rest of the time. */
   CompletableFuture<HttpResponse<byte[]>> download(String path) {
-    return read(path, true, choice(), 0, System.nanoTime() + timeout.toNanos());
+    return read(path, "", true, choice(), 0, System.nanoTime() + timeout.toNanos());
   }
 
   /**
@@ -193,7 +207,7 @@ final class Nodes {
    * @param attempt how many attempts came before
    */
   private CompletableFuture<HttpResponse<byte[]>> read(
-      String path, boolean large, List<Lane> choice, int attempt, long end) {
+      String path, String body, boolean large, List<Lane> choice, int attempt, long end) {
     Lane lane = choice.get(attempt % choice.size());
     int round = Math.min(attempt / choice.size(), MAX_DOUBLINGS);
     // A silent node must leave time for the others. Later rounds allow more, for slow links.
@@ -201,7 +215,7 @@ final class Nodes {
     long left = end - System.nanoTime();
     Duration patience = Duration.ofNanos(Math.max(1_000_000, Math.min(turn, left)));
     return calls
-        .get(lane.node(), path, patience, large ? Duration.ofNanos(left) : patience)
+        .read(lane.node(), path, body, patience, large ? Duration.ofNanos(left) : patience)
         .handle(
             (answer, failure) -> {
               if (answer != null) {
@@ -227,7 +241,7 @@ final class Nodes {
               }
               return calls
                   .after(all ? PAUSE : Duration.ZERO)
-                  .thenCompose(later -> read(path, large, choice, attempt + 1, end));
+                  .thenCompose(later -> read(path, body, large, choice, attempt + 1, end));
             });
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.api.stream.FeedCursor;
 import io.parley.client.Checkpoint;
 import io.parley.client.Codec;
 import io.parley.client.CursorStore;
@@ -16,6 +17,8 @@ import io.parley.client.Parley;
 import io.parley.client.RefusedException;
 import io.parley.client.UnconfirmedException;
 import io.parley.client.Watch;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
 import java.math.BigInteger;
 import java.net.URI;
 import java.time.Duration;
@@ -232,6 +235,23 @@ class ClientIT extends ClusterTest {
     public void advance(String cursor, Runnable work) {
       work.run();
       kept = cursor;
+    }
+  }
+
+  @Test
+  void aCursorOfThousandsOfOriginsReachesBothServers() throws Exception {
+    Map<Origin, Long> earlier = new HashMap<>();
+    for (int i = 0; i < 5000; i++) {
+      earlier.put(new Origin("earlier-" + i, i), 1L);
+    }
+    String cursor = FeedCursor.encode(VersionVector.of(earlier));
+    for (int node = 0; node < 2; node++) {
+      try (Parley parley = connect(node)) {
+        cluster.client(node).append("{}");
+        String next = parley.log().read(cursor, 1).next();
+        assertTrue(FeedCursor.decode(next).size() > earlier.size());
+        assertTrue(parley.log().lag(cursor).entries() > 0);
+      }
     }
   }
 }

@@ -3,10 +3,12 @@ package io.parley.api.stream;
 import io.parley.api.guard.AccessControl;
 import io.parley.api.guard.PageBudget;
 import io.parley.api.http.Paging;
+import io.parley.api.http.RequestBody;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.crdt.VersionVector;
 import io.parley.node.Node;
+import io.parley.node.config.Settings;
 import io.parley.replica.Entry;
 import io.parley.replica.Feed;
 import io.parley.replica.ReplicaState;
@@ -16,6 +18,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HEAD;
 import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
@@ -25,6 +28,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.sse.Sse;
 import jakarta.ws.rs.sse.SseEventSink;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** The log for consumers: each entry once, in an order that respects causality. */
@@ -46,12 +51,12 @@ public class FeedResource {
       @QueryParam("limit") String limit,
       @QueryParam("after") String after,
       @Context HttpServletRequest request) {
-    VersionVector from = FeedCursor.decode(after);
+
     int max = Paging.limit(limit);
     return budget.page(
         request,
         () -> {
-          Feed feed = node.log().feed(from, max);
+          Feed feed = node.log().feed(FeedCursor.decode(after), max);
           return EntryJson.page(
               feed.entries(),
               Json.object().add("next", FeedCursor.encode(feed.next())).add("more", feed.more()));
@@ -63,16 +68,46 @@ public class FeedResource {
   @Path("lag")
   @Produces(MediaType.APPLICATION_JSON)
   public Response lag(@QueryParam("after") String after, @Context HttpServletRequest request) {
-    VersionVector cursor = FeedCursor.decode(after);
+
     return budget.page(
         request,
         () -> {
+          VersionVector cursor = FeedCursor.decode(after);
           List<Entry> next = node.log().feed(cursor, 1).entries();
           long entries = next.isEmpty() ? 0 : node.logReader().countAfter(node.state(), cursor);
           long micros = next.isEmpty() ? 0 : Math.max(0, node.time() - next.get(0).timestamp());
           return Json.bytes(
               Json.object().add("entries", entries).add("age", Times.duration(micros)));
         });
+  }
+
+  /** As {@link #feed}, for a cursor that is too long for a URL. */
+  @POST
+  @Path("feed")
+  @Produces(MediaType.APPLICATION_JSON)
+  public Response feedAfterBody(
+      @QueryParam("limit") String limit,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context HttpServletRequest request) {
+    return feed(limit, cursor(body, headers), request);
+  }
+
+  /** As {@link #lag}, for a cursor that is too long for a URL. */
+  @POST
+  @Path("lag")
+  @Produces(MediaType.APPLICATION_JSON)
+  public Response lagAfterBody(
+      InputStream body, @Context HttpHeaders headers, @Context HttpServletRequest request) {
+    return lag(cursor(body, headers), request);
+  }
+
+  private String cursor(InputStream body, HttpHeaders headers) {
+    int max = node.settings().get(Settings.MAX_LINES_BYTES);
+    return new String(
+            RequestBody.read(body, headers, max, Settings.MAX_LINES_BYTES.name()),
+            StandardCharsets.US_ASCII)
+        .strip();
   }
 
   /** The feed as server-sent events, until the client disconnects. */
