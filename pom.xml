@@ -1092,6 +1092,7 @@
       <!-- Starts a cluster on this machine: mvn -Prun package -->
       <id>run</id>
       <properties>
+        <cluster.directory>${project.build.directory}/cluster</cluster.directory>
         <maven.test.skip>true</maven.test.skip>
         <payara.skip>true</payara.skip>
       </properties>
@@ -1128,7 +1129,7 @@
                     <argument>${server.home}</argument>
                     <argument>${server.scripts}</argument>
                     <argument>${project.build.directory}/${project.build.finalName}.war</argument>
-                    <argument>${project.build.directory}/cluster</argument>
+                    <argument>${cluster.directory}</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -10,7 +10,7 @@ seconds=${2:-10}
 start_nodes
 printf '%s\n\n' "$machine"
 java -XX:+UseSerialGC -cp target/parley-client.jar src/jmh/java/io/parley/bench/ClientAppends.java "${1:-60}" "$seconds" \
-  http://127.0.0.1:18080 http://127.0.0.1:18081 http://127.0.0.1:18082 < target/cluster/admin-password
+  http://127.0.0.1:18080 http://127.0.0.1:18081 http://127.0.0.1:18082 < "$cluster/admin-password"
 stop_all
 
 if command -v nats-server > /dev/null; then

@@ -4,37 +4,15 @@
 #   bash src/jmh/http.sh [seconds of warming, 60]
 #
 # Needs wrk, and etcd to compare with (Debian: wrk, etcd-server). etcd uses the ports 23791 to 23796.
-source "$(dirname "$0")/nodes.sh"
+source "$(dirname "$0")/wrk.sh"
 warming=${1:-60}
-seconds=10
 connections=(1 16 64 256)
-
-for program in wrk curl mvn; do
-  command -v "$program" > /dev/null || { echo "$program: not found, want it to be installed" >&2; exit 1; }
-done
-
-# Prints the rate and the median time of an answer; fails when one was an error.
-measure() { # connections seconds script url
-  wrk --latency -t1 -c"$1" -d"$2" -s "$3" "$4" > "$scratch/out"
-  if grep -q -e 'Non-2xx' -e 'Socket errors' "$scratch/out"; then
-    cat "$scratch/out" >&2
-    return 1
-  fi
-  awk '/^ *50%/ { median = $2 } /Requests\/sec/ { rate = $2 } END { printf "%.0f/s; %s\n", rate, median }' "$scratch/out"
-}
 
 echo "Starting three nodes" >&2
 start_nodes
-node=http://127.0.0.1:18080/parley
-cat > "$scratch/append.lua" << END
-wrk.method = "POST"
-wrk.body = string.rep("x", 200)
-wrk.headers["Content-Type"] = "text/plain"
-wrk.headers["Authorization"] = "Basic $(printf 'admin:%s' "$(cat target/cluster/admin-password)" | base64 -w0)"
-END
-append=$node/api/v1/log/entries
-measure 1 2 "$scratch/append.lua" "$append" > /dev/null
-measure 64 "$warming" "$scratch/append.lua" "$append" > /dev/null
+write_scripts
+rates=()
+for ((i = 0; i < warming; i += seconds)); do rates+=("$(measure 64 "$seconds" "$scratch/append.lua" "$append")"); done
 ours=()
 for c in "${connections[@]}"; do ours+=("$(measure "$c" "$seconds" "$scratch/append.lua" "$append")"); done
 cat "$scratch/append.lua" - > "$scratch/lines.lua" << 'END'
@@ -86,3 +64,4 @@ for i in "${!connections[@]}"; do
 done
 echo
 echo "Requests of 100 lines, 8 connections: $lines"
+echo "Appends a second while warming, for each $seconds s: ${rates[*]%%/*}"

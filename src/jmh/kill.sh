@@ -7,4 +7,4 @@ server=${1:-wildfly}
 
 start_nodes -Dparley.run.server="$server"
 printf '%s; %s\n\n' "$server" "$machine"
-java src/jmh/java/io/parley/bench/AfterKill.java http://127.0.0.1:18080 http://127.0.0.1:18081 "$(process_of n3)" < target/cluster/admin-password
+java src/jmh/java/io/parley/bench/AfterKill.java http://127.0.0.1:18080 http://127.0.0.1:18081 "$(process_of n3)" < "$cluster/admin-password"

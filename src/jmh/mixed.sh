@@ -11,4 +11,4 @@ start_nodes -Dparley.run.server="$server" -Dparley.run.nodes=1
 printf '%s; %s\n\n' "$server" "$machine"
 # Compiled quickly, not well: on a small machine the clients take from the node what they use.
 java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 src/jmh/java/io/parley/bench/MixedWrites.java \
-  http://127.0.0.1:18080 "$(process_of n1)" "${2:-20}" < target/cluster/admin-password
+  http://127.0.0.1:18080 "$(process_of n1)" "${2:-20}" < "$cluster/admin-password"

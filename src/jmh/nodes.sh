@@ -1,12 +1,17 @@
 # Sourced by the scripts beside it: starts nodes, and ends everything in "started" on exit.
 #
-# The nodes are those of the run command, with their databases in target/cluster. They use the ports 18080 to 18082, 19990 to 19992 and
+# The nodes are those of the run command, with new databases that are deleted at the end. They use the ports 18080 to 18082, 19990 to 19992 and
 # 15701 to 15703.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
 machine="$(nproc) processors, load before: $(cut -d' ' -f1 /proc/loadavg)"
-scratch=$(mktemp -d)
+mkdir -p target
+scratch=$(mktemp -d "$PWD/target/measuring.XXXXXX")
+cluster=$scratch/cluster
+export CURL_HOME=$cluster
+# GOAL=exec:java@run-cluster skips the build.
+goal=${GOAL:-package}
 started=()
 
 stop_all() {
@@ -18,10 +23,11 @@ trap 'stop_all; rm -rf "$scratch"' EXIT
 
 start_nodes() { # more options for the run command
   : > "$scratch/run.log"
-  mvn -B -Prun package -Dparley.run.http.port=18080 -Dparley.run.management.port=19990 -Dparley.run.port.step=1 \
+  mvn -B -Prun "$goal" -Dcluster.directory="$cluster" -Dparley.run.http.port=18080 -Dparley.run.management.port=19990 -Dparley.run.port.step=1 \
     -Dparley.run.hazelcast.port=15701 "$@" > "$scratch/run.log" 2>&1 < /dev/null &
   local command=$! i
   started+=("$command")
+  goal=exec:java@run-cluster
   for ((i = 0; ; i++)); do
     if grep -q '^Stop:' "$scratch/run.log"; then return; fi
     if ((i > 900)) || ! kill -0 "$command"; then
@@ -33,5 +39,5 @@ start_nodes() { # more options for the run command
 }
 
 process_of() { # node
-  sed -n "s/^ *$1 .*(process \([0-9]*\),.*/\1/p" "$scratch/run.log" | head -n 1
+  sed -n "s/^ *$1 .*(process \([0-9]*\).*/\1/p" "$scratch/run.log" | tail -n 1
 }
