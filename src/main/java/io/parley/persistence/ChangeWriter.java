@@ -1,6 +1,7 @@
 package io.parley.persistence;
 
 import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
 import io.parley.merkle.SetHash;
 import io.parley.persistence.transaction.SettingRow;
 import io.parley.persistence.transaction.Statements;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -33,10 +35,12 @@ final class ChangeWriter {
   private final EntityManager em;
   private final Origins origins;
   private final CommittedState before;
+  private final OpenTiles tiles;
   private final Map<Origin, Integer> numbers = new HashMap<>();
   private final Map<Origin, SetHash> hashes = new HashMap<>();
 
-  ChangeWriter(EntityManager em, Origins origins, CommittedState before) {
+  ChangeWriter(EntityManager em, Origins origins, CommittedState before, OpenTiles tiles) {
+    this.tiles = tiles;
     this.em = em;
     this.origins = origins;
     this.before = before;
@@ -63,9 +67,12 @@ final class ChangeWriter {
 
   private void writeTiles(List<Entry> entries) {
     for (Entry entry : entries) {
+      Optional<List<Hash>> leaves = tiles.add(entry);
       if ((entry.sequence() + 1) % TileRow.WIDTH == 0) {
-        new TileWriter(em, number(entry.origin()), entry.origin())
-            .completed(entry.sequence() / TileRow.WIDTH);
+        TileWriter writer = new TileWriter(em, number(entry.origin()), entry.origin());
+        long index = entry.sequence() / TileRow.WIDTH;
+        leaves.ifPresentOrElse(
+            known -> writer.completed(index, known), () -> writer.completed(index));
       }
     }
   }

@@ -23,6 +23,7 @@ final class Commits {
   private final Transactions settled;
   private final Origins origins;
   private final @Nullable RedoLog redo;
+  private final OpenTiles tiles = new OpenTiles();
   private CommittedState written = CommittedState.UNKNOWN;
 
   /** Uses transactions that are durable once they return. */
@@ -63,11 +64,11 @@ final class Commits {
     ChangeWriter[] writer = new ChangeWriter[1];
     Consumer<EntityManager> work =
         em -> {
-          writer[0] = new ChangeWriter(em, origins, written);
+          writer[0] = new ChangeWriter(em, origins, written, tiles);
           writer[0].write(commit);
         };
     if (redo == null) {
-      run(work);
+      failing(() -> transactions.run(work));
     } else {
       byte[] record = RedoRecord.of(commit, written);
       failing(() -> redo.commit(work, record));
@@ -84,6 +85,7 @@ final class Commits {
               redo.check(em);
               work.accept(em);
             };
+    tiles.clear();
     failing(() -> transactions.run(checked));
     written = CommittedState.UNKNOWN;
   }
@@ -99,6 +101,7 @@ final class Commits {
 
   private void forget() {
     origins.clear();
+    tiles.clear();
     written = CommittedState.UNKNOWN;
   }
 
@@ -141,7 +144,7 @@ final class Commits {
             });
     // Statements that the provider does not see will change the loaded rows.
     em.clear();
-    new ChangeWriter(em, origins, CommittedState.UNKNOWN).write(commit);
+    new ChangeWriter(em, origins, CommittedState.UNKNOWN, new OpenTiles()).write(commit);
   }
 
   private int number(EntityManager em, Origin origin) {

@@ -53,7 +53,9 @@ final class RedoRecord {
    * @param before what was committed before
    */
   static byte[] of(Commit commit, CommittedState before) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream(1024);
+    ByteArrayOutputStream bytes =
+        new ByteArrayOutputStream(
+            1024 + commit.changes().entries().stream().mapToInt(Entry::weight).sum());
     try {
       new Output(new DataOutputStream(bytes)).commit(commit, before);
     } catch (IOException e) {

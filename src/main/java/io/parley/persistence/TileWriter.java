@@ -31,6 +31,11 @@ final class TileWriter {
     write(0, index, leaves(index * TileRow.WIDTH));
   }
 
+  /** Writes a lowest-level tile with these leaves. */
+  void completed(long index, List<Hash> leaves) {
+    write(0, index, leaves);
+  }
+
   /** Rewrites the tiles for the entries from {@code first} on. */
   void changed(long first, long size) {
     long index = first / TileRow.WIDTH;

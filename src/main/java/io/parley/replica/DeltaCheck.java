@@ -56,7 +56,7 @@ final class DeltaCheck {
         if (entry.sequence() != want) {
           throw misfit(state, cell, "sequence: got " + entry.sequence() + ", want " + want);
         }
-        leaves.add(MerkleTree.leafHash(entry.canonical()));
+        leaves.add(entry.leaf());
       } else if (cell instanceof NamedCell named && named.kind().ofEachOrigin()) {
         checkFollows(state, named, latestOf);
       }

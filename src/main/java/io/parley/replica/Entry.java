@@ -1,6 +1,7 @@
 package io.parley.replica;
 
 import io.parley.merkle.Hash;
+import io.parley.merkle.MerkleTree;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -9,21 +10,32 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Its canonical bytes hold only a salted hash of the payload. So an entry can be proved without
  * being shown, and its payload can be erased without touching the log's tree.
- *
- * @param sequence the number of the entry at its origin, from 0, without gaps
- * @param salt {@link #SALT_BYTES} random bytes, without which a short payload could be guessed from
- *     its hash; none for entries from before there were salts
- * @param payload at most {@link Limits#MAX_VALUE_BYTES} bytes
  */
-public record Entry(Stamp stamp, long sequence, String mediaType, byte[] salt, byte[] payload)
-    implements Cell {
+public final class Entry implements Cell {
   /** Long enough that nobody can guess a salt. */
   public static final int SALT_BYTES = 16;
 
   private static final int TAG = 1;
 
-  /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
-  public Entry {
+  private final Stamp stamp;
+  private final long sequence;
+  private final String mediaType;
+  private final byte[] salt;
+  private final byte[] payload;
+
+  // Computed on demand. Racing threads compute the same values.
+  private @Nullable Hash digest;
+  private @Nullable Hash leaf;
+
+  /**
+   * Refuses values out of bounds with an {@link IllegalArgumentException}.
+   *
+   * @param sequence the number of the entry at its origin, from 0, without gaps
+   * @param salt {@link #SALT_BYTES} random bytes, without which a short payload could be guessed
+   *     from its hash; none for entries from before there were salts
+   * @param payload at most {@link Limits#MAX_VALUE_BYTES} bytes
+   */
+  public Entry(Stamp stamp, long sequence, String mediaType, byte[] salt, byte[] payload) {
     Checks.atLeast("sequence", sequence, 0);
     Checks.mediaType(mediaType);
     Checks.bytes("payload", payload, Limits.MAX_VALUE_BYTES);
@@ -35,11 +47,56 @@ public record Entry(Stamp stamp, long sequence, String mediaType, byte[] salt, b
       throw new IllegalArgumentException(
           "sequence: got " + sequence + ", want < version " + stamp.version());
     }
+    this.stamp = stamp;
+    this.sequence = sequence;
+    this.mediaType = mediaType;
+    this.salt = salt;
+    this.payload = payload;
+  }
+
+  @Override
+  public Stamp stamp() {
+    return stamp;
+  }
+
+  /** Its number at its origin, from 0. */
+  public long sequence() {
+    return sequence;
+  }
+
+  /** The media type of its payload. */
+  public String mediaType() {
+    return mediaType;
+  }
+
+  /** Not a copy; do not change it. */
+  public byte[] salt() {
+    return salt;
+  }
+
+  /** Not a copy; do not change it. */
+  public byte[] payload() {
+    return payload;
   }
 
   /** The SHA-256 of the salt followed by the payload. */
   public Hash digest() {
-    return Hash.sha256(salt, payload);
+    Hash known = digest;
+    if (known == null) {
+      known = Hash.sha256(salt, payload);
+      digest = known;
+    }
+    return known;
+  }
+
+  /** Its hash in the Merkle tree of its log. */
+  public Hash leaf() {
+    Hash known = leaf;
+    if (known == null) {
+      known = MerkleTree.leafHash(canonical());
+      leaf = known;
+    }
+    return known;
   }
 
   @Override

@@ -6,7 +6,6 @@ import io.parley.crdt.PnCounter;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
-import io.parley.merkle.MerkleTree;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -106,7 +105,7 @@ public final class WriteBatch {
     byte[] salt = new byte[Entry.SALT_BYTES];
     random.nextBytes(salt);
     Entry entry = new Entry(stamp(), log.size(), mediaType, salt, payload);
-    return stage(entry, log.append(MerkleTree.leafHash(entry.canonical())));
+    return stage(entry, log.append(entry.leaf()));
   }
 
   /**

@@ -51,6 +51,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -194,6 +195,11 @@ abstract class StoreContract {
         replica.restamping(Replicas.NOW, Replicas.NOW + Replicas.MAX_AHEAD.toMillis() * 1000));
     replica.reload();
     assertEquals(3, checkTiles(database, replica));
+
+    // The unfinished tile must not keep the leaves that were restamped.
+    Replicas.write(
+        replica, batch -> IntStream.range(0, 512).forEach(i -> batch.append("x", new byte[1])));
+    assertEquals(5, checkTiles(database, replica));
   }
 
   /** Checks the tiles of the replica's own log and returns their number. */
@@ -447,7 +453,7 @@ abstract class StoreContract {
     assertEquals(List.of(first, second), store.cells(A, 0, 10, 10, 1_000));
     assertEquals(List.of(count, value), store.cells(B, 0, 10, 10, 1_000));
     assertEquals(Optional.of(B), store.load().current());
-    assertEquals(List.of(state(A, 2), state(B, 2)), store.load().origins());
+    assertEquals(List.of(state(B, 2), state(A, 2)), store.load().origins());
   }
 
   @Test
@@ -632,5 +638,27 @@ abstract class StoreContract {
     List<NamedCell> put = new ArrayList<>(counters);
     put.addAll(registers);
     return new Changes(current, origins, entries, put, List.of());
+  }
+
+  @Test
+  void itKnowsWithoutAQueryWhereAnOriginsCellsBeginAndEnd() {
+    store.load();
+    var value = new RegisterCell(new Stamp(B, 1, 7), "r", "x", new byte[1]);
+    var entry = new Entry(new Stamp(A, 1, 9), 0, "x", new byte[Entry.SALT_BYTES], new byte[1]);
+    store.write(
+        changes(A, List.of(state(A, 1), state(B, 3)), List.of(entry), List.of(), List.of(value)));
+    JpaStore restarted = database.store();
+    restarted.load();
+    for (JpaStore each : List.of(store, restarted)) {
+      assertEquals(List.of(), each.cells(B, 1, 3, 10, 1_000));
+      assertEquals(
+          List.of(9L, 7L, Long.MAX_VALUE, Long.MAX_VALUE),
+          List.of(
+              each.earliest(A, 0), each.earliest(B, 0), each.earliest(A, 1), each.earliest(B, 1)));
+    }
+    var later = new RegisterCell(new Stamp(B, 4, 11), "s", "x", new byte[1]);
+    restarted.write(changes(A, List.of(state(B, 4)), List.of(), List.of(), List.of(later)));
+    assertEquals(List.of(), restarted.cells(B, 1, 3, 10, 1_000));
+    assertTrue(restarted.earliest(B, 3) <= later.timestamp());
   }
 }

@@ -59,7 +59,14 @@ public final class Statements {
 
   private static void bind(PreparedStatement statement, Object[] parameters) throws SQLException {
     for (int i = 0; i < parameters.length; i++) {
-      statement.setObject(i + 1, parameters[i]);
+      // Drivers try many other types before these two.
+      if (parameters[i] instanceof Long number) {
+        statement.setLong(i + 1, number);
+      } else if (parameters[i] instanceof byte[] bytes) {
+        statement.setBytes(i + 1, bytes);
+      } else {
+        statement.setObject(i + 1, parameters[i]);
+      }
     }
   }
 }

@@ -1,0 +1,50 @@
+package io.parley.persistence;
+
+import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
+import io.parley.replica.Entry;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The leaves of the unfinished tiles of busy origins, so that finishing a tile need not read its
+ * entries back. Only the writer may use it.
+ */
+final class OpenTiles {
+  /** More than write at the same time in most clusters. Each takes up to 16 KiB. */
+  private static final int MAX_ORIGINS = 64;
+
+  private record Tile(long first, List<Hash> leaves) {}
+
+  private final Map<Origin, Tile> tiles = new LinkedHashMap<>();
+
+  /**
+   * Notes an entry. Returns the leaves of its tile if it is the last one and all others were noted.
+   */
+  Optional<List<Hash>> add(Entry entry) {
+    if (entry.sequence() % TileRow.WIDTH == 0) {
+      tiles.put(entry.origin(), new Tile(entry.sequence(), new ArrayList<>()));
+      if (tiles.size() > MAX_ORIGINS) {
+        tiles.remove(tiles.keySet().iterator().next());
+      }
+    }
+    Tile tile = tiles.get(entry.origin());
+    if (tile == null || tile.first() + tile.leaves().size() != entry.sequence()) {
+      return Optional.empty();
+    }
+    tile.leaves().add(entry.leaf());
+    if (tile.leaves().size() < TileRow.WIDTH) {
+      return Optional.empty();
+    }
+    tiles.remove(entry.origin());
+    return Optional.of(tile.leaves());
+  }
+
+  /** Call it when noted entries may have been rolled back or changed. */
+  void clear() {
+    tiles.clear();
+  }
+}
