@@ -4,6 +4,7 @@ import io.parley.gossip.ClockStatus;
 import io.parley.gossip.Fork;
 import io.parley.gossip.GossipStatus;
 import io.parley.hazelcast.HazelcastTransport;
+import io.parley.node.writer.GroupCommit;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.Writer;
 import io.parley.persistence.admin.StoredSettings;
@@ -26,10 +27,10 @@ public final class ReadinessProblems {
     if (!transport.joined()) {
       problems.add("hazelcast: this node's member is not running");
     } else if (!status.writable()) {
-      problems.add(Writer.notJoined(status.incompatible()));
+      problems.add(GroupCommit.notJoined(status.incompatible()));
     }
     if (status.hasNoRoomFor(writer.state().current())) {
-      problems.add(Writer.NO_ROOM);
+      problems.add(GroupCommit.NO_ROOM);
     }
     if (transport.deafness() != null) {
       problems.add(

@@ -5,31 +5,18 @@ import io.parley.gossip.ClockReading;
 import io.parley.gossip.Committer;
 import io.parley.gossip.Gossip;
 import io.parley.gossip.GossipStatus;
-import io.parley.gossip.Incompatible;
 import io.parley.gossip.Message;
 import io.parley.node.config.WriterSettings;
-import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.ReplicationException;
-import io.parley.node.error.UnconfirmedException;
-import io.parley.replica.Changes;
-import io.parley.replica.InDoubtException;
-import io.parley.replica.Limits;
 import io.parley.replica.ReplicaState;
-import io.parley.replica.StoreException;
-import io.parley.replica.WriteBatch;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,11 +29,6 @@ import org.jspecify.annotations.Nullable;
  * would cost more than the commit: see {@link #write}.
  */
 public final class Writer {
-  private static final System.Logger LOG = System.getLogger(Writer.class.getName());
-
-  /** Why a node takes no writes that its peers would refuse. */
-  public static final String NO_ROOM =
-      "origins: its peers have no room for this node's; write to a node with an older database";
 
   /** A task yields its thread after this many turns, so that a busy writer does not look hung. */
   private static final int TURNS = 256;
@@ -65,18 +47,16 @@ public final class Writer {
   /** After this many turns with one write each, the writer assumes a lone caller. */
   private static final int ALONE = 16;
 
-  private static final long SETTLED_NANOS = Duration.ofMillis(50).toNanos();
-  private static final long SETTLED_LOOK_NANOS = 50_000;
-
   /** How old the status that others read may be while the writer is busy. */
   private static final long STATUS_NANOS = Duration.ofMillis(50).toNanos();
 
   private final Gossip gossip;
-  private final Committer committer;
+  private final GroupCommit commit;
+
   private final IncomingMessages inbox;
   private final NodeClock clock;
   private final Executor answers;
-  private final WriterObserver observer;
+
   private final WriteQueue queue;
   private final ControlQueue controls;
   private final SerialTask task;
@@ -84,21 +64,11 @@ public final class Writer {
   private final AtomicBoolean mail = new AtomicBoolean();
   private final AtomicBoolean retryDue = new AtomicBoolean();
 
-  /** Odd while a commit is in progress. */
-  private final AtomicLong commits = new AtomicLong();
-
-  /**
-   * Dequeued writes deferred to the next turn, because the last turn reached its limit on replaced
-   * bytes.
-   */
-  private volatile List<WriteQueue.Waiting<?>> left = List.of();
-
-  private volatile ReplicaState state;
   private volatile GossipStatus status;
   private volatile boolean stopped;
   private volatile long turnSince;
   private volatile int single;
-  private volatile boolean doubtful;
+
   private final WriteFailure failure;
   private long statusSince;
 
@@ -118,8 +88,7 @@ public final class Writer {
       WriteFailure failure,
       WriterObserver observer) {
     this.gossip = gossip;
-    this.committer = committer;
-    this.state = gossip.state();
+    this.commit = new GroupCommit(gossip, committer, clock, failure, observer, () -> status);
     this.status = gossip.status();
     this.inbox = inbox;
     this.queue = new WriteQueue(settings, clock::elapsed);
@@ -128,12 +97,11 @@ public final class Writer {
     this.task = new SerialTask(tasks, () -> run(TURNS, answers), this::failed);
     this.answers = answers;
     this.failure = failure;
-    this.observer = observer;
   }
 
   /** The state as of the last commit. */
   public ReplicaState state() {
-    return state;
+    return commit.state();
   }
 
   /**
@@ -142,17 +110,12 @@ public final class Writer {
    * hung store.
    */
   public ReplicaState settledState() {
-    long commit = commits.get();
-    long end = System.nanoTime() + SETTLED_NANOS;
-    while (commit % 2 == 1 && commits.get() == commit && System.nanoTime() - end < 0) {
-      LockSupport.parkNanos(SETTLED_LOOK_NANOS);
-    }
-    return state;
+    return commit.settledState();
   }
 
   /** Whether a commit may have written what {@link #state} does not show yet. */
   public boolean doubtful() {
-    return doubtful;
+    return commit.doubtful();
   }
 
   /** The gossip status, at most one round old. */
@@ -252,7 +215,7 @@ public final class Writer {
         || retryDue.get()
         || mail.get()
         || !controls.isEmpty()
-        || !left.isEmpty()
+        || !commit.deferred().isEmpty()
         || !queue.isEmpty();
   }
 
@@ -271,7 +234,7 @@ public final class Writer {
 
   private void work(Executor answering) {
     controls.run(TURN_CONTROLS);
-    state = gossip.state();
+    commit.refresh();
     if (roundDue.getAndSet(false)) {
       ClockReading reading = clock.read();
       gossip.round(reading);
@@ -279,41 +242,17 @@ public final class Writer {
       status = gossip.status();
     }
     if (retryDue.getAndSet(false)) {
-      recover();
+      commit.recover();
     }
     // Deferred writes have already waited a turn. Skip messages, which could fill this turn too.
+    List<WriteQueue.Waiting<?>> left = commit.deferred();
     List<Message> messages = left.isEmpty() ? messages() : List.of();
     List<WriteQueue.Waiting<?>> writes = left.isEmpty() ? queue.take() : left;
-    left = List.of();
+
     if (messages.isEmpty() && writes.isEmpty()) {
       return;
     }
-    List<Runnable> outcomes = new ArrayList<>();
-    long bytes =
-        messages.stream().mapToLong(Message::weight).sum()
-            + writes.stream().mapToLong(WriteQueue.Waiting::bytes).sum();
-    try {
-      failure.written(commit(messages, writes, outcomes));
-      doubtful = false;
-    } catch (InDoubtException e) {
-      failure.failed("the store: " + e.getMessage(), bytes, e);
-      fail(writes, new UnconfirmedException("store: " + e.getMessage(), e), outcomes);
-    } catch (StoreException e) {
-      failure.failed("the store: " + e.getMessage(), bytes, e);
-      fail(
-          writes,
-          new ReplicationException(
-              "store: it cannot commit now, nothing was written; try again", e),
-          outcomes);
-    } catch (RuntimeException | Error e) {
-      committer.abandon();
-      failure.failed("the writer: " + e, bytes, e);
-      fail(writes, new UnconfirmedException("writer: it failed unexpectedly", e), outcomes);
-    }
-    long now = System.nanoTime();
-    writes.stream()
-        .limit(writes.size() - left.size())
-        .forEach(w -> observer.answered(now - w.since()));
+    List<Runnable> outcomes = commit.run(messages, writes);
     single = writes.size() > 1 || !queue.isEmpty() ? 0 : Math.min(single + writes.size(), ALONE);
     if (!outcomes.isEmpty()) {
       try {
@@ -331,100 +270,6 @@ public final class Writer {
       mail.set(true);
     }
     return messages;
-  }
-
-  /** Probes the store, because a node that is not ready may get no write to test it with. */
-  private void recover() {
-    int bytes = failure.due();
-    if (bytes == 0) {
-      return;
-    }
-    try {
-      committer.probe(clock.read(), bytes);
-      // The state now includes anything that an in-doubt commit wrote.
-      state = gossip.state();
-      doubtful = false;
-      failure.written(bytes);
-    } catch (StoreException e) {
-      failure.failed("the store: " + e.getMessage(), 0, e);
-    }
-  }
-
-  /** Commits the messages and writes, and returns the changes. */
-  private Changes commit(
-      List<Message> messages, List<WriteQueue.Waiting<?>> writes, List<Runnable> outcomes) {
-    WriteBatch batch;
-    try {
-      ClockReading reading = clock.read();
-      batch = committer.begin(reading);
-      clock.goBy(reading, batch.now());
-      messages.forEach(m -> gossip.receive(m, batch));
-      for (int i = 0; i < writes.size() && left.isEmpty(); i++) {
-        if (batch.replacedBytes() > Limits.MAX_REPLACED_BYTES) {
-          left = List.copyOf(writes.subList(i, writes.size()));
-        } else {
-          outcomes.add(stage(writes.get(i), batch));
-        }
-      }
-    } catch (StoreException e) {
-      committer.abandon();
-      throw e;
-    }
-    long before = System.nanoTime();
-    commits.incrementAndGet();
-    try {
-      committer.commit(batch);
-      // Even for an empty batch: beginning it reloaded anything that an in-doubt commit wrote.
-      state = gossip.state();
-    } finally {
-      commits.incrementAndGet();
-    }
-    Changes changes = batch.changes();
-    if (!batch.isEmpty()) {
-      try {
-        observer.committed(changes, state, writes.size(), System.nanoTime() - before);
-      } catch (RuntimeException e) {
-        LOG.log(System.Logger.Level.WARNING, "A commit was not observed", e);
-      }
-    }
-    return changes;
-  }
-
-  /** Stages one write and returns its outcome. A refusal does not affect the other writes. */
-  private Runnable stage(WriteQueue.Waiting<?> write, WriteBatch batch) {
-    Optional<String> unable =
-        gossip.writable()
-            ? NodeClock.fault(batch.now())
-            : Optional.of(notJoined(gossip.incompatible()));
-    if (unable.isPresent()) {
-      return write.failing(new ReplicationException(unable.get()));
-    }
-    if (status.hasNoRoomFor(batch.current())) {
-      return write.failing(new LimitReachedException(NO_ROOM));
-    }
-    try {
-      return write.stage(batch);
-    } catch (StoreException e) {
-      throw e;
-    } catch (RuntimeException e) {
-      return write.failing(e);
-    }
-  }
-
-  /** Why a node that has not joined takes no writes. */
-  public static String notJoined(List<Incompatible> incompatible) {
-    return incompatible.isEmpty()
-        ? "node: still joining, it takes no writes yet; try again in a moment"
-        : "node: takes no writes, for it cannot learn what others know of it: "
-            + incompatible.stream().map(Incompatible::toString).collect(Collectors.joining("; "));
-  }
-
-  private void fail(
-      List<WriteQueue.Waiting<?>> writes, RuntimeException e, List<Runnable> outcomes) {
-    doubtful = true;
-    left = List.of();
-    outcomes.clear();
-    writes.forEach(w -> outcomes.add(w.failing(e)));
   }
 
   /** The number of waiting writes. */
@@ -454,8 +299,11 @@ public final class Writer {
     stopped = true;
     queue.stop();
     if (task.stop(deadline)) {
-      left.forEach(
-          write -> write.failing(new ReplicationException("writer: this node is stopping")).run());
+      commit
+          .deferred()
+          .forEach(
+              write ->
+                  write.failing(new ReplicationException("writer: this node is stopping")).run());
       controls.run(Integer.MAX_VALUE);
     }
   }

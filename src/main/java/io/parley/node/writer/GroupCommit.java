@@ -1,0 +1,231 @@
+package io.parley.node.writer;
+
+import io.parley.gossip.ClockReading;
+import io.parley.gossip.Committer;
+import io.parley.gossip.Gossip;
+import io.parley.gossip.GossipStatus;
+import io.parley.gossip.Incompatible;
+import io.parley.gossip.Message;
+import io.parley.node.error.LimitReachedException;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.error.UnconfirmedException;
+import io.parley.replica.Changes;
+import io.parley.replica.InDoubtException;
+import io.parley.replica.Limits;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.StoreException;
+import io.parley.replica.WriteBatch;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Commits the messages and writes of one turn in one transaction, and decides what each caller is
+ * told. Only the {@link Writer} runs it. Any thread may read its state.
+ */
+public final class GroupCommit {
+  private static final System.Logger LOG = System.getLogger(GroupCommit.class.getName());
+
+  /** Why a node takes no writes that its peers would refuse. */
+  public static final String NO_ROOM =
+      "origins: its peers have no room for this node's; write to a node with an older database";
+
+  private static final long SETTLED_NANOS = Duration.ofMillis(50).toNanos();
+
+  private static final long SETTLED_LOOK_NANOS = 50_000;
+
+  /** Odd while a commit is in progress. */
+  private final AtomicLong commits = new AtomicLong();
+
+  /**
+   * Dequeued writes deferred to the next turn, because the last turn reached its limit on replaced
+   * bytes.
+   */
+  private volatile List<WriteQueue.Waiting<?>> left = List.of();
+
+  private volatile ReplicaState state;
+
+  private volatile boolean doubtful;
+
+  private final Gossip gossip;
+  private final Committer committer;
+  private final NodeClock clock;
+  private final WriteFailure failure;
+  private final WriterObserver observer;
+  private final Supplier<GossipStatus> status;
+
+  GroupCommit(
+      Gossip gossip,
+      Committer committer,
+      NodeClock clock,
+      WriteFailure failure,
+      WriterObserver observer,
+      Supplier<GossipStatus> status) {
+    this.gossip = gossip;
+    this.committer = committer;
+    this.clock = clock;
+    this.failure = failure;
+    this.observer = observer;
+    this.status = status;
+    this.state = gossip.state();
+  }
+
+  ReplicaState state() {
+    return state;
+  }
+
+  /** As {@link Writer#settledState}. */
+  ReplicaState settledState() {
+    long commit = commits.get();
+    long end = System.nanoTime() + SETTLED_NANOS;
+    while (commit % 2 == 1 && commits.get() == commit && System.nanoTime() - end < 0) {
+      LockSupport.parkNanos(SETTLED_LOOK_NANOS);
+    }
+    return state;
+  }
+
+  boolean doubtful() {
+    return doubtful;
+  }
+
+  /** The writes that the next turn must take. */
+  List<WriteQueue.Waiting<?>> deferred() {
+    return left;
+  }
+
+  /** Shows what an administrator changed between turns. */
+  void refresh() {
+    state = gossip.state();
+  }
+
+  /** Returns the answers to the callers, also if the commit failed. */
+  List<Runnable> run(List<Message> messages, List<WriteQueue.Waiting<?>> writes) {
+    left = List.of();
+    List<Runnable> outcomes = new ArrayList<>();
+    long bytes =
+        messages.stream().mapToLong(Message::weight).sum()
+            + writes.stream().mapToLong(WriteQueue.Waiting::bytes).sum();
+    try {
+      failure.written(commit(messages, writes, outcomes));
+      doubtful = false;
+    } catch (InDoubtException e) {
+      failure.failed("the store: " + e.getMessage(), bytes, e);
+      fail(writes, new UnconfirmedException("store: " + e.getMessage(), e), outcomes);
+    } catch (StoreException e) {
+      failure.failed("the store: " + e.getMessage(), bytes, e);
+      fail(
+          writes,
+          new ReplicationException(
+              "store: it cannot commit now, nothing was written; try again", e),
+          outcomes);
+    } catch (RuntimeException | Error e) {
+      committer.abandon();
+      failure.failed("the writer: " + e, bytes, e);
+      fail(writes, new UnconfirmedException("writer: it failed unexpectedly", e), outcomes);
+    }
+    long now = System.nanoTime();
+    writes.stream()
+        .limit(writes.size() - left.size())
+        .forEach(w -> observer.answered(now - w.since()));
+    return outcomes;
+  }
+
+  /** Probes the store, because a node that is not ready may get no write to test it with. */
+  void recover() {
+    int bytes = failure.due();
+    if (bytes == 0) {
+      return;
+    }
+    try {
+      committer.probe(clock.read(), bytes);
+      // The state now includes anything that an in-doubt commit wrote.
+      state = gossip.state();
+      doubtful = false;
+      failure.written(bytes);
+    } catch (StoreException e) {
+      failure.failed("the store: " + e.getMessage(), 0, e);
+    }
+  }
+
+  /** Commits the messages and writes, and returns the changes. */
+  private Changes commit(
+      List<Message> messages, List<WriteQueue.Waiting<?>> writes, List<Runnable> outcomes) {
+    WriteBatch batch;
+    try {
+      ClockReading reading = clock.read();
+      batch = committer.begin(reading);
+      clock.goBy(reading, batch.now());
+      messages.forEach(m -> gossip.receive(m, batch));
+      for (int i = 0; i < writes.size() && left.isEmpty(); i++) {
+        if (batch.replacedBytes() > Limits.MAX_REPLACED_BYTES) {
+          left = List.copyOf(writes.subList(i, writes.size()));
+        } else {
+          outcomes.add(stage(writes.get(i), batch));
+        }
+      }
+    } catch (StoreException e) {
+      committer.abandon();
+      throw e;
+    }
+    long before = System.nanoTime();
+    commits.incrementAndGet();
+    try {
+      committer.commit(batch);
+      // Even for an empty batch: beginning it reloaded anything that an in-doubt commit wrote.
+      state = gossip.state();
+    } finally {
+      commits.incrementAndGet();
+    }
+    Changes changes = batch.changes();
+    if (!batch.isEmpty()) {
+      try {
+        observer.committed(changes, state, writes.size(), System.nanoTime() - before);
+      } catch (RuntimeException e) {
+        LOG.log(System.Logger.Level.WARNING, "A commit was not observed", e);
+      }
+    }
+    return changes;
+  }
+
+  /** Stages one write and returns its outcome. A refusal does not affect the other writes. */
+  private Runnable stage(WriteQueue.Waiting<?> write, WriteBatch batch) {
+    Optional<String> unable =
+        gossip.writable()
+            ? NodeClock.fault(batch.now())
+            : Optional.of(notJoined(gossip.incompatible()));
+    if (unable.isPresent()) {
+      return write.failing(new ReplicationException(unable.get()));
+    }
+    if (status.get().hasNoRoomFor(batch.current())) {
+      return write.failing(new LimitReachedException(NO_ROOM));
+    }
+    try {
+      return write.stage(batch);
+    } catch (StoreException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      return write.failing(e);
+    }
+  }
+
+  private void fail(
+      List<WriteQueue.Waiting<?>> writes, RuntimeException e, List<Runnable> outcomes) {
+    doubtful = true;
+    left = List.of();
+    outcomes.clear();
+    writes.forEach(w -> outcomes.add(w.failing(e)));
+  }
+
+  /** Why a node that has not joined takes no writes. */
+  public static String notJoined(List<Incompatible> incompatible) {
+    return incompatible.isEmpty()
+        ? "node: still joining, it takes no writes yet; try again in a moment"
+        : "node: takes no writes, for it cannot learn what others know of it: "
+            + incompatible.stream().map(Incompatible::toString).collect(Collectors.joining("; "));
+  }
+}
