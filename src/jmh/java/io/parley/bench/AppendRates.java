@@ -30,7 +30,7 @@ final class AppendRates {
             Row.number(median(Round::ours)) + " rows/s",
             baseline,
             median(r -> r.ours() / r.jdbc()),
-            0.7),
+            0.75),
         Row.toCompare(
             "… JDBC, each commit handed to a thread and its answer to another / JDBC",
             Row.number(median(Round::handedOver)) + " rows/s",

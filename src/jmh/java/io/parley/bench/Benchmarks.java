@@ -33,6 +33,8 @@ public final class Benchmarks {
     ALL.put("heap", new ReplicaHeap());
     ALL.put("merkle", MerkleBenchmark::measure);
     ALL.put("append", new DurableAppend());
+    ALL.put("commit", new CommitBytes());
+    ALL.put("origins", new ManyOrigins());
     ALL.put("visibility", new Visibility());
     ALL.put("sustained", new Sustained());
     ALL.put("checkpoint", new StateStorage().and(new CheckpointOpening()));

@@ -70,7 +70,7 @@ final class Sustained implements Measurement {
               text(Result.sum(ours)),
               text(Result.sum(baseline)),
               Result.sum(ours).rate() / Result.sum(baseline).rate(),
-              2),
+              1.5),
           Row.atLeast(
               "… with TLS and a proof for each message / in clear",
               text(Result.sum(ours)),

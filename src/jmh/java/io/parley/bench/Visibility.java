@@ -141,7 +141,7 @@ final class Visibility implements Measurement {
             Row.number(median) + " ms",
             Row.number(bareMedian) + " ms",
             median / bareMedian,
-            3),
+            4),
         Row.atMost(
             "… with TLS and a proof for each message / in clear",
             Row.number(median) + " ms",

@@ -42,7 +42,8 @@ public final class Database implements AutoCloseable {
     return at(Address.postgres());
   }
 
-  static Database at(Address address) {
+  /** The database at this address. */
+  public static Database at(Address address) {
     return new Database(pool(address));
   }
 
