@@ -314,7 +314,7 @@ public final class Gossip {
     outgoing.round();
 
     group.round(round, reading, settings.staleRounds());
-    List<String> members = peers.members();
+    List<String> members = joining.done() ? List.of() : peers.members();
     joining.round(members, reading.elapsed());
     if (!joining.done()) {
       Want want = recovery.isFed(reading.elapsed()) ? Want.NOTHING : Want.ALL;

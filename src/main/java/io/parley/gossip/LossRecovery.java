@@ -162,14 +162,15 @@ final class LossRecovery {
   void committed(ReplicaState before, long elapsed) {
     forgetMarks(elapsed);
     if (marks.isEmpty() || elapsed - marks.getLast().until() >= MARK_MICROS) {
-      marks.add(new Mark(elapsed, before.version()));
+      marks.add(new Mark(elapsed, before.digest().vector()));
     }
   }
 
   /** What was here {@link #LOST_MICROS} ago, or a little later. */
   VersionVector settled(ReplicaState present, long elapsed) {
     forgetMarks(elapsed);
-    return marks.isEmpty() ? present.version() : marks.getFirst().had();
+    // The vector of a digest shares its buckets with those of peers, so they compare quickly.
+    return marks.isEmpty() ? present.digest().vector() : marks.getFirst().had();
   }
 
   private void forgetMarks(long elapsed) {

@@ -37,6 +37,9 @@ public final class JpaStore implements Store {
   /** The size of a large value. */
   private static final int PROBE_ROW_BYTES = 256 * 1024;
 
+  /** A loaded row takes about 5 KiB, so all of them at once could fill the heap. */
+  private static final int ORIGINS_AT_ONCE = 1000;
+
   private static final List<Integer> CHECKPOINTS =
       CellKinds.ALL.stream()
           .filter(kind -> CheckpointCell.class.isAssignableFrom(kind.type()))
@@ -103,14 +106,7 @@ public final class JpaStore implements Store {
   }
 
   private Contents load(EntityManager em) {
-    List<OriginState> states = new ArrayList<>();
-    for (OriginRow row :
-        em.createQuery("select o from OriginRow o order by o.originNo", OriginRow.class)
-            .setLockMode(LockModeType.PESSIMISTIC_WRITE)
-            .getResultList()) {
-      states.add(row.state());
-      origins.add(row.origin(), row.originNo);
-    }
+    List<OriginState> states = loadOrigins(em);
     bounds.load(em);
     var current = Optional.ofNullable(em.find(SettingRow.class, SettingRow.CURRENT_ORIGIN));
     List<CheckpointCell> checkpoints =
@@ -122,6 +118,30 @@ public final class JpaStore implements Store {
             .map(row -> (CheckpointCell) cell(em, row))
             .toList();
     return new Contents(current.map(row -> Origin.parse(row.content)), states, checkpoints);
+  }
+
+  private List<OriginState> loadOrigins(EntityManager em) {
+    List<OriginState> states = new ArrayList<>();
+    int last = 0;
+    List<OriginRow> rows;
+    do {
+      rows =
+          em.createQuery(
+                  "select o from OriginRow o where o.originNo > :last and o.originNo <= :end order by o.originNo",
+                  OriginRow.class)
+              .setParameter("last", last)
+              .setParameter("end", last + ORIGINS_AT_ONCE)
+              .setLockMode(LockModeType.PESSIMISTIC_WRITE)
+              .getResultList();
+      for (OriginRow row : rows) {
+        states.add(row.state());
+        origins.add(row.origin(), row.originNo);
+      }
+      em.clear();
+      last += ORIGINS_AT_ONCE;
+      // The numbers begin at 1 and have no gaps.
+    } while (rows.size() == ORIGINS_AT_ONCE);
+    return states;
   }
 
   private NamedCell cell(EntityManager em, CellRow row) {

@@ -661,4 +661,12 @@ abstract class StoreContract {
     assertEquals(List.of(), restarted.cells(B, 1, 3, 10, 1_000));
     assertTrue(restarted.earliest(B, 3) <= later.timestamp());
   }
+
+  @Test
+  void moreOriginsThanOneQueryReadsAreAllLoaded() {
+    List<OriginState> states =
+        IntStream.range(0, 1001).mapToObj(i -> state(new Origin("x", i), 1)).toList();
+    store.write(changes(A, states, List.of(), List.of(), List.of()));
+    assertEquals(states, store.load().origins());
+  }
 }
