@@ -81,7 +81,9 @@ class InstallIT {
     // Any JVM that these commands start lives for only a minute or two.
     command
         .environment()
-        .put("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m");
+        .put(
+            "JDK_JAVA_OPTIONS",
+            "-XX:TieredStopAtLevel=1 " + String.join(" ", NodeContainer.SHORT_LIVED));
     Process process = command.start();
     process.getOutputStream().close();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -48,7 +48,7 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
    * Options for short-lived servers. They pick a simple collector, avoid collections during class
    * loading, and skip class verification.
    */
-  private static final List<String> SHORT_LIVED =
+  static final List<String> SHORT_LIVED =
       List.of(
           "-XX:+UseSerialGC",
           "-XX:MetaspaceSize=256m",
