@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -130,8 +130,8 @@ final class OriginTrie<V> {
     children.forEach(child -> child.forEach(action));
   }
 
-  SortedMap<Origin, V> sorted() {
-    SortedMap<Origin, V> sorted = new TreeMap<>();
+  NavigableMap<Origin, V> sorted() {
+    NavigableMap<Origin, V> sorted = new TreeMap<>();
     forEach(sorted::put);
     return sorted;
   }

@@ -19,11 +19,14 @@ import java.util.concurrent.ConcurrentHashMap;
 final class CellBounds {
   /** Two lookups by key for each origin. */
   private static final String FIRST =
-      "select o.node, o.incarnation, o.version,"
-          + " (select e.stamp from parley_entry e where e.id = o.origin_no * %1$d),"
-          + " (select c.stamp from parley_cell c where c.id >= o.origin_no * %1$d"
-          + " and c.id < (o.origin_no + 1) * %1$d order by c.id fetch first 1 row only)"
-          + " from parley_origin o";
+      String.format(
+          Locale.ROOT,
+          "select o.node, o.incarnation, o.version,"
+              + " (select e.stamp from parley_entry e where e.id = o.origin_no * %1$d),"
+              + " (select c.stamp from parley_cell c where c.id >= o.origin_no * %1$d"
+              + " and c.id < (o.origin_no + 1) * %1$d order by c.id fetch first 1 row only)"
+              + " from parley_origin o",
+          OriginKey.of(1, 0));
 
   /** No cell has an earlier timestamp or a later version. */
   private record Bound(long timestamp, long version) {
@@ -38,7 +41,7 @@ final class CellBounds {
   void load(EntityManager em) {
     Statements.query(
             em,
-            String.format(Locale.ROOT, FIRST, OriginKey.of(1, 0)),
+            FIRST,
             row ->
                 Map.entry(
                     new Origin(row.getString(1), row.getLong(2)),

@@ -41,6 +41,10 @@ public record OriginState(
     return new LogHead(log.size(), log.root());
   }
 
+  Digest.Summary summary() {
+    return new Digest.Summary(version, head(), cells.digest());
+  }
+
   OriginState with(long newVersion, long newTimestamp, Frontier newLog) {
     return new OriginState(origin, newVersion, newTimestamp, newLog, cells, usage);
   }

@@ -28,8 +28,7 @@ public record ReplicaState(
   public static final int MAX_LATEST = 100;
 
   private static final Function<OriginState, Long> VERSION = OriginState::version;
-  private static final Function<OriginState, Digest.Summary> SUMMARY =
-      state -> new Digest.Summary(state.version(), state.head(), state.cells().digest());
+  private static final Function<OriginState, Digest.Summary> SUMMARY = OriginState::summary;
   private static final Fold<OriginState, Usage> USAGE =
       Fold.of(Usage.NONE, OriginState::usage, Usage::plus);
   private static final Fold<OriginState, Long> ENTRIES =
