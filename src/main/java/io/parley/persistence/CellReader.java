@@ -1,9 +1,11 @@
 package io.parley.persistence;
 
 import io.parley.crdt.Origin;
+import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Cell;
 import io.parley.replica.Entry;
 import io.parley.replica.NamedCell;
+import io.parley.replica.Stamp;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -107,31 +109,39 @@ final class CellReader {
   }
 
   private List<Sized> entrySizes(long upTo, int max) {
-    return entries("e.version, e.sizeBytes", Object[].class, upTo, max).stream()
-        .map(row -> Sized.of((Long) row[0], row[1]))
-        .toList();
+    return entries(
+        "version, size_bytes", row -> new Sized(row.getLong(1), row.getInt(2)), upTo, max);
   }
 
   private List<Entry> entryRows(long upTo, int max) {
-    return entries("e", EntryRow.class, upTo, max).stream().map(row -> row.entry(origin)).toList();
+    return entries(
+        "version, stamp, id, media_type, salt, payload",
+        row ->
+            new Entry(
+                new Stamp(origin, row.getLong(1), row.getLong(2)),
+                OriginKey.number(row.getLong(3)),
+                row.getString(4),
+                row.getBytes(5),
+                row.getBytes(6)),
+        upTo,
+        max);
   }
 
-  private <R> List<R> entries(String what, Class<R> type, long upTo, int max) {
+  /** Plain SQL, because a node that catches up reads millions of these rows from its peer. */
+  private <R> List<R> entries(String columns, Statements.RowMapper<R> mapper, long upTo, int max) {
     if (first < 0) {
       first = origins.sequenceAfter(em, number, after);
     }
     // Sequences have no gaps, so the query scans only the wanted rows.
-    return em.createQuery(
-            "select "
-                + what
-                + " from EntryRow e where e.id >= :from and e.id < :to and e.version <= :upTo"
-                + " order by e.id",
-            type)
-        .setParameter("from", OriginKey.of(number, first))
-        .setParameter("to", OriginKey.of(number, Math.min(upTo, first + (long) max)))
-        .setParameter("upTo", upTo)
-        .setMaxResults(max)
-        .getResultList();
+    return Statements.query(
+        em,
+        "select "
+            + columns
+            + " from parley_entry where id >= ? and id < ? and version <= ? order by id",
+        mapper,
+        OriginKey.of(number, first),
+        OriginKey.of(number, Math.min(upTo, first + (long) max)),
+        upTo);
   }
 
   private List<Sized> namedSizes(long upTo, int max) {

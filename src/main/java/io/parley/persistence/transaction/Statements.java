@@ -10,8 +10,8 @@ import org.hibernate.Session;
 
 /**
  * Runs standard SQL on the connection of an entity manager, in its transaction. For the few
- * statements of every commit, where translating and binding a JPA query costs more than the
- * database's own work.
+ * statements of every commit and page, where translating and binding a JPA query costs more than
+ * the database's own work.
  *
  * <p>A statement does not see entities that are not flushed yet. Failures are unchecked, like those
  * of JPA.
