@@ -103,7 +103,7 @@ class UpgradeIT extends ClusterTest {
       all.addAll(clients);
     }
 
-    awaitSpoken(5);
+    awaitSpoken(6);
     // Only the new version supports this call.
     assertEquals(200, raiseMaximum(cluster.server(0)).status());
     cluster.awaitEqual();
