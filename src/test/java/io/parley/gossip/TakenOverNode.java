@@ -49,6 +49,12 @@ final class TakenOverNode {
 
   /** Receives a message from a node. */
   void hears(Envelope envelope) {
+    if (envelope.message() instanceof PageMessage
+        && world.node(envelope.from()).gossip().forks().containsKey(ID)) {
+      // This page omits the forked origins, and so perhaps causes. Without signatures no other node
+      // could tell.
+      return;
+    }
     if (recorded.size() < RECORDED) {
       recorded.add(envelope);
     } else {
