@@ -52,6 +52,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -407,15 +408,16 @@ abstract class StoreContract {
     }
     store.write(changes(A, List.of(state(A, 40)), entries, List.of(), registers));
 
-    database.statistics().clear();
-    assertEquals(3, store.cells(A, 0, 40, 40, 250_000).size());
-    assertEquals(3, database.statistics().getEntityLoadCount());
-    database.statistics().clear();
-    assertEquals(3, store.entries(A, 0, 40, 40, 250_000).size());
-    assertEquals(3, database.statistics().getEntityLoadCount());
-    database.statistics().clear();
-    assertEquals(3, store.named(A, 0, 40, 40, 250_000).size());
-    assertEquals(3, database.statistics().getEntityLoadCount());
+    BytesRead read = new BytesRead();
+    try (var factory = LocalTransactions.open(read.watch(DataSource.class, database.pool()))) {
+      JpaStore watched = new JpaStore(factory, new LocalTransactions(factory));
+      assertEquals(3, watched.cells(A, 0, 40, 40, 250_000).size());
+      assertEquals(3, read.take() / 100_000);
+      assertEquals(3, watched.entries(A, 0, 40, 40, 250_000).size());
+      assertEquals(3, read.take() / 100_000);
+      assertEquals(3, watched.named(A, 0, 40, 40, 250_000).size());
+      assertEquals(3, read.take() / 100_000);
+    }
   }
 
   @Test
