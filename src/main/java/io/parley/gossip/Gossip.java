@@ -311,7 +311,7 @@ public final class Gossip {
     now = reading;
     sendPause.expire(reading.elapsed());
     round++;
-    outgoing.round();
+    outgoing.round(reading.elapsed());
 
     group.round(round, reading, settings.staleRounds());
     List<String> members = joining.done() ? List.of() : peers.members();

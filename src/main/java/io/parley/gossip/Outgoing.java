@@ -108,8 +108,8 @@ final class Outgoing {
   }
 
   /** A round begins. */
-  void round() {
-    digests.round(replica.digest());
+  void round(long elapsed) {
+    digests.round(replica.digest(), elapsed);
   }
 
   /** Whether this node and the other one both exchange digests by buckets. */

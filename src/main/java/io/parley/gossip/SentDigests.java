@@ -20,9 +20,18 @@ final class SentDigests {
   /** Enough for the nodes that write at the same time in most clusters. */
   private static final int MAX_RECENT = 64;
 
-  /** The least recently used first. */
-  private final Map<Hash, Digest> kept = new LinkedHashMap<>(16, 0.75f, true);
+  /**
+   * Far longer than a peer takes to answer. Digests from a catch-up share little, so they must not
+   * stay.
+   */
+  private static final long KEEP_MICROS = 30_000_000;
 
+  private record Kept(Digest digest, long used) {}
+
+  /** The least recently used first. */
+  private final Map<Hash, Kept> kept = new LinkedHashMap<>(16, 0.75f, true);
+
+  private long now;
   private Digest atThisRound;
   private Digest atLastRound;
 
@@ -31,7 +40,9 @@ final class SentDigests {
     atLastRound = present;
   }
 
-  void round(Digest present) {
+  void round(Digest present, long elapsed) {
+    kept.values().removeIf(one -> now - one.used() > KEEP_MICROS);
+    now = elapsed;
     atLastRound = atThisRound;
     atThisRound = present;
   }
@@ -41,7 +52,7 @@ final class SentDigests {
    *     that may still be on its way there
    */
   BriefDigest brief(Digest digest, @Nullable Digest known) {
-    kept.put(digest.root(), digest);
+    kept.put(digest.root(), new Kept(digest, now));
     if (kept.size() > MAX_KEPT) {
       kept.remove(kept.keySet().iterator().next());
     }
@@ -51,6 +62,8 @@ final class SentDigests {
   }
 
   Optional<Digest> find(Hash root) {
-    return Optional.ofNullable(kept.get(root));
+    return Optional.ofNullable(
+            kept.computeIfPresent(root, (same, one) -> new Kept(one.digest(), now)))
+        .map(Kept::digest);
   }
 }

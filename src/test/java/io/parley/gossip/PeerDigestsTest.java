@@ -121,4 +121,16 @@ class PeerDigestsTest {
     assertEquals(OWN, digests.expand(later, OWN, 0, requests).orElseThrow().digest());
     assertEquals(List.of(), answer(earlier, asked.remove()));
   }
+
+  @Test
+  void i8ASentDigestIsKeptOnlyWhileItIsUsed() {
+    SentDigests sent = new SentDigests(OWN);
+    sent.brief(OWN, null);
+    sent.brief(THEIRS, null);
+    for (long second = 0; second < 60; second++) {
+      sent.round(OWN, second * 1_000_000);
+      assertEquals(Optional.of(OWN), sent.find(OWN.root()));
+    }
+    assertEquals(Optional.empty(), sent.find(THEIRS.root()));
+  }
 }
