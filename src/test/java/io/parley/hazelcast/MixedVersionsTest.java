@@ -45,7 +45,7 @@ class MixedVersionsTest {
           "to which nothing is sent",
           () -> now.statistics().dropped().equals(Map.of(DropReason.NO_COMMON_VERSION, 1L)));
       before.close();
-      await("who is left speaks the latest", () -> now.versionForAll() == 5);
+      await("who is left speaks the latest", () -> now.versionForAll() == 6);
     }
   }
 }

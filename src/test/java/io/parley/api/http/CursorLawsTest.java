@@ -79,7 +79,7 @@ class CursorLawsTest {
   void aCursorOfTheMostOriginsIsTakenAndOneMoreIsNot() {
     Map<Origin, Long> versions = new TreeMap<>();
     for (int i = 0; i < Limits.MAX_ORIGINS; i++) {
-      versions.put(new Origin("n".repeat(60) + (1000 + i), -1), Long.MAX_VALUE);
+      versions.put(new Origin("n".repeat(59) + (10_000 + i), -1), Long.MAX_VALUE);
     }
     VersionVector max = VersionVector.of(versions);
     assertEquals(max, FeedCursor.decode(FeedCursor.encode(max)));
