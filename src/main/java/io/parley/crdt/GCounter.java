@@ -2,8 +2,7 @@ package io.parley.crdt;
 
 import java.math.BigInteger;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -22,15 +21,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GCounter {
 
-  public static final GCounter EMPTY = new GCounter(new TreeMap<>());
+  public static final GCounter EMPTY = new GCounter(OriginMap.of(Map.of()));
 
   private static final BigInteger MAX = BigInteger.valueOf(Long.MAX_VALUE);
 
-  private final SortedMap<Origin, Long> shares;
+  private static final OriginMap.Fold<Long, BigInteger> SUM =
+      OriginMap.Fold.of(BigInteger.ZERO, BigInteger::valueOf, BigInteger::add);
 
-  /** Takes ownership of {@code shares}, which holds no share below 1. */
-  private GCounter(SortedMap<Origin, Long> shares) {
-    this.shares = Collections.unmodifiableSortedMap(shares);
+  /** No share is below 1. */
+  private final OriginMap<Long> shares;
+
+  private GCounter(OriginMap<Long> shares) {
+    this.shares = shares;
+  }
+
+  /** The number of shares above 0. */
+  public int size() {
+    return shares.size();
   }
 
   public static GCounter empty() {
@@ -55,7 +62,7 @@ public final class GCounter {
             kept.put(origin, share);
           }
         });
-    return new GCounter(kept);
+    return new GCounter(OriginMap.of(kept));
   }
 
   /** The share of {@code origin}, 0 when it has none. */
@@ -82,14 +89,14 @@ public final class GCounter {
           "counter overflow: a total of %d and %d more of %s exceed %d"
               .formatted(total, by, origin, Long.MAX_VALUE));
     }
-    TreeMap<Origin, Long> changed = new TreeMap<>(shares);
-    changed.merge(origin, by, Math::addExact);
-    return new GCounter(changed);
+    return new GCounter(shares.with(origin, get(origin) + by));
   }
 
-  /** Merges this counter with another. */
+  /** Merges this counter with another, at a cost that depends on the other's size. */
   public GCounter merge(GCounter other) {
-    return merged(List.of(this, other));
+    Map<Origin, Long> greater = new HashMap<>();
+    other.shares.forEach((origin, share) -> greater.put(origin, Math.max(share, get(origin))));
+    return new GCounter(shares.withAll(greater));
   }
 
   /** Merges all of these counters. */
@@ -98,21 +105,17 @@ public final class GCounter {
     for (GCounter counter : counters) {
       counter.shares.forEach((origin, share) -> merged.merge(origin, share, Math::max));
     }
-    return new GCounter(merged);
+    return new GCounter(OriginMap.of(merged));
   }
 
   /** The sum of all shares; exact, even if it exceeds a {@code long}. */
   public BigInteger value() {
-    BigInteger sum = BigInteger.ZERO;
-    for (long share : shares.values()) {
-      sum = sum.add(BigInteger.valueOf(share));
-    }
-    return sum;
+    return shares.fold(Bucket.ALL, SUM);
   }
 
   /** The shares above 0, in the origins' order; unmodifiable. */
   public SortedMap<Origin, Long> asMap() {
-    return shares;
+    return shares.sorted(Bucket.ALL);
   }
 
   @Override

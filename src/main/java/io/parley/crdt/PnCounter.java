@@ -3,7 +3,6 @@ package io.parley.crdt;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -107,7 +106,7 @@ public record PnCounter(GCounter increments, GCounter decrements) {
 
   /** Merges this counter with another. */
   public PnCounter merge(PnCounter other) {
-    return merged(List.of(this, other));
+    return new PnCounter(increments.merge(other.increments), decrements.merge(other.decrements));
   }
 
   /** Merges all of these counters. */

@@ -22,6 +22,8 @@ public final class VersionVector {
   private static final OriginMap.Fold<Long, Long> LOWEST =
       OriginMap.Fold.of(Long.MAX_VALUE, version -> version, Math::min);
 
+  private static final int MAX_KEPT_SORTED = 64;
+
   private final OriginMap<Long> versions;
 
   /** Computed on demand. Racing threads compute the same value. */
@@ -133,7 +135,8 @@ public final class VersionVector {
     SortedMap<Origin, Long> known = sorted;
     if (known == null) {
       known = versions.sorted(Bucket.ALL);
-      sorted = known;
+      // Many large vectors can share their buckets, but not these copies.
+      sorted = size() <= MAX_KEPT_SORTED ? known : null;
     }
     return known;
   }

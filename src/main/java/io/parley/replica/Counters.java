@@ -1,8 +1,12 @@
 package io.parley.replica;
 
+import io.parley.crdt.GCounter;
+import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Counters as their readers see them: the named ones, and the two that the log keeps itself.
@@ -33,9 +37,9 @@ public final class Counters {
     List<PnCounter> parts = new ArrayList<>();
     shares.forEach(share -> parts.add(share.counter()));
     if (reserved(name)) {
-      for (OriginState origin : state.origins().values()) {
-        parts.add(PnCounter.of(origin.origin(), new PnCounter.Share(origin.log().size(), 0)));
-      }
+      Map<Origin, Long> entries = new HashMap<>();
+      state.states().forEach((origin, of) -> entries.put(origin, of.log().size()));
+      parts.add(new PnCounter(GCounter.of(entries), GCounter.EMPTY));
     }
     return PnCounter.merged(parts);
   }

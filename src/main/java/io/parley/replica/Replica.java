@@ -19,9 +19,11 @@ public final class Replica {
   private HybridClock clock;
   private final long maxAhead;
   private ReplicaState state;
+  private CounterCache counters;
 
   private Replica(Store store, ReplicaState state, Duration maxAhead, RandomGenerator random) {
     this.store = store;
+    this.counters = new CounterCache(store);
     this.random = random;
     this.state = state;
     this.maxAhead = TimeUnit.MICROSECONDS.convert(maxAhead);
@@ -74,6 +76,7 @@ public final class Replica {
             .filter(o -> o.node().equals(state.current().node()))
             .orElse(state.current());
     state = restored(current, contents);
+    counters = new CounterCache(store);
 
     clock = new HybridClock(latest(state));
   }
@@ -105,7 +108,8 @@ public final class Replica {
 
   /** Begins a batch; only one is open at a time. */
   public WriteBatch begin(long nowMicros, Compatibility compatibility) {
-    return new WriteBatch(state, store, clock, random, nowMicros, maxAhead, compatibility);
+    return new WriteBatch(
+        state, store, counters, clock, random, nowMicros, maxAhead, compatibility);
   }
 
   /**
@@ -126,5 +130,6 @@ public final class Replica {
   /** Makes a batch visible, after the store has committed its changes. */
   public void install(WriteBatch batch) {
     state = Objects.requireNonNull(batch.result());
+    counters.committed(batch.changes().put());
   }
 }

@@ -44,6 +44,7 @@ public final class WriteBatch {
       boolean advanced, @Nullable Cell ahead, Set<Origin> beyond, boolean isCut) {}
 
   private final ReplicaState base;
+  private final CounterCache counters;
   private final HybridClock clock;
   private final RandomGenerator random;
   private final long now;
@@ -56,12 +57,14 @@ public final class WriteBatch {
   WriteBatch(
       ReplicaState base,
       Store store,
+      CounterCache counters,
       HybridClock clock,
       RandomGenerator random,
       long now,
       long maxAhead,
       Compatibility compatibility) {
     this.base = base;
+    this.counters = counters;
     this.random = random;
     this.writeSet = new WriteSet(base, store);
     this.clock = clock;
@@ -179,11 +182,7 @@ public final class WriteBatch {
   private PnCounter count(String name, long up, long down) {
     PnCounter before = counter(name);
     PnCounter after = up > 0 ? before.increment(current, up) : before.decrement(current, down);
-    PnCounter.Share own =
-        writeSet.named(CounterCell.KIND, name, current).stream()
-            .findFirst()
-            .map(CounterCell::share)
-            .orElse(PnCounter.Share.ZERO);
+    PnCounter.Share own = shares(name).share(current);
     stage(
         new CounterCell(
             stamp(), name, new PnCounter.Share(own.increments() + up, own.decrements() + down)));
@@ -299,7 +298,17 @@ public final class WriteBatch {
 
   /** A counter, including staged writes. */
   public PnCounter counter(String name) {
-    return Counters.of(name, writeSet.named(CounterCell.KIND, name), result());
+    return Counters.reserved(name)
+        ? Counters.of(name, List.of(), result()).merge(shares(name))
+        : shares(name);
+  }
+
+  /** A counter without what the log adds to it. */
+  private PnCounter shares(String name) {
+    return writeSet
+        .staged(CounterCell.KIND, name)
+        .map(CounterCell::counter)
+        .reduce(counters.get(name), PnCounter::merge);
   }
 
   /**

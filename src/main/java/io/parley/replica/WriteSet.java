@@ -75,8 +75,13 @@ final class WriteSet {
 
   private <C extends NamedCell> Stream<C> with(List<C> stored, CellKind<C> kind, String name) {
     return Stream.concat(
-        stored.stream().filter(cell -> !removed.containsKey(cell.stamp())),
-        putByPlace.getOrDefault(new Place(kind, name), List.of()).stream().map(kind.type()::cast));
+        stored.stream().filter(cell -> !removed.containsKey(cell.stamp())), staged(kind, name));
+  }
+
+  /** The cells under a name that are new in this batch. */
+  <C extends NamedCell> Stream<C> staged(CellKind<C> kind, String name) {
+    return putByPlace.getOrDefault(new Place(kind, name), List.of()).stream()
+        .map(kind.type()::cast);
   }
 
   CheckpointCells checkpoints() {

@@ -559,4 +559,18 @@ class WriteBatchTest {
                     newOrigins(Limits.MAX_MESSAGE_ORIGINS), Set.of(), origin -> Long.MAX_VALUE));
     assertEquals(Refusal.TOO_MANY_ORIGINS, refused.reason());
   }
+
+  @Test
+  void aCounterThatWasChangedHereFollowsRemoteSharesAndCommitsInDoubt() throws RefusedException {
+    Replicas.write(b, batch -> batch.increment("cached", 1));
+    Replicas.write(a, batch -> batch.increment("cached", 10));
+    apply(b, Replicas.page(a, b).deltas().toArray(Delta[]::new));
+    b.begin(Replicas.NOW).increment("cached", 5000);
+
+    WriteBatch inDoubt = b.begin(Replicas.NOW);
+    assertEquals(111, inDoubt.increment("cached", 100).value().intValue());
+    b.store().write(inDoubt.changes());
+    b.reload();
+    assertEquals(110, b.begin(Replicas.NOW).decrement("cached", 1).value().intValue());
+  }
 }
