@@ -3383,7 +3383,7 @@ components:
           $ref: '#/components/schemas/Exact'
         byNode:
           type: object
-          description: What each node has counted, all its incarnations together
+          description: What each node has counted, all its incarnations together. Absent if more than 2,048 origins have counted
           additionalProperties:
             type: object
             properties:
@@ -3399,7 +3399,6 @@ components:
       - value
       - increments
       - decrements
-      - byNode
     CounterPage:
       type: object
       properties:

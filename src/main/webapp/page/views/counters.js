@@ -37,7 +37,7 @@ export function counters(view) {
       'details',
       {ontoggle: event => toggle(name, event.target.open)},
       el('summary', {}, name),
-      shares.has(name) && [el('ul', {class: 'changes'}, Object.entries(shares.get(name).byNode).map(share)), changes.of(name)],
+      shares.has(name) && [el('ul', {class: 'changes'}, Object.entries(shares.get(name).byNode ?? {}).map(share)), changes.of(name)],
     );
 
   function draw() {

@@ -205,7 +205,7 @@ async function lookAt(base, signal) {
   };
 }
 
-function sum({value, byNode}) {
+function sum({value, byNode = {}}) {
   const parts = Object.entries(byNode).map(([node, {increments}]) => `${increments} by ${node}`);
   return `${value} = ${parts.join(' + ')}`;
 }

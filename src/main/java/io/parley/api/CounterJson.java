@@ -10,6 +10,9 @@ import java.util.TreeMap;
 /** A counter as clients see it: every number exact, as a string. */
 final class CounterJson {
 
+  /** With more shares the list would make each answer hundreds of kilobytes long. */
+  private static final int MAX_LISTED = 2048;
+
   private record Sums(BigInteger increments, BigInteger decrements) {
     Sums plus(Sums other) {
       return new Sums(increments.add(other.increments), decrements.add(other.decrements));
@@ -24,10 +27,13 @@ final class CounterJson {
   }
 
   static JsonObjectBuilder of(String name, PnCounter counter) {
-    return brief(name, counter)
-        .add("increments", counter.increments().value().toString())
-        .add("decrements", counter.decrements().value().toString())
-        .add("byNode", byNode(counter));
+    JsonObjectBuilder json =
+        brief(name, counter)
+            .add("increments", counter.increments().value().toString())
+            .add("decrements", counter.decrements().value().toString());
+    return Math.max(counter.increments().size(), counter.decrements().size()) > MAX_LISTED
+        ? json
+        : json.add("byNode", byNode(counter));
   }
 
   /** A node's incarnations count as one. */

@@ -3,7 +3,7 @@ package io.parley.api;
 import io.parley.api.guard.PageBudget;
 import io.parley.api.http.Names;
 import io.parley.api.http.RequestBody;
-import io.parley.crdt.PnCounter;
+import io.parley.api.text.Json;
 import io.parley.node.Node;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -47,6 +47,7 @@ public class CounterResource {
     return list.answer(
         budget,
         request,
+        node.state().states().size(),
         () -> node.stateReader().counters(node.state(), list.prefix(), list.after(), list.limit()),
         one -> CounterJson.brief(one.name(), one.counter()));
   }
@@ -54,11 +55,19 @@ public class CounterResource {
   /** One counter. */
   @GET
   @Path("{name}")
-  public Response counter(@PathParam("name") String name) {
+  public Response counter(@PathParam("name") String name, @Context HttpServletRequest request) {
     Names.check(name);
-    PnCounter counter =
-        node.counters().read(name).orElseThrow(() -> NamedList.unknown("counter", name));
-    return Responses.json(CounterJson.of(name, counter));
+    return budget.page(
+        request,
+        0,
+        node.state().states().size(),
+        () ->
+            Json.bytes(
+                CounterJson.of(
+                    name,
+                    node.counters()
+                        .read(name)
+                        .orElseThrow(() -> NamedList.unknown("counter", name)))));
   }
 
   /** Adds to a counter. */

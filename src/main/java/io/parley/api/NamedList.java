@@ -43,9 +43,20 @@ record NamedList(char letter, String prefix, int limit, String after) {
       ServletRequest request,
       Supplier<NamedPage<T>> read,
       Function<T, JsonObjectBuilder> json) {
+    return answer(budget, request, 0, read, json);
+  }
+
+  /** The same for items that may have a part from each of these origins. */
+  <T> Response answer(
+      PageBudget budget,
+      ServletRequest request,
+      int origins,
+      Supplier<NamedPage<T>> read,
+      Function<T, JsonObjectBuilder> json) {
     return budget.page(
         request,
         limit * ITEM_BYTES,
+        origins,
         () -> {
           NamedPage<T> page = read.get();
           return Json.bytes(

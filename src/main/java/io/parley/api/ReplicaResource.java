@@ -1,5 +1,6 @@
 package io.parley.api;
 
+import io.parley.api.guard.PageBudget;
 import io.parley.api.http.RequestBody;
 import io.parley.api.text.Json;
 import io.parley.node.Node;
@@ -8,6 +9,7 @@ import io.parley.replica.ReplicaState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -30,13 +32,18 @@ public class ReplicaResource {
   private static final Duration VERIFICATION_WAIT = Duration.ofMinutes(10);
 
   @Inject private Node node;
+  @Inject private PageBudget budget;
 
   @Inject private AsyncResponses responses;
 
   /** Digest and origins. */
   @GET
-  public Response replica() {
+  public Response replica(@Context HttpServletRequest request) {
     ReplicaState state = node.state();
+    return budget.page(request, 0, state.states().size(), () -> json(state));
+  }
+
+  private static byte[] json(ReplicaState state) {
     JsonArrayBuilder origins = Json.array();
     state
         .origins()
@@ -49,7 +56,7 @@ public class ReplicaResource {
                         .add("version", origin.version())
                         .add("logSize", origin.log().size())
                         .add("logRoot", origin.log().root().hex())));
-    return Responses.json(
+    return Json.bytes(
         Json.object()
             .add("node", state.current().node())
             .add("origin", state.current().toString())

@@ -1,7 +1,6 @@
 package io.parley.api;
 
 import io.parley.api.text.Json;
-import io.parley.crdt.PnCounter;
 import io.parley.node.Node;
 import io.parley.node.admin.GossipView;
 import io.parley.persistence.CheckpointTotals;
@@ -57,7 +56,7 @@ public class StatsResource {
   }
 
   private BigInteger value(String counter) {
-    return node.counters().read(counter).map(PnCounter::value).orElse(BigInteger.ZERO);
+    return node.counters().value(counter).orElse(BigInteger.ZERO);
   }
 
   private static JsonObjectBuilder replication(GossipView view, int peers) {

@@ -32,8 +32,8 @@ record WatchedCounters(Node node) implements Watchable {
   @Override
   public Optional<String> json(String name) {
     return node.counters()
-        .read(name)
-        .map(counter -> Json.object().add("counter", name).add("value", counter.value().toString()))
+        .value(name)
+        .map(value -> Json.object().add("counter", name).add("value", value.toString()))
         .map(json -> new String(Json.bytes(json), StandardCharsets.UTF_8));
   }
 }

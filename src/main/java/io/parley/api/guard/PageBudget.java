@@ -33,7 +33,14 @@ public class PageBudget {
 
   private static final String HELD = PageBudget.class.getName() + ".held";
 
+  /** What a call may hold in memory for each origin, such as a counter's row and its JSON. */
+  private static final int ORIGIN_KIB = 1;
+
+  /** This many origins cost too little to count. */
+  private static final int FEW_ORIGINS = 64;
+
   private final Semaphore kibibytes;
+  private final int total;
 
   /** A budget for this JVM's heap. */
   public PageBudget() {
@@ -41,7 +48,8 @@ public class PageBudget {
   }
 
   PageBudget(long heapBytes) {
-    kibibytes = new Semaphore((int) (Math.max(COST * PAGE_BYTES, heapBytes / SHARE) / KIB));
+    total = (int) (Math.max(COST * PAGE_BYTES, heapBytes / SHARE) / KIB);
+    kibibytes = new Semaphore(total);
   }
 
   /** Builds the response for a page. Its budget is released once the call is answered. */
@@ -55,7 +63,17 @@ public class PageBudget {
    * @param bytes the most that its items weigh, up to {@link #PAGE_BYTES}
    */
   public Response page(ServletRequest request, long bytes, Supplier<byte[]> page) {
-    int making = (int) (COST * bytes / KIB);
+    return page(request, bytes, 0, page);
+  }
+
+  /**
+   * Like {@link #page(ServletRequest, long, Supplier)}, for an answer that also takes memory for
+   * each of these origins.
+   */
+  public Response page(ServletRequest request, long bytes, int origins, Supplier<byte[]> page) {
+    // The largest call excludes a second one of its kind, but leaves room for small ones.
+    int forOrigins = origins <= FEW_ORIGINS ? 0 : Math.min(ORIGIN_KIB * origins, total / 2 + 1);
+    int making = (int) Math.min(total, COST * bytes / KIB + forOrigins);
     if (!kibibytes.tryAcquire(making)) {
       throw new ReplicationException(
           "pages: those that are being read fill an eighth of the heap; try again in a moment");

@@ -26,6 +26,9 @@ final class EventStream {
   /** How long a client waits before it reconnects. */
   private static final Duration RECONNECT = Duration.ofSeconds(1);
 
+  /** A longer id would dwarf its event, and no client could send it back. */
+  private static final int MAX_ID_ORIGINS = 2048;
+
   private final SseEventSink sink;
   private final Sse sse;
   private final EventSource source;
@@ -172,7 +175,9 @@ final class EventStream {
         sse.newEventBuilder()
             .mediaType(MediaType.TEXT_PLAIN_TYPE)
             .data(String.class, event.data().get());
-    return event.id() == null ? built.build() : built.id(FeedCursor.encode(event.id())).build();
+    return event.id() == null || event.id().size() > MAX_ID_ORIGINS
+        ? built.build()
+        : built.id(FeedCursor.encode(event.id())).build();
   }
 
   private OutboundSseEvent keepAlive() {

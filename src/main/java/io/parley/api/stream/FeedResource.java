@@ -31,6 +31,8 @@ import jakarta.ws.rs.sse.SseEventSink;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The log for consumers: each entry once, in an order that respects causality. */
 @Path("log")
@@ -53,8 +55,9 @@ public class FeedResource {
       @Context HttpServletRequest request) {
 
     int max = Paging.limit(limit);
-    return budget.page(
+    return page(
         request,
+        after,
         () -> {
           Feed feed = node.log().feed(FeedCursor.decode(after), max);
           return EntryJson.page(
@@ -69,8 +72,9 @@ public class FeedResource {
   @Produces(MediaType.APPLICATION_JSON)
   public Response lag(@QueryParam("after") String after, @Context HttpServletRequest request) {
 
-    return budget.page(
+    return page(
         request,
+        after,
         () -> {
           VersionVector cursor = FeedCursor.decode(after);
           List<Entry> next = node.log().feed(cursor, 1).entries();
@@ -100,6 +104,16 @@ public class FeedResource {
   public Response lagAfterBody(
       InputStream body, @Context HttpHeaders headers, @Context HttpServletRequest request) {
     return lag(cursor(body, headers), request);
+  }
+
+  /** A cursor takes memory for each of its origins, even for those that are unknown here. */
+  private Response page(
+      HttpServletRequest request, @Nullable String cursor, Supplier<byte[]> page) {
+    int origins =
+        Math.max(
+            node.state().states().size(),
+            cursor == null ? 0 : cursor.length() / FeedCursor.MIN_ORIGIN_CHARS);
+    return budget.page(request, PageBudget.PAGE_BYTES, origins, page);
   }
 
   private String cursor(InputStream body, HttpHeaders headers) {
@@ -141,8 +155,9 @@ public class FeedResource {
   @Produces(MediaType.APPLICATION_JSON)
   public Response latest(@QueryParam("limit") String limit, @Context HttpServletRequest request) {
     int max = Paging.limit(limit);
-    return budget.page(
+    return page(
         request,
+        null,
         () -> {
           ReplicaState state = node.state();
           return EntryJson.page(

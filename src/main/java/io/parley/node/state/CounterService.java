@@ -9,6 +9,7 @@ import io.parley.replica.CounterCell;
 import io.parley.replica.Counters;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.WriteBatch;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -34,6 +35,17 @@ public final class CounterService {
     return shares.isEmpty() && !Counters.reserved(name)
         ? Optional.empty()
         : Optional.of(Counters.of(name, shares, state));
+  }
+
+  /** Only the value. For the log's own counters this costs nothing for each origin. */
+  public Optional<BigInteger> value(String name) {
+    if (!Counters.reserved(name)) {
+      return read(name).map(PnCounter::value);
+    }
+    return Optional.of(
+        cells.read(CounterCell.KIND, name).stream()
+            .map(cell -> BigInteger.valueOf(cell.share().increments() - cell.share().decrements()))
+            .reduce(BigInteger.valueOf(writer.state().entries()), BigInteger::add));
   }
 
   /**

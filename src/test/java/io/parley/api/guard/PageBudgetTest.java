@@ -62,4 +62,22 @@ class PageBudgetTest {
     assertTrue(admits(request(), PageBudget.PAGE_BYTES));
     assertFalse(admits(request(), PageBudget.PAGE_BYTES), "room is given back once");
   }
+
+  @Test
+  void anAnswerOverVeryManyOriginsIsMadeAloneButBesideSmallOnes() {
+    assertThrows(
+        StoreException.class,
+        () ->
+            budget.page(
+                request(),
+                0,
+                65_536,
+                () -> {
+                  assertThrows(
+                      ReplicationException.class,
+                      () -> budget.page(request(), 0, 65_536, () -> new byte[0]));
+                  assertTrue(admits(request(), 1024));
+                  throw new StoreException("read", null);
+                }));
+  }
 }
