@@ -212,7 +212,7 @@ class ApiMisuseIT extends ApiTest {
 
   /** By default, Java's HTTP client offers HTTP/2 on each new connection. */
   @Test
-  void aClientThatOffersHttp2IsServed() throws Exception {
+  void aClientThatOffersHttp2IsServedByHttp11() throws Exception {
     HttpClient offering = HttpClient.newHttpClient();
     for (int i = 0; i < 3; i++) {
       String name = "/registers/offered-" + RUN + i;

@@ -105,6 +105,7 @@ class InstallIT {
         HTTPS_CERTIFICATE='%4$s/n1.pem'
         HTTPS_KEY='%4$s/n1.key'
         ADMIN_PORT='%5$d'
+        HTTP2='true'
         HEAP='512m'
         PARLEY_NODE_ID='installed'
         PARLEY_CLUSTER_SECRET_FILE='%4$s/secret'
@@ -202,15 +203,9 @@ class InstallIT {
         status -> status == 200);
     assertEquals(Set.of(), open);
     assertEquals(401, status(url));
-    assertEquals(
-        HttpClient.Version.HTTP_2,
-        client
-            .send(
-                HttpRequest.newBuilder(URI.create(url + "/parley/api/v1/replica"))
-                    .header(Admin.HEADER, admin)
-                    .build(),
-                HttpResponse.BodyHandlers.discarding())
-            .version());
+
     assertEquals(401, status("http://127.0.0.1:" + http));
+    new Http2Calls(client, url, admin).check();
+    new Http2Calls(client, "http://127.0.0.1:" + http, admin).check();
   }
 }

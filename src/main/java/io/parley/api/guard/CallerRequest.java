@@ -59,7 +59,13 @@ final class CallerRequest extends HttpServletRequestWrapper {
   public ServletInputStream getInputStream() throws IOException {
     if (input == null) {
       long length = Framing.isEndless(this) ? Math.max(0, getContentLengthLong()) : Long.MAX_VALUE;
-      input = new Input(super.getInputStream(), caller, length, body);
+      input =
+          new Input(
+              super.getInputStream(),
+              caller,
+              length,
+              Framing.isHttp2(this) ? getContentLengthLong() : -1,
+              body);
     }
     return input;
   }
@@ -68,10 +74,18 @@ final class CallerRequest extends HttpServletRequestWrapper {
     private final ServletInputStream in;
     private final Caller caller;
     private final BodyObserver body;
+
+    /**
+     * The length to check, because the server does not (RFC 9113, section 8.1.1); negative: none.
+     */
+    private final long announced;
+
+    private long arrived;
     private long left;
     private boolean ended;
 
-    Input(ServletInputStream in, Caller caller, long length, BodyObserver body) {
+    Input(ServletInputStream in, Caller caller, long length, long announced, BodyObserver body) {
+      this.announced = announced;
       this.body = body;
       this.in = in;
       this.caller = caller;
@@ -98,9 +112,15 @@ final class CallerRequest extends HttpServletRequestWrapper {
       int n = left == 0 ? -1 : in.read(target, from, (int) Math.min(length, left));
       if (n > 0) {
         left -= n;
+        arrived += n;
         body.arrived(n);
       } else if (n < 0 && !ended) {
         ended = true;
+        if (announced >= 0 && arrived != announced) {
+          throw RequestException.invalid(
+              "body: got %d bytes, want the %d of its Content-Length"
+                  .formatted(arrived, announced));
+        }
         body.whole();
       }
       return checked(n);

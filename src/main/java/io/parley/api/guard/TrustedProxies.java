@@ -1,5 +1,6 @@
 package io.parley.api.guard;
 
+import io.parley.api.http.Framing;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
 import io.parley.node.config.AccessSettings;
@@ -30,7 +31,7 @@ record TrustedProxies(Set<InetAddress> addresses) {
 
   /** Why a connection is refused; empty if it is encrypted, local, or from a trusted proxy. */
   Optional<Problem> problem(HttpServletRequest request) {
-    if (request.isSecure()
+    if (isEncrypted(request)
         || address(request.getLocalAddr()).filter(InetAddress::isLoopbackAddress).isPresent()
         || contains(request.getRemoteAddr())) {
       return Optional.empty();
@@ -75,5 +76,12 @@ record TrustedProxies(Set<InetAddress> addresses) {
     } catch (UnknownHostException e) {
       return Optional.empty();
     }
+  }
+
+  /** In HTTP/2 the client states the scheme itself. */
+  private static boolean isEncrypted(HttpServletRequest request) {
+    return request.isSecure()
+        && (!Framing.isHttp2(request)
+            || request.getAttribute("jakarta.servlet.request.cipher_suite") != null);
   }
 }

@@ -50,8 +50,9 @@ public final class Framing {
     return READS.contains(request.getMethod());
   }
 
-  private static boolean isHttp2(HttpServletRequest request) {
-    return request.getProtocol().startsWith("HTTP/2");
+  /** Whether the request came by HTTP/2, where servers take its scheme and length on trust. */
+  public static boolean isHttp2(HttpServletRequest request) {
+    return "HTTP/2.0".equals(request.getProtocol());
   }
 
   /**

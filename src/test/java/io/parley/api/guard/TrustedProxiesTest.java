@@ -54,6 +54,8 @@ class TrustedProxiesTest {
             new Class<?>[] {HttpServletRequest.class},
             (self, method, arguments) ->
                 switch (method.getName()) {
+                  case "getProtocol" -> headers.containsKey(":scheme") ? "HTTP/2.0" : "HTTP/1.1";
+                  case "getAttribute" -> null;
                   case "isSecure" -> secure;
                   case "getScheme" -> secure ? "https" : "http";
                   case "getLocalAddr" -> local;
@@ -129,5 +131,13 @@ class TrustedProxiesTest {
   @Test
   void withoutTheHeaderACallComesFromTheProxy() {
     assertEquals("10.0.0.1", proxies.origin(call(false, HERE, "10.0.0.1", Map.of())));
+  }
+
+  @Test
+  void theSchemeThatAnHttp2ClientStatesIsNotTls() {
+    assertTrue(
+        proxies
+            .problem(call(true, HERE, STRANGER, Map.of(":scheme", List.of("https"))))
+            .isPresent());
   }
 }
