@@ -108,7 +108,7 @@ public class MergeBenchmark {
   /** Ours. */
   @Benchmark
   @BenchmarkMode(Mode.SingleShotTime)
-  @Warmup(iterations = 60)
+  @Warmup(iterations = 1000)
   @Measurement(iterations = 60)
   @OperationsPerInvocation(MERGES)
   public long merge(Receiver receiver) throws MalformedMessageException {

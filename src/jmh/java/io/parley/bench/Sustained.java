@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -167,7 +168,9 @@ final class Sustained implements Measurement {
           new ArrayList<>(
               List.of(
                   Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                  "-Xmx512m",
+                  // The map keeps all events in the heap. A member without heap must end, not hang.
+                  kind.equals("map") ? "-Xmx2g" : "-Xmx512m",
+                  "-XX:+ExitOnOutOfMemoryError",
                   "-cp",
                   System.getProperty("java.class.path"),
                   SustainedMember.class.getName(),
@@ -188,9 +191,20 @@ final class Sustained implements Measurement {
     }
 
     String answer() throws IOException {
+      // Ending the process ends the read.
+      CompletableFuture<Void> answered = new CompletableFuture<>();
+      var unused =
+          answered
+              .orTimeout(3, TimeUnit.MINUTES)
+              .exceptionally(
+                  late -> {
+                    process.destroyForcibly();
+                    return null;
+                  });
       String answer = answers.readLine();
+      answered.complete(null);
       if (answer == null) {
-        throw new IOException("member: it has ended, see its log.txt");
+        throw new IOException("member: it has ended or was silent for 3 minutes, see its log.txt");
       }
       return answer;
     }
