@@ -1251,7 +1251,7 @@
       <id>mutation</id>
       <properties>
         <mutation.threads>2</mutation.threads>
-        <mutation.packages>io.parley.crdt.*,io.parley.merkle.*,io.parley.replica.*</mutation.packages>
+        <mutation.packages>io.parley.crdt.*,io.parley.merkle.*,io.parley.replica.*,io.parley.gossip.*,io.parley.checkpoint.*</mutation.packages>
       </properties>
       <build>
         <plugins>
@@ -1262,6 +1262,8 @@
             <configuration>
               <targetClasses>${mutation.packages}</targetClasses>
               <targetTests>${mutation.packages}</targetTests>
+              <!-- The simulators would take minutes for each mutant. -->
+              <excludedTestClasses>*Simulat*</excludedTestClasses>
               <threads>${mutation.threads}</threads>
               <timestampedReports>false</timestampedReports>
               <jvmArgs>
