@@ -3383,7 +3383,7 @@ components:
           $ref: '#/components/schemas/Exact'
         byNode:
           type: object
-          description: What each node has counted, all its incarnations together. Absent if more than 2,048 origins have counted
+          description: What each node has counted, all its incarnations together. May be absent if more than 2,048 origins have counted
           additionalProperties:
             type: object
             properties:

@@ -1,6 +1,5 @@
 package io.parley.replica;
 
-
 /**
  * Bounds that every node shares, so that no node has to refuse what another accepted. A character
  * is a code point of Unicode.

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.it.ApiClient.Answer;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
+import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -126,5 +127,22 @@ class ApiLogIT extends ApiTest {
             .json();
     assertEquals(0, own.getJsonArray("items").getJsonObject(0).getInt("sequence"));
     assertEquals(2, rest.getJsonArray("items").getJsonObject(0).getInt("sequence"));
+  }
+
+  @Test
+  void aCursorInABodyGivesItsHeapBudgetBack() {
+    for (int i = 0; i < 20; i++) {
+      api.chunked(
+              "POST",
+              "/log/feed",
+              new ByteArrayInputStream(bytes("no cursor")),
+              "Content-Type",
+              "text/plain")
+          .is(400);
+    }
+    String next = api.get("/log/feed?limit=1").is(200).json().getString("next");
+    assertEquals(
+        api.get("/log/feed?limit=1&after=" + next).text(),
+        api.post("/log/feed?limit=1", "text/plain", next).is(200).text());
   }
 }

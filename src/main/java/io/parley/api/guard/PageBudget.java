@@ -10,8 +10,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Limits the heap that all pages of entries use until their clients have read them. When the budget
- * is spent, callers are told to retry, which is safe for a read. Thread-safe.
+ * Limits the heap that all pages and other large answers use until their clients have read them.
+ * When the budget is spent, callers are told to retry, which is safe for a read. Thread-safe.
  */
 @ApplicationScoped
 public class PageBudget {

@@ -14,9 +14,9 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Sends the {@link PendingResponse}s of calls that have returned. This includes calls that resumed
- * after their body arrived, so the filter runs after {@link RequestGuard}. {@code web.xml}
- * configures both.
+ * Sends the {@link PendingResponse}s of calls that have returned, and releases their {@link
+ * PageBudget}. This includes calls that resumed after their body arrived, so the filter runs after
+ * {@link RequestGuard}. {@code web.xml} configures both.
  */
 public class PendingResponses extends HttpFilter {
   private static final long serialVersionUID = 1;
@@ -24,6 +24,7 @@ public class PendingResponses extends HttpFilter {
   @Inject private transient Scheduler scheduler;
 
   @Inject private transient Sessions sessions;
+  @Inject private transient PageBudget pages;
 
   @Override
   protected void doFilter(
@@ -35,7 +36,11 @@ public class PendingResponses extends HttpFilter {
       ServletProblems.send(answer, problem.get(), request.getRequestURI());
       return;
     }
-    chain.doFilter(request, answer);
+    try {
+      chain.doFilter(request, answer);
+    } finally {
+      pages.answered(request);
+    }
     PendingResponse.send(request, answer, scheduler);
   }
 }

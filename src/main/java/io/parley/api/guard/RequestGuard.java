@@ -51,8 +51,6 @@ public class RequestGuard extends HttpFilter {
 
   @Inject private transient AccessControl access;
 
-  @Inject private transient PageBudget pages;
-
   @Inject private transient BodyBuffers bodies;
 
   @Override
@@ -138,7 +136,6 @@ public class RequestGuard extends HttpFilter {
         }
       }
     } finally {
-      pages.answered(request);
       audit.ifPresent(told -> audit(told, request, response));
     }
   }
