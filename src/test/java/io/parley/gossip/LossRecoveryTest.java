@@ -15,7 +15,6 @@ import io.parley.replica.Usage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class LossRecoveryTest {
@@ -28,7 +27,7 @@ class LossRecoveryTest {
   private static ReplicaState state(long version) {
     OriginState state =
         new OriginState(ORIGIN, version, version, Frontier.empty(), SetHash.empty(), Usage.NONE);
-    return new ReplicaState(ORIGIN, new TreeMap<>(Map.of(ORIGIN, state)));
+    return new ReplicaState(ORIGIN, version == 0 ? Map.of() : Map.of(ORIGIN, state));
   }
 
   private boolean asks(long elapsed) {
