@@ -39,6 +39,9 @@ class ConvergenceTest {
   }
 
   private static void converge(List<Node> nodes) {
+    long written =
+        nodes.stream().map(n -> n.core().state()).mapToLong(s -> s.version(s.current())).sum();
+    assertTrue(written >= 3 * ENTRIES);
     TransportFixture.await(
         "equal digests with all entries",
         () -> {
@@ -48,7 +51,7 @@ class ConvergenceTest {
               && nodes.get(0).core().digest().origins().values().stream()
                       .mapToLong(s -> s.log().size())
                       .sum()
-                  == 3 * ENTRIES;
+                  == written;
         });
   }
 
@@ -71,13 +74,16 @@ class ConvergenceTest {
       for (int i = 0; i < ENTRIES; i++) {
         nodes.forEach(n -> n.core().append(1));
       }
+      // Pushes that wait together are joined, so no fixed number of writes is sure to fill an
+      // inbox.
       TransportFixture.await(
           "full inboxes",
-          () ->
-              nodes.stream()
-                  .allMatch(
-                      n ->
-                          n.transport().statistics().dropped().containsKey(DropReason.INBOX_FULL)));
+          () -> {
+            nodes.forEach(n -> n.core().append(1));
+            return nodes.stream()
+                .allMatch(
+                    n -> n.transport().statistics().dropped().containsKey(DropReason.INBOX_FULL));
+          });
       converge(nodes);
       assertTrue(nodes.stream().allMatch(n -> n.transport().statistics().inbox() <= FEW));
     }
