@@ -17,6 +17,7 @@ import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.WriteFailure;
 import io.parley.node.writer.Writer;
 import io.parley.node.writer.WriterObserver;
+import io.parley.persistence.JpaStore;
 import io.parley.replica.Changes;
 import io.parley.replica.Limits;
 import io.parley.replica.Replica;
@@ -54,6 +55,7 @@ final class ClusterNode implements AutoCloseable {
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
   private final String instanceName;
   private final Database database;
+  private final JpaStore store;
   private final HazelcastTransport transport;
   private final Writer writer;
 
@@ -85,8 +87,8 @@ final class ClusterNode implements AutoCloseable {
       boolean proved) {
     instanceName = "parley-" + node + "-" + port;
     database = Database.ours(folder);
-    Replica replica =
-        Replica.open(node, database.store(), 1, Duration.ofSeconds(60), new SplittableRandom(1));
+    store = database.store();
+    Replica replica = Replica.open(node, store, 1, Duration.ofSeconds(60), new SplittableRandom(1));
 
     transport =
         new HazelcastTransport(
@@ -170,6 +172,11 @@ final class ClusterNode implements AutoCloseable {
 
   Writer writer() {
     return writer;
+  }
+
+  /** Does now what the store would do within a second. */
+  void flush() {
+    store.relieve();
   }
 
   Database database() {

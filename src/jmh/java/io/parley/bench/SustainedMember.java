@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /**
  * One of three members, in its own process. It answers each command line with one line. The
  * commands are {@code join}, {@code load millis} (events written), {@code count} (events here from
- * all members) and {@code check} (stored count and state digest).
+ * all members), {@code flush} and {@code check} (stored count and state digest).
  */
 public final class SustainedMember {
   /** The system under load: Parley or the baseline. */
@@ -34,6 +34,9 @@ public final class SustainedMember {
     long load(Duration duration) throws InterruptedException, ExecutionException, SQLException;
 
     long count();
+
+    /** Finishes delayed work, so that it does not slow the next system down. */
+    default void flush() {}
 
     String check() throws SQLException;
   }
@@ -72,6 +75,10 @@ public final class SustainedMember {
       }
       case "load" -> Long.toString(kind.load(Duration.ofMillis(Long.parseLong(command[1]))));
       case "count" -> Long.toString(kind.count());
+      case "flush" -> {
+        kind.flush();
+        yield "flushed";
+      }
       case "check" -> kind.check();
       default -> throw new IllegalArgumentException("command: got " + command[0]);
     };
@@ -101,6 +108,11 @@ public final class SustainedMember {
     @Override
     public long count() {
       return node.writer().state().entries();
+    }
+
+    @Override
+    public void flush() {
+      node.flush();
     }
 
     @Override

@@ -22,7 +22,10 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 final class Visibility implements Measurement {
   private static final int NODES = 3;
-  private static final int WARM_UP = 500;
+
+  /** The optimising compiler takes a method after 5,000 to 15,000 calls. */
+  private static final int WARM_UP = 20_000;
+
   private static final int WRITES = 2000;
   private static final int PAYLOAD_BYTES = 200;
   private static final String TOPIC = "bare";
@@ -116,14 +119,15 @@ final class Visibility implements Measurement {
       List<Member> others = members.stream().filter(m -> m != writer).toList();
       Member clearWriter = clear.get(Math.floorMod(i, NODES));
       List<Member> clearOthers = clear.stream().filter(m -> m != clearWriter).toList();
+      long pause = i < 0 ? 0 : PAUSE.toMillis();
       double publishMillis = publish(writer, others);
-      Thread.sleep(PAUSE.toMillis());
+      Thread.sleep(pause);
       double writeMillis = write(writer, others);
-      Thread.sleep(PAUSE.toMillis());
+      Thread.sleep(pause);
       double clearMillis = write(clearWriter, clearOthers);
-      Thread.sleep(PAUSE.toMillis());
+      Thread.sleep(pause);
       double commitMillis = rows.commit(1);
-      Thread.sleep(PAUSE.toMillis());
+      Thread.sleep(pause);
       if (i >= 0) {
         ours[i] = writeMillis;
         bare[i] = publishMillis;

@@ -35,16 +35,6 @@ final class WildFlyCommand {
           // Keep no idle server threads, which would retain an application; see 70-threads.cli.
           "-Dorg.jboss.as.server-service.core.threads=0");
 
-  /** As in standalone.conf, which says why. */
-  private static final List<String> COMPILATION =
-      List.of(
-          "-XX:FreqInlineSize=50",
-          "-XX:InlineSmallCode=500",
-          "-XX:MaxInlineLevel=5",
-          "-XX:LoopOptsCount=5",
-          "-XX:CompileCommand=quiet",
-          "-XX:CompileCommand=CompileThresholdScaling,com/sun/crypto/provider/*.*,0.05");
-
   private WildFlyCommand() {}
 
   static List<String> of(NodeSpec node, WildFly wildFly) throws IOException {
@@ -53,7 +43,7 @@ final class WildFlyCommand {
     command.add("-Xmx512m");
     // Exit and let the parent restart the node. A node that has lost threads only looks healthy.
     command.add("-XX:+ExitOnOutOfMemoryError");
-    command.addAll(COMPILATION);
+    command.addAll(JvmOptions.COMPILATION);
     command.addAll(OPENED);
     command.add("-Djava.awt.headless=true");
     command.add("-Djava.net.preferIPv4Stack=true");

@@ -1,0 +1,18 @@
+package io.parley.run;
+
+import java.util.List;
+
+/** Options of a node's JVM that do not depend on its server. */
+public final class JvmOptions {
+  /** As in standalone.conf, which says why. */
+  public static final List<String> COMPILATION =
+      List.of(
+          "-XX:FreqInlineSize=50",
+          "-XX:InlineSmallCode=500",
+          "-XX:MaxInlineLevel=5",
+          "-XX:LoopOptsCount=5",
+          "-XX:CompileCommand=quiet",
+          "-XX:CompileCommand=CompileThresholdScaling,com/sun/crypto/provider/*.*,0.05");
+
+  private JvmOptions() {}
+}
