@@ -36,7 +36,7 @@ public final class RegisterService {
   /**
    * Writes a value; fails with {@link PreconditionFailedException} if this node's replica does not
    * meet the precondition, with {@link MergeConflictException} for the register that Parley keeps
-   * itself, and with {@link LimitReachedException} if a new register would exceed a limit.
+   * itself, and with {@link LimitReachedException} if a new or longer value would exceed a limit.
    */
   public CompletionStage<RegisterCell> put(
       String name, String mediaType, byte[] value, Precondition precondition) {

@@ -8,7 +8,7 @@ import io.parley.replica.WriteBatch;
 import java.util.Optional;
 
 /**
- * How much callers may store at this node. Replacing and deleting what exists always works.
+ * How much callers may store at this node. A change that adds no name and no bytes always works.
  *
  * @param names limits counters (once for each node that counts) and registers that hold a value
  * @param bytes limits the total stored size
@@ -43,8 +43,11 @@ public record StorageLimits(Limit names, Limit bytes, Limit keys) {
    * @param present the current cell, which may be a deletion
    */
   void requireForRegister(WriteBatch batch, Optional<RegisterCell> present, long valueBytes) {
-    if (present.isEmpty() || present.get().deleted()) {
+    byte[] old = present.map(RegisterCell::value).orElse(null);
+    if (old == null) {
       requireForName(batch, valueBytes + ROW_BYTES);
+    } else if (valueBytes > old.length) {
+      bytes.require(batch.usage().bytes(), valueBytes - old.length);
     }
   }
 

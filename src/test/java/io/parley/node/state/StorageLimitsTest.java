@@ -132,6 +132,19 @@ class StorageLimitsTest {
   }
 
   @Test
+  void aRegisterCannotGrowBeyondTheLimitOfBytesButCanShrink() {
+    RegisterService roomy = registers("n1", limits("parley.max-bytes", 1 << 30));
+    for (int i = 0; i < 6; i++) {
+      done(roomy.put("r" + i, "text/plain", bytes(200_000), NONE));
+    }
+    RegisterService full = registers("n1", limits("parley.max-bytes", 1 << 20));
+    refused(full.put("r0", "text/plain", bytes(200_001), NONE), "parley.max-bytes");
+    done(full.put("r0", "text/plain", bytes(200_000), NONE));
+    done(full.put("r0", "text/plain", bytes(1), NONE));
+    done(full.put("r1", "text/plain", bytes(200_001), NONE));
+  }
+
+  @Test
   void theLogEndsAtTheLimitOfBytes() {
     CheckpointNodes.Member node = nodes.node("n1");
     EventLog log = new EventLog(node.writer, node.store, limits("parley.max-bytes", 1 << 20));
