@@ -220,6 +220,8 @@ class AccessIT extends ApiTest {
 
   @Test
   void theAuditHasWhatAdministratorsChangedAndWhoWasRefused() {
+    // This stores the refusals of earlier tests, so they are not counted together with these.
+    api.get("/audit?limit=1").is(200);
     made("eve", Role.READER);
     api.call("DELETE", "/users/eve", null).is(204);
     as(Admin.basic("eve", PASSWORD), "GET", "/stats");

@@ -1,8 +1,10 @@
 package io.parley.it;
 
+import static io.parley.it.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.hazelcast.core.HazelcastException;
 import com.hazelcast.query.Predicates;
@@ -15,6 +17,7 @@ import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.StringReader;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +76,21 @@ class TracesIT extends ApiTest {
 
   private static String read(Path file) throws IOException {
     return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
+  }
+
+  /** Otherwise a stranger could rotate the audit out of the log. */
+  @Test
+  void readingThePageLeavesNoLineInTheLog() throws IOException {
+    try (Socket page =
+        api.begin("GET /parley/page/proof.js HTTP/1.1\nHost: localhost\nConnection: close\n\n")) {
+      page.setSoTimeout((int) Eventually.DEADLINE.toMillis());
+      assertTrue(
+          new String(page.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+              .startsWith("HTTP/1.1 200"));
+    }
+    api.call("DELETE", "/users/after-the-page", null);
+    eventually("the later call is logged", server::log, log -> log.contains("after-the-page"));
+    assertFalse(server.log().contains("page/proof.js"));
   }
 
   /** With its own writer threads, H2 may leave a damaged file after a kill. */

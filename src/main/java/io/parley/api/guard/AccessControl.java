@@ -166,16 +166,12 @@ public class AccessControl {
   }
 
   private String claimed(HttpServletRequest request) {
-    return node.access()
-        .authenticator()
-        .claimed(Collections.list(request.getHeaders(HttpHeaders.AUTHORIZATION)))
-        .map(user -> AuditTrail.UNPROVED + user.name())
-        .orElse("");
+    return node.access().claimed(Collections.list(request.getHeaders(HttpHeaders.AUTHORIZATION)));
   }
 
   /** A callback that audits the status of an admin-only call; empty for other calls. */
   Optional<IntConsumer> audited(HttpServletRequest request) {
-    if (needed(request) != Role.ADMIN) {
+    if (needed(request) != Role.ADMIN || PageFiles.isOne(request)) {
       return Optional.empty();
     }
     String caller = callerOf(request).name();

@@ -164,4 +164,12 @@ public final class Access {
                     + AccessSettings.USERS_FILE.name()
                     + ", want them changed there"));
   }
+
+  /** The user whom refused credentials name, as the audit shows it; empty if there is none. */
+  public String claimed(List<String> authorization) {
+    return authenticator()
+        .claimed(authorization)
+        .map(user -> AuditTrail.UNPROVED + user.name())
+        .orElse("");
+  }
 }

@@ -29,6 +29,9 @@ public final class AuditTrail {
   /** The limit on buffered events in one second. Further refusals are counted together. */
   static final int MAX_AT_ONCE = 256;
 
+  /** How many of them one user gets with their paths, so that nobody crowds out the others. */
+  static final int MAX_PATHS = 16;
+
   /** Read-only methods. They are not stored, so polling the audit trail never evicts a change. */
   private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
 
@@ -112,6 +115,10 @@ public final class AuditTrail {
       boolean stranger = caller.isEmpty() || caller.startsWith(UNPROVED);
       Key key =
           new Key(event.caller(), event.sender(), known, stranger ? "" : event.path(), status);
+      if (!stranger && !refused.containsKey(key) && refusalsOf(event.caller()) >= MAX_PATHS) {
+        key = new Key(event.caller(), event.sender(), OTHERS, OTHERS, status);
+        event = new StoredEvent(0, event.micros(), caller, sender, OTHERS, OTHERS, status, 1);
+      }
       if (!refused.containsKey(key) && refused.size() >= MAX_AT_ONCE) {
         key = new Key(OTHERS, OTHERS, OTHERS, OTHERS, status);
         event = new StoredEvent(0, event.micros(), OTHERS, OTHERS, OTHERS, OTHERS, status, 1);
@@ -119,6 +126,10 @@ public final class AuditTrail {
       refused.merge(
           key, new Refused(event, 1), (was, is) -> new Refused(was.first(), was.times() + 1));
     }
+  }
+
+  private long refusalsOf(String caller) {
+    return refused.keySet().stream().filter(key -> key.caller().equals(caller)).count();
   }
 
   /**

@@ -82,6 +82,17 @@ class AuditTrailTest {
   }
 
   @Test
+  void aUserWhoTriesManyPathsHidesNobodyElse() {
+    for (int i = 0; i < 1000; i++) {
+      audit.refused("eve", "10.0.0.1", "GET", "/" + i, 403);
+    }
+    audit.refused("?admin", "10.0.0.2", "GET", "/users", 401);
+    assertEquals("?admin", all().get(0).caller());
+    assertEquals(AuditTrail.MAX_PATHS + 2, all().size());
+    assertEquals(1001, all().stream().mapToLong(StoredEvent::times).sum());
+  }
+
+  @Test
   void soManyAreKeptAndNoMore() {
     for (int i = 0; i < AuditTrail.KEPT + 300; i++) {
       audit.done("ann", "a", "POST", "/" + i, 200);
