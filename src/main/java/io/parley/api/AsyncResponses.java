@@ -42,10 +42,10 @@ public class AsyncResponses {
       new PendingResponse<>(stage, answer, Paths.of(uri), wait, true).keep(request);
       return;
     }
+    // Only a request thread builds the answer: it can be large.
     new PendingResponse<>(
-            stage.thenCompose(
-                done -> replication.of(level.get()).thenApply(held -> held.in(answer.apply(done)))),
-            Function.identity(),
+            stage.thenCompose(done -> replication.of(level.get())),
+            held -> held.in(answer.apply(stage.toCompletableFuture().join())),
             Paths.of(uri),
             wait,
             false)

@@ -1,5 +1,6 @@
 package io.parley.api;
 
+import io.parley.api.guard.BatchBudget;
 import io.parley.api.http.Lines;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Paths;
@@ -18,6 +19,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -43,6 +45,7 @@ public class BatchResource {
   @Inject private Node node;
 
   @Inject private AsyncResponses responses;
+  @Inject private BatchBudget budget;
 
   /**
    * Writes each line; with {@code atomic=true}, all lines or none. A batch with an idempotency key
@@ -53,7 +56,8 @@ public class BatchResource {
       @QueryParam("atomic") String atomic,
       InputStream body,
       @Context HttpHeaders headers,
-      @Context UriInfo uri) {
+      @Context UriInfo uri,
+      @Context HttpServletRequest request) {
     boolean all = flag(atomic);
     String mediaType = MediaTypes.ofBody(headers.getHeaderString(HttpHeaders.CONTENT_TYPE));
     if (!MediaTypes.essence(mediaType).equals(MediaTypes.LINES)) {
@@ -65,6 +69,7 @@ public class BatchResource {
     byte[] bytes =
         RequestBody.read(
             body, headers, node.settings().get(Settings.MAX_LINES_BYTES), "parley.max-lines-bytes");
+    budget.reserve(request, bytes, node.settings().get(Settings.MAX_LINES));
     responses.when(
         write(node, bytes, key, all, Paths.of(uri)), uri, answer -> Responses.json(answer.get()));
   }

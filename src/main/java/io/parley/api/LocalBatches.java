@@ -2,6 +2,7 @@ package io.parley.api;
 
 import io.parley.access.Login;
 import io.parley.access.Permissions;
+import io.parley.api.guard.BatchBudget;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.Problems;
@@ -49,6 +50,7 @@ public class LocalBatches {
   @Inject private Node node;
 
   @Inject private Sessions sessions;
+  @Inject private BatchBudget budget;
 
   /** Writes a batch, and waits for its commit. The caller's transaction has no part in it. */
   public Map<String, String> write(Map<?, ?> call) {
@@ -57,7 +59,7 @@ public class LocalBatches {
       return Map.of();
     }
     byte[] body = text.getBytes(StandardCharsets.UTF_8);
-    Optional<Runnable> leave = admit(call.get("origin"), authorization, body.length);
+    Optional<Runnable> leave = admit(call.get("origin"), authorization, body);
     if (leave.isEmpty()) {
       return Map.of();
     }
@@ -72,27 +74,38 @@ public class LocalBatches {
     }
   }
 
-  /** What gives the call's place in its user's quota back; empty if it is not admitted. */
-  private Optional<Runnable> admit(@Nullable Object origin, String authorization, int bytes) {
+  /** The action that releases the call's quota and memory; empty if it is not admitted. */
+  private Optional<Runnable> admit(@Nullable Object origin, String authorization, byte[] body) {
     try {
       if (!node.state().current().toString().equals(origin)
-          || bytes > node.settings().get(Settings.MAX_LINES_BYTES)) {
+          || body.length > node.settings().get(Settings.MAX_LINES_BYTES)) {
         return Optional.empty();
       }
       Access access = node.access();
-      if (!(access.authenticator().login(List.of(authorization), FROM)
-          instanceof Login.Accepted login)) {
-        return refused("", 401);
+      Login outcome = access.authenticator().login(List.of(authorization), FROM);
+      if (outcome instanceof Login.Busy) {
+        return Optional.empty();
+      }
+      if (!(outcome instanceof Login.Accepted login)) {
+        return refused(
+            access.claimed(List.of(authorization)), outcome instanceof Login.TooMany ? 429 : 401);
       }
       String user = login.caller().name();
       if (!login.caller().may(Permissions.needed("POST", List.of("batch")))) {
         return refused(user, 403);
       }
-      return access.quotas().entered(user, System.nanoTime()).isPresent()
-          ? refused(user, 429)
-          : Optional.of(() -> access.quotas().left(user, System.nanoTime()));
+      Runnable release = budget.reserve(user, body, node.settings().get(Settings.MAX_LINES));
+      if (access.quotas().entered(user, System.nanoTime()).isPresent()) {
+        release.run();
+        return refused(user, 429);
+      }
+      return Optional.of(
+          () -> {
+            release.run();
+            access.quotas().left(user, System.nanoTime());
+          });
     } catch (ReplicationException e) {
-      // The node has not started, or is stopping.
+      // The node has no room, has not started, or is stopping.
       return Optional.empty();
     }
   }

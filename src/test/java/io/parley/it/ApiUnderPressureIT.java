@@ -1,14 +1,20 @@
 package io.parley.it;
 
+import static io.parley.it.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.access.Role;
+import jakarta.ws.rs.HEAD;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -92,9 +98,48 @@ class ApiUnderPressureIT extends ApiTest {
     assertFalse(server.log().contains("java.lang.OutOfMemoryError"), "the server's log");
   }
 
-  /** Relies on the previous test's entries, which overflow any connection's buffers. */
+  /** Each line is refused with a long answer, and each batch waits for a node that is not there. */
   @Test
   @Order(2)
+  void batchesThatWaitForOtherNodesAreBoundedAndLeaveRoomForOtherUsers() {
+    byte[] batch = bytes("{\"op\":\"increment\",\"name\":\"events\"}\n".repeat(7000));
+    Set<Integer> statuses = ConcurrentHashMap.newKeySet();
+    String other = Tokens.good(Role.WRITER);
+    eventually(
+        "a batch is refused",
+        () -> {
+          someAtOnce(
+              Collections.nCopies(12, batch),
+              body -> {
+                int status =
+                    api.call(
+                            "POST",
+                            "/batch",
+                            body,
+                            "Content-Type",
+                            LINES,
+                            "Parley-Nodes",
+                            "2",
+                            "Prefer",
+                            "wait=2")
+                        .status();
+                if (statuses.add(status) && status == 503) {
+                  statuses.add(
+                      api.call("POST", "/batch", body, "Content-Type", LINES, Admin.HEADER, other)
+                          .status());
+                }
+              });
+          return statuses;
+        },
+        seen -> !seen.equals(Set.of(202)));
+    assertEquals(Set.of(200, 202, 503), statuses);
+    eventually(
+        "the room is back", () -> api.call("POST", "/batch", batch, "Content-Type", LINES).is(200));
+  }
+
+  /** Relies on the first test's entries, which overflow any connection's buffers. */
+  @Test
+  @Order(3)
   void aStreamThatNobodyReadsKeepsNoApplicationFromEnding() throws Exception {
     String request =
         """

@@ -3,7 +3,7 @@ package io.parley.api.guard;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
 import jakarta.servlet.ServletRequest;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
 
 /** Runs an action once a call has been answered, whatever the outcome. Thread-safe. */
 public final class AnsweredListener implements AsyncListener {
@@ -11,7 +11,7 @@ public final class AnsweredListener implements AsyncListener {
 
   private final Runnable answered;
   private volatile boolean later;
-  private final AtomicBoolean done = new AtomicBoolean();
+  private final CompletableFuture<Boolean> done = new CompletableFuture<>();
 
   AnsweredListener(Runnable answered) {
     this.answered = answered;
@@ -35,13 +35,18 @@ public final class AnsweredListener implements AsyncListener {
     later = true;
   }
 
+  /** Runs this too once the call is answered, or now if it is. The action must not throw. */
+  void also(Runnable action) {
+    var unused = done.thenRun(action);
+  }
+
   boolean isLater() {
     return later;
   }
 
   /** Marks the call as answered. Idempotent. */
   public void answered() {
-    if (done.compareAndSet(false, true)) {
+    if (done.complete(true)) {
       answered.run();
     }
   }

@@ -2,7 +2,6 @@ package io.parley.api.guard;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -15,7 +14,7 @@ final class BlockingBody implements BodyObserver {
   private static final int MAX_WAITING = 50;
 
   private final LargeCalls calls;
-  private final Semaphore pieces;
+  private final FairShares.Lease pieces;
   private final Runnable ended;
   private final CompletableFuture<Boolean> begins = new CompletableFuture<>();
   private final LargeCalls.Turn turn;
@@ -28,10 +27,10 @@ final class BlockingBody implements BodyObserver {
    * @param pieces the memory limit for all bodies, in {@link BufferedBody#PIECE}s
    * @param ended runs at least once when the thread stops waiting for the body or its turn
    */
-  BlockingBody(LargeCalls calls, String caller, Semaphore pieces, Runnable ended) {
+  BlockingBody(LargeCalls calls, String caller, FairShares pieces, Runnable ended) {
     this.ended = ended;
     this.calls = calls;
-    this.pieces = pieces;
+    this.pieces = pieces.lease(caller);
     this.turn = calls.turn(caller, () -> begins.complete(true), () -> begins.complete(false));
   }
 
@@ -41,7 +40,7 @@ final class BlockingBody implements BodyObserver {
     int more = (int) ((length - 1) / BufferedBody.PIECE) - held;
     // After a refusal, the server reads the rest of the body and discards it.
     if (more > 0 && !refused) {
-      if (!pieces.tryAcquire(more)) {
+      if (!pieces.tryGrow(more)) {
         refused = true;
         throw BodyBuffers.full();
       }
@@ -74,11 +73,17 @@ final class BlockingBody implements BodyObserver {
     }
   }
 
-  /** Releases the body's memory and its turn. */
+  /** Ends the body's turn when the request thread returns. */
   void end() {
     ended.run();
-    pieces.release(held);
-    held = 0;
     turn.end();
+  }
+
+  /**
+   * Releases the memory when the call is answered. Until then its result may hold the bytes. For
+   * any thread.
+   */
+  void release() {
+    pieces.release();
   }
 }

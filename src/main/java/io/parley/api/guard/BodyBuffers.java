@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 
 /**
@@ -34,12 +33,15 @@ public class BodyBuffers {
   /** The path of state uploads. A bounded number of threads streams them. */
   private static final Pattern STATE = Pattern.compile(".*/checkpoints/[^/]+/nodes/[^/]+");
 
-  private static final String PLACE = BodyBuffers.class.getName() + ".place";
+  private static final String THREAD = BodyBuffers.class.getName() + ".thread";
 
   private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
   /** An eighth of the heap. The parsed bodies take the same amount again. */
   private static final int SHARE = 8;
+
+  /** How many of Payara's 200 threads may wait for bodies. */
+  private static final int SENDER_THREADS = 180;
 
   /**
    * Under load, Payara sometimes answers a redispatched call with an empty 200. So on Payara the
@@ -54,14 +56,14 @@ public class BodyBuffers {
 
   @Inject private StreamEnds ends;
 
-  private final Semaphore pieces =
-      new Semaphore((int) (Runtime.getRuntime().maxMemory() / SHARE / BufferedBody.PIECE));
+  private final FairShares pieces =
+      new FairShares(Runtime.getRuntime().maxMemory() / SHARE / BufferedBody.PIECE);
 
   private final Set<BufferedBody> waiting = ConcurrentHashMap.newKeySet();
 
   private final LargeCalls large = new LargeCalls(System::nanoTime);
 
-  private final SenderShares senders = new SenderShares();
+  private final FairShares senders = new FairShares(SENDER_THREADS);
 
   private Future<?> looks;
 
@@ -116,9 +118,9 @@ public class BodyBuffers {
       return Optional.empty();
     }
     String caller = AccessControl.callerOf(request).name();
-    Optional<SenderShares.Place> place = senders.enter(caller);
-    if (place.isPresent()) {
-      request.setAttribute(PLACE, place.get());
+    FairShares.Lease thread = senders.lease(caller);
+    if (thread.tryGrow(1)) {
+      request.setAttribute(THREAD, thread);
       return Optional.empty();
     }
     String detail =
@@ -134,7 +136,9 @@ public class BodyBuffers {
    */
   Optional<BlockingBody> blocking(HttpServletRequest request) {
     Runnable whole =
-        request.getAttribute(PLACE) instanceof SenderShares.Place place ? place::leave : () -> {};
+        request.getAttribute(THREAD) instanceof FairShares.Lease thread
+            ? thread::release
+            : () -> {};
     return isState(request)
         ? Optional.empty()
         : Optional.of(
@@ -144,7 +148,7 @@ public class BodyBuffers {
   /** The error for a body that does not fit in the buffers. */
   static ReplicationException full() {
     return new ReplicationException(
-        "body: those that are on their way fill an eighth of the heap; try again in a moment");
+        "body: unanswered requests fill this user's share of the heap; try again in a moment");
   }
 
   private int max() {

@@ -16,7 +16,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +43,7 @@ final class BufferedBody implements ReadListener {
 
   private final ServletInputStream in;
   private final int max;
-  private final Semaphore pieces;
+  private final FairShares.Lease pieces;
   private final Set<BufferedBody> waiting;
   private final LongSupplier nanos;
   private final LargeCalls.Turn turn;
@@ -68,14 +67,14 @@ final class BufferedBody implements ReadListener {
   BufferedBody(
       ServletInputStream in,
       int max,
-      Semaphore pieces,
+      FairShares pieces,
       Set<BufferedBody> waiting,
       LargeCalls large,
       String caller,
       LongSupplier nanos) {
     this.in = in;
     this.max = max;
-    this.pieces = pieces;
+    this.pieces = pieces.lease(caller);
     this.waiting = waiting;
     this.nanos = nanos;
     this.turn = large.turn(caller, this::goOn, this::refuseLate);
@@ -140,7 +139,7 @@ final class BufferedBody implements ReadListener {
       System.arraycopy(piece, 0, arrived.get(held - 1), PIECE - free, before);
     }
     if (before < n) {
-      if (held > 0 && !pieces.tryAcquire()) {
+      if (held > 0 && !pieces.tryGrow(1)) {
         return false;
       }
       held++;
@@ -245,7 +244,7 @@ final class BufferedBody implements ReadListener {
   }
 
   private void letGo() {
-    pieces.release(Math.max(0, held - 1));
+    pieces.release();
     held = 0;
     arrived.clear();
   }

@@ -132,6 +132,7 @@ public class RequestGuard extends HttpFilter {
         try {
           chain.doFilter(new CallerRequest(admitted, caller, answered, observer), watched);
         } finally {
+          body.ifPresent(one -> answered.also(one::release));
           body.ifPresent(BlockingBody::end);
         }
       }

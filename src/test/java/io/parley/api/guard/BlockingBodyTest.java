@@ -6,14 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.parley.node.error.ReplicationException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class BlockingBodyTest {
   private static final int PIECES = 100;
 
-  private final Semaphore pieces = new Semaphore(PIECES);
+  private final FairShares pieces = new FairShares(PIECES);
   private final LargeCalls calls = new LargeCalls(System::nanoTime);
   private final AtomicInteger ended = new AtomicInteger();
 
@@ -24,7 +23,7 @@ class BlockingBodyTest {
         ReplicationException.class,
         () -> {
           for (int i = 0; i <= PIECES; i++) {
-            BlockingBody body = new BlockingBody(calls, "ann", pieces, ended::incrementAndGet);
+            BlockingBody body = new BlockingBody(calls, "user" + i, pieces, ended::incrementAndGet);
             bodies.add(body);
             for (int j = 0; j < 20; j++) {
               body.arrived(BufferedBody.PIECE / 10);
@@ -39,8 +38,10 @@ class BlockingBodyTest {
     small.arrived(BufferedBody.PIECE);
     small.whole();
     bodies.forEach(BlockingBody::end);
-    bodies.forEach(BlockingBody::end);
-    assertEquals(PIECES, pieces.availablePermits());
+    assertEquals(0, pieces.free(), "a call may wait for its answer");
+    bodies.forEach(BlockingBody::release);
+    bodies.forEach(BlockingBody::release);
+    assertEquals(PIECES, pieces.free());
   }
 
   @Test

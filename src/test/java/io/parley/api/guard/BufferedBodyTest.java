@@ -22,14 +22,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
 /** Uses a fake server that delivers a body in pieces and records the call's outcome. */
 class BufferedBodyTest {
   private static final int MAX = 100_000;
 
-  private final Semaphore pieces = new Semaphore(8);
+  private final FairShares pieces = new FairShares(8);
   private final Set<BufferedBody> waiting = ConcurrentHashMap.newKeySet();
   private final List<String> told = new ArrayList<>();
   private AsyncListener answered;
@@ -133,18 +132,18 @@ class BufferedBodyTest {
     assertEquals(Set.of(), waiting);
     assertArrayEquals(sent, body.content().readAllBytes());
 
-    assertEquals(5, pieces.availablePermits(), "the first piece is free");
+    assertEquals(5, pieces.free(), "the first piece is free");
     answered.onComplete(new AsyncEvent(call));
-    assertEquals(8, pieces.availablePermits());
+    assertEquals(8, pieces.free());
   }
 
   @Test
   void whatHasNoRoomIsReadToItsEndAndRefusedAndHoldsNothing() throws Exception {
     body.await(call);
-    pieces.acquire(4);
+    assertTrue(pieces.lease("bob").tryGrow(4));
     comes(new byte[90_000], Duration.ZERO);
     assertEquals(List.of(), told, "an answer before the end would wait for the rest");
-    assertEquals(4, pieces.availablePermits());
+    assertEquals(4, pieces.free());
     body.onAllDataRead();
     assertEquals(List.of("dispatch"), told);
     assertThrows(ReplicationException.class, () -> body.content().read());
@@ -161,7 +160,7 @@ class BufferedBodyTest {
         assertThrows(IOException.class, () -> comes(new byte[MAX], Duration.ofMillis(1)));
     body.onError(cut);
     assertEquals(CUT_OFF, told);
-    assertEquals(8, pieces.availablePermits());
+    assertEquals(8, pieces.free());
   }
 
   @Test
@@ -204,7 +203,7 @@ class BufferedBodyTest {
               return null;
             });
     BufferedBody one =
-        new BufferedBody(in, 1 << 20, new Semaphore(64), waiting, large, "ann", () -> nanos);
+        new BufferedBody(in, 1 << 20, new FairShares(64), waiting, large, "ann", () -> nanos);
     one.await(its);
     for (int i = 0; i < 20; i++) {
       in.next = new byte[16 * 1024];
