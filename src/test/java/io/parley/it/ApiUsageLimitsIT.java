@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -197,6 +199,34 @@ class ApiUsageLimitsIT extends ApiTest {
     } finally {
       // Leave the setting. The timeout tests run before this class.
       close(open);
+    }
+  }
+
+  @Test
+  void aUserWhoExceedsTheRateIsToldWhenToComeBack() {
+    Deployments deployments = server.deployments();
+    Map<String, String> settings = Map.of("parley.user.rate", "1", "parley.user.burst", "20");
+    deployments.undeploy("parley.war");
+    settings.forEach(deployments::setProperty);
+    try {
+      server.deploy();
+      String hasty = Tokens.good(Role.READER);
+      for (int i = 0; i < 20; i++) {
+        api.get("/stats", Admin.HEADER, hasty).is(200);
+      }
+      Answer refused =
+          eventually(
+              "the burst is used up",
+              () -> api.get("/stats", Admin.HEADER, hasty),
+              answer -> answer.status() != 200);
+      assertNull(fault(refused, 429, "too-many-requests"));
+      assertTrue(refused.text().contains("parley.user.rate"), refused::text);
+      assertTrue(Set.of("1", "2").contains(refused.header("Retry-After")));
+      api.get("/stats", Admin.HEADER, Tokens.good(Role.WRITER)).is(200);
+      eventually("it may call again", () -> api.get("/stats", Admin.HEADER, hasty).is(200));
+    } finally {
+      deployments.undeploy("parley.war");
+      settings.keySet().forEach(deployments::clearProperty);
     }
   }
 

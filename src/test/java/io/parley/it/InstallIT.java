@@ -2,6 +2,8 @@ package io.parley.it;
 
 import static io.parley.it.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -17,6 +19,9 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLInvalidAuthorizationSpecException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,6 +38,8 @@ class InstallIT {
   private static final List<Integer> PORTS = List.of(8181, 3700, 3820, 3920, 8686);
 
   private static final String PASSWORD = "of the administrator " + UUID.randomUUID();
+
+  private static final Set<String> DATABASE_PASSWORDS = new HashSet<>();
 
   @TempDir private Path folder;
 
@@ -190,6 +197,9 @@ class InstallIT {
                     Deployments.WAR.resolveSibling("server").toAbsolutePath(),
                     folder));
     assertTrue(said.contains("HTTPS at https://127.0.0.1:" + https), said);
+    String database = sh(". %s/parley.env; echo \"$PARLEY_DB_PASSWORD\"".formatted(folder));
+    assertTrue(database.length() >= 22 && DATABASE_PASSWORDS.add(database), "a random password");
+    assertFalse(said.contains(database), "the password is printed");
     start(product, home);
     String url = "https://127.0.0.1:" + https;
     String admin = Admin.basic(Admin.NAME, PASSWORD);
@@ -207,5 +217,13 @@ class InstallIT {
     assertEquals(401, status("http://127.0.0.1:" + http));
     new Http2Calls(client, url, admin).check();
     new Http2Calls(client, "http://127.0.0.1:" + http, admin).check();
+    stop();
+    String file = "jdbc:h2:file:%s/parley/data/parley;IFEXISTS=TRUE".formatted(folder);
+    eventually(
+        "the password opens the database",
+        () -> DriverManager.getConnection(file, "sa", database).close());
+    assertThrows(
+        SQLInvalidAuthorizationSpecException.class,
+        () -> DriverManager.getConnection(file, "sa", ""));
   }
 }
