@@ -58,6 +58,7 @@ class HazelcastTransportTest {
       assertEquals(List.of(push("n0", 200)), nodes.get(1).drain(10, 1 << 20));
       assertEquals(
           Set.of(push("n0", 200), fork("n0")), Set.copyOf(nodes.get(2).drain(10, 1 << 20)));
+      await("counted", () -> nodes.get(0).statistics().messagesSent() >= 2);
       TransportStatistics own = nodes.get(0).statistics();
       assertEquals(0, own.messagesReceived(), "a node does not hear itself");
       assertEquals(2, own.messagesSent());

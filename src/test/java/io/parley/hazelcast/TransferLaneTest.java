@@ -77,6 +77,15 @@ class TransferLaneTest {
     }
   }
 
+  /** Returns once each knows the other. A message to an unknown member would be dropped. */
+  private static void join(HazelcastTransport a, HazelcastTransport b) {
+    a.start();
+    a.listen();
+    b.start();
+    b.listen();
+    await("one cluster", () -> a.missed().isEmpty() && b.missed().isEmpty());
+  }
+
   private static StateHead hold(MemoryChunkStore store, byte[] state) {
     List<Hash> names = new ArrayList<>();
     long begun = store.begin();
@@ -96,10 +105,7 @@ class TransferLaneTest {
     try (TransportFixture cluster = new TransportFixture("transfer", 2);
         Driven a = new Driven(cluster, "a", 0);
         Driven b = new Driven(cluster, "b", 1)) {
-      a.transport.start();
-      a.transport.listen();
-      b.transport.start();
-      b.transport.listen();
+      join(a.transport, b.transport);
       byte[] state = new byte[6 * MIB + 1];
       new Random(3).nextBytes(state);
       StateHead head = hold(a.store, state);
@@ -117,6 +123,11 @@ class TransferLaneTest {
       assertEquals(head.chunks(), b.statistics().chunksReceived());
       assertEquals(List.of(push("a", 100)), b.transport.drain(10, MIB), "and nothing else");
       assertEquals(Map.of(), a.transport.transferStatistics().dropped());
+      await(
+          "counted",
+          () ->
+              a.transport.statistics().messagesSent() >= 1
+                  && a.transport.transferStatistics().bytesSent() > state.length);
       assertEquals(1, a.transport.statistics().messagesSent(), "gossip is counted by itself");
       long bytes = a.transport.transferStatistics().bytesSent();
       assertTrue(bytes > state.length && bytes < state.length * 1.01, () -> bytes + " B");
@@ -132,10 +143,7 @@ class TransferLaneTest {
     try (TransportFixture cluster = new TransportFixture("flood", 2)) {
       HazelcastTransport a = cluster.transport(cluster.settings("a", 0), new Seen());
       HazelcastTransport b = cluster.transport(cluster.settings("b", 1), new Seen());
-      a.start();
-      a.listen();
-      b.start();
-      b.listen();
+      join(a, b);
       byte[] chunk = new byte[Chunk.SIZE];
       TransferMessage bulk =
           new ChunkAnswer(1, List.of(chunk, chunk, chunk, chunk, chunk, chunk, chunk), List.of());
@@ -178,10 +186,7 @@ class TransferLaneTest {
     try (TransportFixture cluster = new TransportFixture("mute", 2)) {
       HazelcastTransport a = cluster.transport(cluster.settings("a", 0), new Seen());
       HazelcastTransport b = cluster.transport(cluster.settings("b", 1), new Seen());
-      a.start();
-      a.listen();
-      b.start();
-      b.listen();
+      join(a, b);
       byte[] chunk = new byte[Chunk.SIZE];
       TransferMessage bulk = new ChunkAnswer(1, List.of(chunk, chunk, chunk, chunk), List.of());
       int max = (int) (SendWindow.MAX_BYTES / (4 * Chunk.SIZE)) + 5;
@@ -200,10 +205,7 @@ class TransferLaneTest {
     try (TransportFixture cluster = new TransportFixture("forged", 2)) {
       HazelcastTransport a = cluster.transport(cluster.settings("a", 0), new Seen());
       HazelcastTransport b = cluster.transport(cluster.settings("b", 1), new Seen());
-      a.start();
-      a.listen();
-      b.start();
-      b.listen();
+      join(a, b);
       WireCodec codec = new WireCodec(TransportFixture.MAX_MESSAGE);
       ListRequest request = new ListRequest(1, Hash.sha256(new byte[0]), true);
 

@@ -9,25 +9,23 @@ import io.parley.gossip.ProtocolVersions;
 import io.parley.gossip.PushMessage;
 import io.parley.identity.MemberIdentity;
 import io.parley.it.Eventually;
+import io.parley.it.Ports;
 import io.parley.replica.Delta;
 import io.parley.replica.Entry;
 import io.parley.replica.Stamp;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** Creates a cluster's transports on loopback and helps tests wait for them. */
 final class TransportFixture implements AutoCloseable {
@@ -70,21 +68,8 @@ final class TransportFixture implements AutoCloseable {
     ports.forEach(port -> addresses.add("127.0.0.1:" + port));
   }
 
-  /** Picks ports below the ephemeral range, so that no outgoing connection takes them. */
   static List<Integer> freePorts(int count) {
-    Set<Integer> free = new HashSet<>();
-    for (int attempt = 0; attempt < 100 && free.size() < count; attempt++) {
-      int port = ThreadLocalRandom.current().nextInt(20_000, 30_000);
-      try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-        free.add(socket.getLocalPort());
-      } catch (IOException e) {
-        // The port is taken. Try the next.
-      }
-    }
-    if (free.size() < count) {
-      throw new AssertionError("ports: got " + free.size() + " free of 100, want " + count);
-    }
-    return List.copyOf(free);
+    return Stream.generate(Ports::reserved).limit(count).toList();
   }
 
   int port(int index) {

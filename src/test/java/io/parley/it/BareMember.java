@@ -11,9 +11,6 @@ import io.parley.hazelcast.HazelcastTransport;
 import io.parley.hazelcast.MembershipObserver;
 import io.parley.identity.MemberIdentity;
 import io.parley.identity.SecretFile;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.InstantSource;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,10 +24,14 @@ final class BareMember implements AutoCloseable {
   private final HazelcastTransport transport;
 
   /** Joins the cluster. Returns when this member and every server know each other. */
-  BareMember(Cluster cluster, String node) throws IOException {
+  BareMember(Cluster cluster, String node) {
+    this(cluster, node, ProtocolVersions.ALL);
+  }
+
+  BareMember(Cluster cluster, String node, ProtocolVersions versions) {
     this.cluster = cluster;
     this.node = node;
-    this.port = freePort();
+    this.port = Ports.reserved();
     QueueBounds bounds = new QueueBounds(1000, 16 << 20);
     transport =
         new HazelcastTransport(
@@ -42,7 +43,7 @@ final class BareMember implements AutoCloseable {
                 "",
                 cluster.servers().stream().map(Server::memberAddress).toList(),
                 2 << 20,
-                ProtocolVersions.ALL,
+                versions,
                 bounds,
                 bounds),
             identity(node),
@@ -72,12 +73,6 @@ final class BareMember implements AutoCloseable {
 
   static MemberIdentity identity(String node) {
     return MemberIdentity.ofSecrets(node, new SecretFile(Server.secret()), InstantSource.system());
-  }
-
-  static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   HazelcastTransport transport() {

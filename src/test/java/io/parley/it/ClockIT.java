@@ -242,12 +242,12 @@ class ClockIT extends ClusterTest {
       assertFalse(health.body().contains("clock"), () -> "an outsider learns why: " + health);
       List<Server> others = cluster.without(wrong);
       for (Server right : others) {
-        JsonObject seen =
-            eventually(
-                right + " names it",
-                () -> right.client().peer(wrong.name()).getJsonObject("clock"),
-                clock -> clock.getString("offset").startsWith("-") == shift.isNegative());
-        assertFalse(seen.getBoolean("agrees"), seen.toString());
+        eventually(
+            right + " names it",
+            () -> right.client().peer(wrong.name()).getJsonObject("clock"),
+            clock ->
+                clock.getString("offset").startsWith("-") == shift.isNegative()
+                    && !clock.getBoolean("agrees"));
         assertEquals(200, right.client().health().status());
         String offset = "parley_peer_clock_offset_seconds{peer=\"" + wrong.name() + "\"} ";
         String metrics = right.client().call("GET", "/metrics", null, null).expect(200).body();

@@ -133,7 +133,7 @@ class IntruderIT extends ClusterTest {
 
   @Test
   void itRunsNothingEndsNobodyAndFillsNothing() throws Exception {
-    int port = BareMember.freePort();
+    int port = Ports.reserved();
     byte[] opener = PortOpener.bytes(port);
     Remote built = (Remote) new ObjectInputStream(new ByteArrayInputStream(opener)).readObject();
     connect(port);

@@ -232,11 +232,25 @@ class PageIT extends ClusterTest {
   void aSplitIsMadeAndHealsBeforeOnesEyes() {
     logIn(cluster.server(0), Admin.password());
     see("split", "A split, and how it heals");
-    // A freshly started node may answer the page last, and the demo needs n3.
-    awaitTile("n3", "with all others");
+    // A freshly started node may answer the page last, and the demo needs all.
+    cluster.servers().forEach(server -> awaitTile(server.name(), "with all others"));
+    // Captions change every few seconds, so a slow test could miss one.
+    browser.executeScript(
+        """
+        const main = document.querySelector('main');
+        window.shown = new Set();
+        new MutationObserver(() => shown.add(main.innerText))
+          .observe(main, {subtree: true, childList: true, characterData: true});
+        """);
     browser.findElement(By.cssSelector(".actions button")).click();
-    see("n3 is cut off: nothing goes to it");
-    see("Their states part.");
+    for (String caption : List.of("n3 is cut off: nothing goes to it", "Their states part.")) {
+      eventually(
+          caption,
+          () ->
+              browser.executeScript(
+                  "return [...shown].some(text => text.includes(arguments[0]))", caption),
+          Boolean.TRUE::equals);
+    }
     eventually(
         "n3 writes for itself",
         () -> List.of(cluster.client(0).digest(), cluster.client(2).digest()),
@@ -261,8 +275,12 @@ class PageIT extends ClusterTest {
         "it is complete",
         () -> browser.findElement(By.cssSelector(row)).getText(),
         shown -> shown.contains("complete"));
+    new CheckpointClient(cluster.server(0)).read(id, "n2");
     browser.findElement(By.cssSelector(row + " summary")).click();
-    see("of it new");
+    eventually(
+        "the state of n2 is here",
+        () -> browser.findElement(By.cssSelector(row + " li[data-key=n2]")).getText(),
+        shown -> shown.contains("of it new"));
     browser.findElement(By.cssSelector(row + " li[data-key=n2] button")).click();
     see("Proved in this browser");
     Map.of("", "proved", "state", "hash of the chunk", "proof", "combined root: got")

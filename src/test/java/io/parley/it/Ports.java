@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Assigns free ports to the nodes that this JVM tests. A node keeps its ports. */
-final class Ports {
+public final class Ports {
   /** Below the ephemeral range, so that no outgoing connection takes these ports. */
   private static final int FIRST = 20_000;
 
@@ -33,10 +33,16 @@ final class Ports {
     return PORTS.computeIfAbsent(purpose + " of " + node, Ports::free);
   }
 
+  /** A free port that no other test gets. */
+  public static synchronized int reserved() {
+    return free("a test").number();
+  }
+
   /** Reserves the port against other test JVMs, because the node may not be listening yet. */
   private static boolean reserve(int number) {
     try {
-      Path folder = Path.of(System.getProperty("it.nodes")).resolveSibling("ports");
+      Path folder =
+          Path.of(System.getProperty("it.nodes", "target/it/nodes")).resolveSibling("ports");
       FileChannel file =
           FileChannel.open(
               Files.createDirectories(folder).resolve(Integer.toString(number)),

@@ -111,7 +111,7 @@ class SecretIT extends ClusterTest {
   /** The protocol, objects that open a port when they are read, and a packet of 1.9 GB. */
   @Test
   void whoDoesNotSpeakTlsGetsNothing() throws Exception {
-    int opened = BareMember.freePort();
+    int opened = Ports.reserved();
     byte[] opener = PortOpener.bytes(opened);
     for (int i = 0; i < 3; i++) {
       Server server = cluster.server(i);

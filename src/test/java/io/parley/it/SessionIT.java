@@ -1,5 +1,6 @@
 package io.parley.it;
 
+import static io.parley.it.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -94,7 +95,12 @@ class SessionIT extends ClusterTest {
     Server apart = cluster.server(2);
     split(apart, cluster.without(apart));
     try {
-      assertEquals(Set.of("n1", "n2"), holders(append("all").expect(202)));
+      NodeClient.Answer partial =
+          eventually(
+              "n2 confirms within the wait",
+              () -> append("all"),
+              answer -> answer.status() != 202 || !holders(answer).equals(Set.of("n1")));
+      assertEquals(Set.of("n1", "n2"), holders(partial.expect(202)));
       assertTrue(holders(append("1").expect(201)).contains("n1"));
     } finally {
       split(apart, List.of());

@@ -4,6 +4,7 @@ import static io.parley.it.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.gossip.ProtocolVersions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -112,5 +113,22 @@ class UpgradeIT extends ClusterTest {
       all.forEach(client -> client.check(log));
       assertEquals(0, server.client().verify().getJsonArray("mismatches").size());
     }
+  }
+
+  @Test
+  void aMemberWithoutACommonVersionIsNamedAndStopsNobody() {
+    String named = "ancient speaks version 2 to 3, this node " + ProtocolVersions.ALL;
+    try (BareMember member = new BareMember(cluster, "ancient", new ProtocolVersions(2, 3))) {
+      for (Server server : cluster.servers()) {
+        eventually(
+            "the status of " + server,
+            () -> server.client().call("GET", "/status", null, null).body(),
+            status -> status.contains(named));
+        eventually("the log of " + server, () -> assertTrue(server.log().contains(named)));
+        server.client().append("{}");
+      }
+      assertEquals(0, member.transport().statistics().messagesReceived());
+    }
+    cluster.awaitEqual();
   }
 }
