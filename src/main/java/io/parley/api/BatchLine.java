@@ -10,7 +10,7 @@ import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.api.text.StrictText;
 import io.parley.node.Node;
-import io.parley.node.config.Settings;
+import io.parley.node.config.LimitSettings;
 import io.parley.node.error.ParleyException;
 import io.parley.node.state.Part;
 import io.parley.node.state.Precondition;
@@ -164,7 +164,7 @@ record BatchLine<T>(Part<T> part, Response.Status status, Function<T, JsonObject
           case "text" -> text(fields, mediaType.orElse("text/plain;charset=utf-8"));
           default -> new Value(MediaTypes.BYTES, base64(fields));
         };
-    int max = node.settings().get(Settings.MAX_VALUE);
+    int max = node.settings().get(LimitSettings.MAX_VALUE);
     if (value.bytes().length > max) {
       throw RequestException.tooLarge(
           "value: got %d bytes, want at most %d (parley.max-value)"

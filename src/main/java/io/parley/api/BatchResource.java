@@ -11,6 +11,7 @@ import io.parley.api.stream.EntryJson;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.node.Node;
+import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.state.Appended;
 import io.parley.node.state.Part;
@@ -68,8 +69,11 @@ public class BatchResource {
     String key = LogResource.idempotencyKey(headers);
     byte[] bytes =
         RequestBody.read(
-            body, headers, node.settings().get(Settings.MAX_LINES_BYTES), "parley.max-lines-bytes");
-    budget.reserve(request, bytes, node.settings().get(Settings.MAX_LINES));
+            body,
+            headers,
+            node.settings().get(LimitSettings.MAX_LINES_BYTES),
+            "parley.max-lines-bytes");
+    budget.reserve(request, bytes, node.settings().get(LimitSettings.MAX_LINES));
     responses.when(
         write(node, bytes, key, all, Paths.of(uri)), uri, answer -> Responses.json(answer.get()));
   }
@@ -99,9 +103,9 @@ public class BatchResource {
 
   /** Parses all lines first, so nothing is written if one is invalid. */
   private static <T> List<T> lines(Settings settings, byte[] bytes, Function<byte[], T> read) {
-    int max = settings.get(Settings.MAX_LINES_BYTES);
+    int max = settings.get(LimitSettings.MAX_LINES_BYTES);
     List<T> lines = new ArrayList<>();
-    for (byte[] line : Lines.split(bytes, settings.get(Settings.MAX_LINES), max)) {
+    for (byte[] line : Lines.split(bytes, settings.get(LimitSettings.MAX_LINES), max)) {
       try {
         lines.add(read.apply(line));
       } catch (RequestException e) {

@@ -10,7 +10,7 @@ import io.parley.hazelcast.TransportStatistics;
 import io.parley.node.Node;
 import io.parley.node.admin.GossipChange;
 import io.parley.node.admin.GossipView;
-import io.parley.node.config.Settings;
+import io.parley.node.config.ProtocolSettings;
 import io.parley.replica.Refusal;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -61,9 +61,9 @@ public class GossipResource {
 
   static GossipChange change(JsonFields fields) {
     return new GossipChange(
-        fields.number("fanout").map(Settings.FANOUT::value).orElse(null),
+        fields.number("fanout").map(ProtocolSettings.FANOUT::value).orElse(null),
         fields.duration("interval").orElse(null),
-        fields.number("staleRounds").map(Settings.STALE_ROUNDS::value).orElse(null),
+        fields.number("staleRounds").map(ProtocolSettings.STALE_ROUNDS::value).orElse(null),
         fields.flag("paused").orElse(null),
         fields.texts("splitFrom", "node ids").map(GossipResource::others).orElse(null));
   }

@@ -10,7 +10,7 @@ import io.parley.api.session.Sessions;
 import io.parley.api.text.Json;
 import io.parley.node.Node;
 import io.parley.node.admin.Access;
-import io.parley.node.config.Settings;
+import io.parley.node.config.LimitSettings;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.error.UnconfirmedException;
 import jakarta.ejb.ConcurrencyManagement;
@@ -78,7 +78,7 @@ public class LocalBatches {
   private Optional<Runnable> admit(@Nullable Object origin, String authorization, byte[] body) {
     try {
       if (!node.state().current().toString().equals(origin)
-          || body.length > node.settings().get(Settings.MAX_LINES_BYTES)) {
+          || body.length > node.settings().get(LimitSettings.MAX_LINES_BYTES)) {
         return Optional.empty();
       }
       Access access = node.access();
@@ -94,7 +94,7 @@ public class LocalBatches {
       if (!login.caller().may(Permissions.needed("POST", List.of("batch")))) {
         return refused(user, 403);
       }
-      Runnable release = budget.reserve(user, body, node.settings().get(Settings.MAX_LINES));
+      Runnable release = budget.reserve(user, body, node.settings().get(LimitSettings.MAX_LINES));
       if (access.quotas().entered(user, System.nanoTime()).isPresent()) {
         release.run();
         return refused(user, 429);

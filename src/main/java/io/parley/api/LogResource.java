@@ -14,6 +14,7 @@ import io.parley.api.text.Quoted;
 import io.parley.api.text.StrictText;
 import io.parley.crdt.Origin;
 import io.parley.node.Node;
+import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.error.UnknownNameException;
 import io.parley.node.state.EventLog;
@@ -77,9 +78,12 @@ public class LogResource {
     if (MediaTypes.essence(mediaType).equals(MediaTypes.LINES)) {
       byte[] bytes =
           RequestBody.read(
-              body, headers, settings.get(Settings.MAX_LINES_BYTES), "parley.max-lines-bytes");
+              body, headers, settings.get(LimitSettings.MAX_LINES_BYTES), "parley.max-lines-bytes");
       List<Value> lines =
-          Lines.split(bytes, settings.get(Settings.MAX_LINES), settings.get(Settings.MAX_VALUE))
+          Lines.split(
+                  bytes,
+                  settings.get(LimitSettings.MAX_LINES),
+                  settings.get(LimitSettings.MAX_VALUE))
               .stream()
               .map(line -> new Value(MediaTypes.JSON, line))
               .toList();
@@ -92,7 +96,8 @@ public class LogResource {
                   .build());
     } else {
       byte[] payload =
-          RequestBody.read(body, headers, settings.get(Settings.MAX_VALUE), "parley.max-value");
+          RequestBody.read(
+              body, headers, settings.get(LimitSettings.MAX_VALUE), "parley.max-value");
       requireJson(mediaType, payload);
       responses.when(
           log.append(List.of(new Value(mediaType, payload)), key),

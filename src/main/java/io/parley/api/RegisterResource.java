@@ -9,7 +9,7 @@ import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.api.text.Times;
 import io.parley.node.Node;
-import io.parley.node.config.Settings;
+import io.parley.node.config.LimitSettings;
 import io.parley.node.error.UnknownNameException;
 import io.parley.node.state.Precondition;
 import io.parley.persistence.RegisterHead;
@@ -112,7 +112,7 @@ public class RegisterResource {
     Precondition precondition = EntityTags.precondition(headers);
     byte[] value =
         RequestBody.read(
-            body, headers, node.settings().get(Settings.MAX_VALUE), "parley.max-value");
+            body, headers, node.settings().get(LimitSettings.MAX_VALUE), "parley.max-value");
     responses.when(
         node.registers().put(name, mediaType, value, precondition), uri, RegisterResource::written);
   }

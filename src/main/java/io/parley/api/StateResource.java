@@ -13,7 +13,7 @@ import io.parley.checkpoint.StateHead;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.node.Node;
-import io.parley.node.config.Settings;
+import io.parley.node.config.LimitSettings;
 import io.parley.replica.BarrierCell;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -70,7 +70,10 @@ public class StateResource {
     Optional<Hash> stated = statedRoot(headers.getRequestHeader(ROOT));
     InputStream limited =
         RequestBody.limited(
-            body, headers, node.settings().get(Settings.MAX_STATE), Settings.MAX_STATE.name());
+            body,
+            headers,
+            node.settings().get(LimitSettings.MAX_STATE),
+            LimitSettings.MAX_STATE.name());
     responses.when(
         node.checkpoints()
             .uploads()

@@ -2,6 +2,7 @@ package io.parley.node;
 
 import io.parley.hazelcast.HazelcastTransport;
 import io.parley.node.checkpoint.NodeCheckpoints;
+import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.writer.Writer;
@@ -55,12 +56,12 @@ final class NodeGauges {
         "parley.max.names",
         "How many names this node lets callers make (parley.max-names)",
         () -> settings,
-        all -> all.get(Settings.MAX_NAMES));
+        all -> all.get(LimitSettings.MAX_NAMES));
     metrics.gauge(
         "parley.max.bytes",
         "How many bytes this node lets callers store (parley.max-bytes)",
         () -> settings,
-        all -> all.get(Settings.MAX_BYTES));
+        all -> all.get(LimitSettings.MAX_BYTES));
     metrics.gauge("parley.writer.queue", "Writes that wait", () -> writer, Writer::queued);
     metrics.gauge(
         "parley.clock.offset.seconds",

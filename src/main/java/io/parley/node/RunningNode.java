@@ -10,6 +10,8 @@ import io.parley.node.admin.AuditTrail;
 import io.parley.node.admin.PeerRegistry;
 import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.MemberCredentials;
+import io.parley.node.config.MemberSettings;
+import io.parley.node.config.ProtocolSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.state.BatchService;
@@ -134,10 +136,10 @@ final class RunningNode implements AutoCloseable {
     SecureRandom entropy = new SecureRandom();
     Replica replica =
         Replica.open(
-            settings.get(Settings.NODE_ID),
+            settings.get(MemberSettings.NODE_ID),
             store,
             entropy.nextLong(),
-            settings.get(Settings.MAX_AHEAD),
+            settings.get(ProtocolSettings.MAX_AHEAD),
             entropy);
     // The transport runs these callbacks only once it listens. The writer exists by then.
     this.transport =
@@ -204,7 +206,7 @@ final class RunningNode implements AutoCloseable {
             peers,
             transport,
             clock,
-            Administration.storedInterval(settings.get(Settings.INTERVAL), changed));
+            Administration.storedInterval(settings.get(ProtocolSettings.INTERVAL), changed));
     NodeGauges.register(metrics, settings, writer, transport, checkpoints, monitor);
     // Nothing to write yet. This preloads classes, because Payara loads none during undeployment.
     audit.flush();
@@ -298,7 +300,9 @@ final class RunningNode implements AutoCloseable {
     end("the writer", () -> writer.stop(STOP_DEADLINE));
     end("the store", () -> database.store().end());
     LOG.log(
-        System.Logger.Level.INFO, "Parley node {0} has stopped", settings.get(Settings.NODE_ID));
+        System.Logger.Level.INFO,
+        "Parley node {0} has stopped",
+        settings.get(MemberSettings.NODE_ID));
   }
 
   /**

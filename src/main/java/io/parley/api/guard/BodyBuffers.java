@@ -5,7 +5,7 @@ import io.parley.api.http.RequestBody;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
 import io.parley.node.Node;
-import io.parley.node.config.Settings;
+import io.parley.node.config.LimitSettings;
 import io.parley.node.error.ReplicationException;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
@@ -153,7 +153,8 @@ public class BodyBuffers {
 
   private int max() {
     return Math.max(
-        node.settings().get(Settings.MAX_VALUE), node.settings().get(Settings.MAX_LINES_BYTES));
+        node.settings().get(LimitSettings.MAX_VALUE),
+        node.settings().get(LimitSettings.MAX_LINES_BYTES));
   }
 
   /** Refuses a body before reading it if its declared length is too large for any call. */
@@ -165,7 +166,7 @@ public class BodyBuffers {
             Problem.of(
                 ProblemKind.TOO_LARGE,
                 "body: got %d bytes, want at most %d (%s)"
-                    .formatted(length, max(), Settings.MAX_LINES_BYTES.name())));
+                    .formatted(length, max(), LimitSettings.MAX_LINES_BYTES.name())));
   }
 
   /**

@@ -2,7 +2,7 @@ package io.parley.api.guard;
 
 import io.parley.api.http.Pace;
 import io.parley.node.Node;
-import io.parley.node.config.Settings;
+import io.parley.node.config.LimitSettings;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -96,7 +96,7 @@ public class SlowReaders {
 
   private PacedOutput paced(ServletOutputStream out, String caller, BooleanSupplier welcome) {
     Duration patience =
-        node.started() ? node.settings().get(Settings.READ_PATIENCE) : BEFORE_THE_START;
+        node.started() ? node.settings().get(LimitSettings.READ_PATIENCE) : BEFORE_THE_START;
     return new PacedOutput(out, new Pace(patience), System::nanoTime, writing, caller, welcome);
   }
 }

@@ -5,7 +5,7 @@ import io.parley.api.guard.Scheduler;
 import io.parley.api.guard.StreamEnds;
 import io.parley.crdt.VersionVector;
 import io.parley.node.Node;
-import io.parley.node.config.Settings;
+import io.parley.node.config.LimitSettings;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.writer.Bulkhead;
 import jakarta.annotation.PreDestroy;
@@ -90,7 +90,7 @@ public class EventStreams {
       }
     }
     if (!hasRoom(caller)) {
-      int max = node.settings().get(Settings.MAX_STREAMS);
+      int max = node.settings().get(LimitSettings.MAX_STREAMS);
       throw new ReplicationException(
           "streams: %d are open, %d of them by %s, want %d at most (%s), and %d by one user; try again later"
               .formatted(
@@ -98,7 +98,7 @@ public class EventStreams {
                   openedBy(caller),
                   caller.name(),
                   max,
-                  Settings.MAX_STREAMS.name(),
+                  LimitSettings.MAX_STREAMS.name(),
                   Bulkhead.share(max)));
     }
   }
@@ -117,7 +117,7 @@ public class EventStreams {
   }
 
   private synchronized boolean hasRoom(Caller caller) {
-    int max = node.settings().get(Settings.MAX_STREAMS);
+    int max = node.settings().get(LimitSettings.MAX_STREAMS);
     return !closed && streams.size() < max && openedBy(caller) < Bulkhead.share(max);
   }
 
@@ -167,7 +167,7 @@ public class EventStreams {
     EventStream stream =
         new EventStream(sink, sse, source, calm, caller, readers, ends, this::remove);
     synchronized (this) {
-      if (closed || streams.size() >= node.settings().get(Settings.MAX_STREAMS) + AT_ONCE) {
+      if (closed || streams.size() >= node.settings().get(LimitSettings.MAX_STREAMS) + AT_ONCE) {
         ends.execute(sink::close);
         return;
       }

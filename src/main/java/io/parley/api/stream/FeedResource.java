@@ -8,7 +8,7 @@ import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.crdt.VersionVector;
 import io.parley.node.Node;
-import io.parley.node.config.Settings;
+import io.parley.node.config.LimitSettings;
 import io.parley.replica.Entry;
 import io.parley.replica.Feed;
 import io.parley.replica.ReplicaState;
@@ -117,9 +117,9 @@ public class FeedResource {
   }
 
   private String cursor(InputStream body, HttpHeaders headers) {
-    int max = node.settings().get(Settings.MAX_LINES_BYTES);
+    int max = node.settings().get(LimitSettings.MAX_LINES_BYTES);
     return new String(
-            RequestBody.read(body, headers, max, Settings.MAX_LINES_BYTES.name()),
+            RequestBody.read(body, headers, max, LimitSettings.MAX_LINES_BYTES.name()),
             StandardCharsets.US_ASCII)
         .strip();
   }

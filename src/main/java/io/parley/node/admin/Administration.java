@@ -7,8 +7,8 @@ import io.parley.gossip.Gossip;
 import io.parley.gossip.GossipSettings;
 import io.parley.gossip.Peer;
 import io.parley.hazelcast.HazelcastTransport;
+import io.parley.node.config.ProtocolSettings;
 import io.parley.node.config.Setting;
-import io.parley.node.config.Settings;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.NodeNotRegisteredException;
 import io.parley.node.error.ReplicationException;
@@ -69,15 +69,16 @@ public final class Administration {
    */
   public static GossipSettings stored(GossipSettings defaultValue, Map<String, String> stored) {
     return new GossipSettings(
-        stored(stored, FANOUT, Settings.FANOUT).orElse(defaultValue.fanout()),
-        stored(stored, STALE_ROUNDS, Settings.STALE_ROUNDS).orElse(defaultValue.staleRounds()),
+        stored(stored, FANOUT, ProtocolSettings.FANOUT).orElse(defaultValue.fanout()),
+        stored(stored, STALE_ROUNDS, ProtocolSettings.STALE_ROUNDS)
+            .orElse(defaultValue.staleRounds()),
         Boolean.parseBoolean(stored.get(PAUSED)),
         defaultValue.maxMessageBytes());
   }
 
   /** Like {@link #stored(GossipSettings, Map)}, for the time between rounds. */
   public static Duration storedInterval(Duration defaultValue, Map<String, String> stored) {
-    return stored(stored, INTERVAL, Settings.INTERVAL).orElse(defaultValue);
+    return stored(stored, INTERVAL, ProtocolSettings.INTERVAL).orElse(defaultValue);
   }
 
   private static <T> Optional<T> stored(
@@ -189,7 +190,7 @@ public final class Administration {
           Duration beat =
               change.interval() == null
                   ? interval
-                  : Settings.INTERVAL.value(change.interval().toString());
+                  : ProtocolSettings.INTERVAL.value(change.interval().toString());
           settings.put(texts(change));
           gossip.change(changed);
           interval = beat;

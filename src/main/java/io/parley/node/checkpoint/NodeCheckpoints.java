@@ -5,6 +5,7 @@ import io.parley.checkpoint.ChunkStore;
 import io.parley.checkpoint.Transfer;
 import io.parley.checkpoint.TransferStatistics;
 import io.parley.checkpoint.TransferTransport;
+import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.state.StorageLimits;
 import io.parley.node.writer.NodeClock;
@@ -67,7 +68,7 @@ public final class NodeCheckpoints {
             pins,
             counts,
             StorageLimits.of(settings).bytes(),
-            settings.get(Settings.MAX_UPLOADS));
+            settings.get(LimitSettings.MAX_UPLOADS));
     this.transfers =
         new Transfers(new Transfer(store, transport, random), store, pins, writer, mail, executor);
     this.chunks = new ChunkReader(store, transfers, counts);

@@ -74,7 +74,7 @@ public final class MemberCredentials {
    * @throws IllegalArgumentException naming the setting and what would be right
    */
   public static @Nullable MemberIdentity identity(Settings settings, InstantSource time) {
-    String node = settings.get(Settings.NODE_ID);
+    String node = settings.get(MemberSettings.NODE_ID);
     List<ClusterSecret> given = settings.get(SECRET);
     Optional<Path> file = settings.get(SECRET_FILE);
     List<Optional<Path>> files =
@@ -102,7 +102,7 @@ public final class MemberCredentials {
       Supplier<List<ClusterSecret>> secrets = new SecretFile(file.get());
       return MemberIdentity.ofSecrets(node, secrets, time);
     }
-    requireLoopback(settings.get(Settings.BIND));
+    requireLoopback(settings.get(MemberSettings.BIND));
     LOG.log(
         Level.WARNING,
         "There is no cluster secret ({0}): every user of this machine may join, or be joined",
@@ -132,7 +132,7 @@ public final class MemberCredentials {
     if (!loopback) {
       throw new IllegalArgumentException(
           "%s: got nothing, want a file with the cluster's secret; without one %s must be of loopback"
-                  .formatted(SECRET_FILE.name(), Settings.BIND.name())
+                  .formatted(SECRET_FILE.name(), MemberSettings.BIND.name())
               + ", and is "
               + bind);
     }

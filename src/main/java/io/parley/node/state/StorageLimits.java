@@ -1,6 +1,7 @@
 package io.parley.node.state;
 
 import io.parley.node.config.Limit;
+import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.replica.CellKind;
 import io.parley.replica.RegisterCell;
@@ -21,9 +22,9 @@ public record StorageLimits(Limit names, Limit bytes, Limit keys) {
   /** The limits of this node's settings. */
   public static StorageLimits of(Settings settings) {
     return new StorageLimits(
-        Limit.of("names", settings, Settings.MAX_NAMES),
-        Limit.of("bytes stored", settings, Settings.MAX_BYTES),
-        Limit.of("idempotency keys", settings, Settings.MAX_KEYS));
+        Limit.of("names", settings, LimitSettings.MAX_NAMES),
+        Limit.of("bytes stored", settings, LimitSettings.MAX_BYTES),
+        Limit.of("idempotency keys", settings, LimitSettings.MAX_KEYS));
   }
 
   void requireForEntries(WriteBatch batch, long payloadBytes) {

@@ -14,6 +14,7 @@ import io.parley.gossip.Transport;
 import io.parley.hazelcast.ReceivedTransfer;
 import io.parley.merkle.Hash;
 import io.parley.node.ReportedTransactions;
+import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.config.WriterSettings;
 import io.parley.node.writer.NodeClock;
@@ -264,7 +265,8 @@ public final class CheckpointNodes implements AutoCloseable {
           new NodeCheckpoints(
               Settings.read(
                   setting ->
-                      Optional.of("1").filter(x -> setting.equals(Settings.MAX_UPLOADS.name())),
+                      Optional.of("1")
+                          .filter(x -> setting.equals(LimitSettings.MAX_UPLOADS.name())),
                   name),
               writer,
               store,

@@ -24,9 +24,9 @@ class SettingsTest {
   @Test
   void everySettingHasAUsableDefault() {
     Settings settings = read(Map.of());
-    assertEquals("host-1", settings.get(Settings.NODE_ID));
-    assertEquals(Duration.ofMillis(500), settings.get(Settings.INTERVAL));
-    assertEquals(List.of(), settings.get(Settings.MEMBERS));
+    assertEquals("host-1", settings.get(MemberSettings.NODE_ID));
+    assertEquals(Duration.ofMillis(500), settings.get(ProtocolSettings.INTERVAL));
+    assertEquals(List.of(), settings.get(MemberSettings.MEMBERS));
     assertEquals(3, settings.gossip().fanout());
   }
 
@@ -73,7 +73,7 @@ class SettingsTest {
         read(Map.of(
                 "parley.hazelcast.members",
                 "127.0.0.1:5701, [::1]:5702,host,dns:parley,dns:parley:1"))
-            .get(Settings.MEMBERS));
+            .get(MemberSettings.MEMBERS));
   }
 
   @ParameterizedTest

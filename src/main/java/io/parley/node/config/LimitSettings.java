@@ -1,0 +1,123 @@
+package io.parley.node.config;
+
+import io.parley.replica.Limits;
+import java.time.Duration;
+import java.util.List;
+
+/** How much callers may send, store and keep open. */
+public final class LimitSettings {
+  /** The maximum size of an entry or register value. */
+  public static final Setting<Integer> MAX_VALUE =
+      Setting.number(
+          "parley.max-value",
+          256 << 10,
+          1,
+          Limits.MAX_VALUE_BYTES,
+          "bytes",
+          "The greatest payload of an entry and value of a register.");
+
+  /** The maximum size of a batch of lines. */
+  public static final Setting<Integer> MAX_LINES_BYTES =
+      Setting.number(
+          "parley.max-lines-bytes",
+          4 << 20,
+          1,
+          64 << 20,
+          "bytes",
+          "The greatest body of an append of many lines.");
+
+  /** Lines of a batch. */
+  public static final Setting<Integer> MAX_LINES =
+      Setting.number("parley.max-lines", 10_000, 1, 100_000, "lines", "Lines of one append.");
+
+  /** Names of counters and registers. */
+  public static final Setting<Integer> MAX_NAMES =
+      Setting.number(
+          "parley.max-names",
+          1_000_000,
+          1,
+          1_000_000_000,
+          "names",
+          "Counters and maxima, once for each node that writes them, and registers with a value."
+              + " Beyond it no new one is made here: 507.");
+
+  /** Bytes in the store. */
+  public static final Setting<Long> MAX_BYTES =
+      Setting.amount(
+          "parley.max-bytes",
+          1L << 40,
+          1 << 20,
+          1L << 50,
+          "bytes",
+          "What the log, counters, registers and the states of checkpoints may hold. Beyond it only"
+              + " writes that add no bytes are taken here: 507. Set it below what the disk"
+              + " holds.");
+
+  /** Answers under idempotency keys. */
+  public static final Setting<Integer> MAX_KEYS =
+      Setting.number(
+          "parley.max-keys",
+          100_000_000,
+          1,
+          1_000_000_000,
+          "keys",
+          "Values of Idempotency-Key that are remembered, each for a day. Beyond it an append with"
+              + " a new one is refused: 507.");
+
+  /** Event streams. */
+  public static final Setting<Integer> MAX_STREAMS =
+      Setting.number(
+          "parley.max-streams",
+          64,
+          1,
+          10_000,
+          "streams",
+          "Consumers of server-sent events at once, of one user three quarters of it; beyond it:"
+              + " 503.");
+
+  /** How long to wait for a client that reads slowly. */
+  public static final Setting<Duration> READ_PATIENCE =
+      Setting.duration(
+          "parley.read-patience",
+          Duration.ofSeconds(20),
+          Duration.ofSeconds(1),
+          Duration.ofHours(1),
+          "How long a client may keep this node waiting while it takes an answer. After that it is"
+              + " cut off if it takes less than 16 KiB a second.");
+
+  /** The maximum state size. */
+  public static final Setting<Integer> MAX_STATE =
+      Setting.number(
+          "parley.checkpoint.max-state",
+          (int) Limits.MAX_STATE_BYTES,
+          1,
+          (int) Limits.MAX_STATE_BYTES,
+          "bytes",
+          "The greatest state that is submitted to a checkpoint.");
+
+  /** Submissions at once. */
+  public static final Setting<Integer> MAX_UPLOADS =
+      Setting.number(
+          "parley.checkpoint.max-uploads",
+          4,
+          1,
+          64,
+          "submissions",
+          "States that may be submitted at once, by one user three quarters of it; each holds a"
+              + " thread and 2 MiB. Beyond it: 503.");
+
+  static final List<Setting<?>> ALL =
+      List.of(
+          MAX_VALUE,
+          MAX_LINES_BYTES,
+          MAX_LINES,
+          MAX_NAMES,
+          MAX_BYTES,
+          MAX_KEYS,
+          MAX_STREAMS,
+          READ_PATIENCE,
+          MAX_STATE,
+          MAX_UPLOADS);
+
+  private LimitSettings() {}
+}

@@ -1,0 +1,96 @@
+package io.parley.node.config;
+
+import io.parley.crdt.Origin;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Who a node is, and where it and the others listen. */
+public final class MemberSettings {
+  private static final Pattern HOST_PORT =
+      Pattern.compile("[^\\s:,]+(:\\d{1,5})?|\\[[0-9a-fA-F:.]+](:\\d{1,5})?");
+
+  /** Who this node is. */
+  public static final Setting<String> NODE_ID =
+      new Setting<>(
+          "parley.node-id",
+          "",
+          "1 to 64 of A-Z a-z 0-9 . _ -, the first a letter or digit; unique in the cluster",
+          "This node's name. Left out: the host's name.",
+          text -> text.isEmpty() ? "" : Origin.requireNodeId(text));
+
+  /** The group of nodes that belong together. */
+  public static final Setting<String> CLUSTER_NAME =
+      text("parley.hazelcast.cluster-name", "parley", "Only members of one name find each other.");
+
+  /** Where the member listens. */
+  public static final Setting<String> BIND =
+      text(
+          "parley.hazelcast.bind",
+          "127.0.0.1",
+          "The address that this node's Hazelcast member listens on, and no other.");
+
+  /** The member's port. */
+  public static final Setting<Integer> PORT =
+      Setting.number(
+          "parley.hazelcast.port",
+          5701,
+          1,
+          65_535,
+          "",
+          "The TCP port of this node's Hazelcast member.");
+
+  /** Where the others are. */
+  public static final Setting<List<String>> MEMBERS =
+      new Setting<>(
+          "parley.hazelcast.members",
+          "",
+          "host:port or dns:name, several separated by commas; an IPv6 address in brackets",
+          "Where the other members are; this node's own address may be among them. A name stands"
+              + " for all its addresses, and is looked up again while members are missing; with"
+              + " dns: it may have none yet. Without a port: this node's own. Empty: a cluster of"
+              + " one.",
+          MemberSettings::members);
+
+  /** Where others reach the member. */
+  public static final Setting<String> ADVERTISED =
+      new Setting<>(
+          "parley.hazelcast.advertised",
+          "",
+          "host:port",
+          "Where others reach this node's member, if that is not where it listens.",
+          text -> {
+            Setting.require(text.isEmpty() || HOST_PORT.matcher(text).matches(), "host:port");
+            return text;
+          });
+
+  static final List<Setting<?>> ALL =
+      List.of(NODE_ID, CLUSTER_NAME, BIND, PORT, MEMBERS, ADVERTISED);
+
+  private MemberSettings() {}
+
+  private static Setting<String> text(String name, String defaultValue, String purpose) {
+    String allowed = "1 to 255 printable ASCII characters without spaces";
+    return new Setting<>(
+        name,
+        defaultValue,
+        allowed,
+        purpose,
+        text -> {
+          Setting.require(text.matches("[!-~]{1,255}"), allowed);
+          return text;
+        });
+  }
+
+  private static List<String> members(String text) {
+    if (text.isEmpty()) {
+      return List.of();
+    }
+    List<String> members = Arrays.stream(text.split(",", -1)).map(String::strip).toList();
+    for (String member : members) {
+      Setting.require(
+          HOST_PORT.matcher(member.replaceFirst("^dns:", "")).matches(), "host:port or dns:name");
+    }
+    return members;
+  }
+}
