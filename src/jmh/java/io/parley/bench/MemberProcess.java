@@ -20,12 +20,15 @@ final class MemberProcess {
   private final BufferedReader answers;
 
   MemberProcess(String kind, int number, Path folder, List<Integer> ports) throws IOException {
+    // The map keeps all events in the heap.
+    String heap = kind.equals("map") ? "3g" : "512m";
     List<String> command =
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                // The map keeps all events in the heap. A member without heap must end, not hang.
-                kind.equals("map") ? "-Xmx3g" : "-Xmx512m",
+                // A member without heap must end, not hang.
+                "-Xms" + heap,
+                "-Xmx" + heap,
                 "-XX:+ExitOnOutOfMemoryError",
                 "-cp",
                 System.getProperty("java.class.path"),
@@ -33,7 +36,10 @@ final class MemberProcess {
                 kind,
                 Integer.toString(number),
                 folder.toString()));
+    // All sides get the options of the run command's nodes.
     command.addAll(1, JvmOptions.COMPILATION);
+    command.addAll(1, JvmOptions.COLLECTOR);
+    command.add(1, JvmOptions.H2);
     ports.forEach(port -> command.add(Integer.toString(port)));
     File log = folder.resolve("log.txt").toFile();
     process = new ProcessBuilder(command).redirectError(log).start();

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 final class Sustained implements Measurement {
   private static final int MEMBERS = 3;
   private static final String ROWS = "rows";
-  private static final Duration WARM_UP = Duration.ofSeconds(40);
+  private static final Duration WARM_UP = Duration.ofSeconds(60);
   private static final Duration LOAD = Duration.ofSeconds(2);
   private static final int ROUNDS = 16;
   private static final Duration CATCH_UP = Duration.ofSeconds(60);
@@ -46,8 +46,8 @@ final class Sustained implements Measurement {
         }
         baseline[i] = map.load(LOAD);
       }
-      rows.load(WARM_UP.dividedBy(2));
-      double alone = rows.load(WARM_UP.dividedBy(4));
+      rows.load(WARM_UP.dividedBy(4));
+      double alone = rows.load(WARM_UP.dividedBy(6));
       parley.check();
       map.check();
       clear.check();

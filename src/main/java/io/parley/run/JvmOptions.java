@@ -14,5 +14,12 @@ public final class JvmOptions {
           "-XX:CompileCommand=quiet",
           "-XX:CompileCommand=CompileThresholdScaling,com/sun/crypto/provider/*.*,0.05");
 
+  /** Nodes that share processors have none to spare for a concurrent garbage collector. */
+  public static final List<String> COLLECTOR =
+      List.of("-XX:+UseSerialGC", "-Xms512m", "-XX:MetaspaceSize=256m");
+
+  /** As in standalone.conf, which says why. */
+  public static final String H2 = "-Dh2.objectCache=false";
+
   private JvmOptions() {}
 }

@@ -39,10 +39,6 @@ final class NodeProcess {
   private static final int PROBE_TIMEOUT_MILLIS = 2_000;
   private static final int TAIL_BYTES = 6_000;
 
-  /** Nodes that share processors have none to spare for a concurrent garbage collector. */
-  private static final List<String> COLLECTOR =
-      List.of("-XX:+UseSerialGC", "-Xms512m", "-XX:MetaspaceSize=256m");
-
   private final NodeSpec spec;
   private final ServerProduct product;
   private final Path war;
@@ -92,7 +88,7 @@ final class NodeProcess {
     Files.createDirectories(log().getParent());
     logStart = Files.exists(log()) ? Files.size(log()) : 0;
     List<String> command = new ArrayList<>(product.command(spec));
-    command.addAll(1, COLLECTOR);
+    command.addAll(1, JvmOptions.COLLECTOR);
     Process started =
         new ProcessBuilder(command)
             .directory(spec.directory().toFile())

@@ -32,6 +32,7 @@ final class WildFlyCommand {
           "-Djdk.serialFilter=maxdepth=32;maxrefs=20000;maxarray=1048576;"
               + "java.lang.*;java.io.*;java.util.ArrayList;java.util.Collections*;java.util.UUID;"
               + "com.hazelcast.core.*;com.hazelcast.spi.exception.*;!*",
+          JvmOptions.H2,
           // Keep no idle server threads, which would retain an application; see 70-threads.cli.
           "-Dorg.jboss.as.server-service.core.threads=0");
 
