@@ -4,7 +4,7 @@
  * proofs; trees are those of RFC 9162, section 2.1.
  */
 
-const CHUNK = 65_536n;
+export const CHUNK = 65_536n;
 
 const utf8 = text => new TextEncoder().encode(text);
 

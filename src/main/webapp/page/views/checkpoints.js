@@ -1,7 +1,7 @@
 import {call, get, path, send} from '../client.js';
 import {el} from '../dom.js';
 import {List} from '../list.js';
-import {bounds, verify} from '../proof.js';
+import {CHUNK, bounds, verify} from '../proof.js';
 import {count, number, seconds, size, span, time} from '../text.js';
 import {save} from './log.js';
 
@@ -89,7 +89,7 @@ function submission(view, one, node, state, increment) {
   const address = path('checkpoints', one.id, 'nodes', node, 'state');
   const proofOf = chunk => path('checkpoints', one.id, 'nodes', node, 'proofs', String(chunk));
   const check = async () => {
-    const chunk = Math.floor(Math.random() * Math.ceil(state.size / 65_536));
+    const chunk = Math.floor(Math.random() * Math.ceil(state.size / Number(CHUNK)));
     const [from, to] = bounds(chunk, state.size);
     const proof = await get(proofOf(chunk));
     const answer = await call('GET', address, {headers: {Range: `bytes=${from}-${to - 1}`}});

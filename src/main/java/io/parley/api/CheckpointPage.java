@@ -23,8 +23,8 @@ final class CheckpointPage {
   private CheckpointPage() {}
 
   /** The position after a checkpoint. */
-  record Place(long opened, String id) {
-    private static final Place FIRST = new Place(Long.MAX_VALUE, "");
+  record Position(long opened, String id) {
+    private static final Position FIRST = new Position(Long.MAX_VALUE, "");
 
     private boolean isBefore(Checkpoint checkpoint) {
       return checkpoint.openedAt() == opened
@@ -34,15 +34,15 @@ final class CheckpointPage {
   }
 
   /** Parses a cursor; null means the beginning. */
-  static Place place(String after) {
+  static Position place(String after) {
     if (after == null) {
-      return Place.FIRST;
+      return Position.FIRST;
     }
     Matcher place = PLACE.matcher(Cursor.decode(LIST, after));
     if (!place.matches()) {
       throw Cursor.notOne(after);
     }
-    return new Place(Long.parseLong(place.group(1)), place.group(2));
+    return new Position(Long.parseLong(place.group(1)), place.group(2));
   }
 
   private static String cursor(CheckpointView view) {
@@ -74,7 +74,7 @@ final class CheckpointPage {
    * @param status null for any status
    */
   static JsonObjectBuilder of(
-      List<CheckpointView> all, Checkpoint.@Nullable Status status, int limit, Place after) {
+      List<CheckpointView> all, Checkpoint.@Nullable Status status, int limit, Position after) {
     List<CheckpointView> behind =
         all.stream()
             .filter(view -> status == null || view.status() == status)

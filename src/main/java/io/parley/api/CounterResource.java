@@ -48,7 +48,7 @@ public class CounterResource {
         budget,
         request,
         node.state().states().size(),
-        () -> node.stateReader().counters(node.state(), list.prefix(), list.after(), list.limit()),
+        () -> node.cellReader().counters(node.state(), list.prefix(), list.after(), list.limit()),
         one -> CounterJson.brief(one.name(), one.counter()));
   }
 

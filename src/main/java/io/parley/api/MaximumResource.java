@@ -51,7 +51,7 @@ public class MaximumResource {
     return list.answer(
         budget,
         request,
-        () -> node.stateReader().named(MaxCell.KIND, list.prefix(), list.after(), list.limit()),
+        () -> node.cellReader().named(MaxCell.KIND, list.prefix(), list.after(), list.limit()),
         MaximumResource::json);
   }
 

@@ -58,7 +58,7 @@ public class RegisterResource {
     return list.answer(
         budget,
         request,
-        () -> node.stateReader().registers(list.prefix(), list.after(), list.limit()),
+        () -> node.cellReader().registers(list.prefix(), list.after(), list.limit()),
         RegisterResource::head);
   }
 

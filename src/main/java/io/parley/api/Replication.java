@@ -43,7 +43,7 @@ public class Replication {
     }
   }
 
-  private record Waiting(
+  private record AwaitedWrite(
       String self,
       VersionVector written,
       ReplicationLevel level,
@@ -54,7 +54,7 @@ public class Replication {
 
   @Inject private Scheduler scheduler;
 
-  private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
+  private final Queue<AwaitedWrite> waiting = new ConcurrentLinkedQueue<>();
 
   private Future<?> looks;
 
@@ -72,8 +72,8 @@ public class Replication {
     String self = state.current().node();
     // Include all incarnations: a retried append may belong to an earlier one.
     VersionVector written = state.version().ofNode(self);
-    Waiting one =
-        new Waiting(
+    AwaitedWrite one =
+        new AwaitedWrite(
             self,
             written,
             level,
@@ -89,7 +89,7 @@ public class Replication {
     waiting.removeIf(this::isOver);
   }
 
-  private boolean isOver(Waiting one) {
+  private boolean isOver(AwaitedWrite one) {
     List<String> holders = new ArrayList<>(List.of(one.self()));
     int nodes = 1;
     try {

@@ -64,7 +64,7 @@ public class StateResponses {
   }
 
   private StateStream open(String user, String id, String owner) {
-    Bulkhead.Place place = places.take(user);
+    Bulkhead.Permit place = places.take(user);
     try {
       return new StateStream(node.checkpoints().states().open(id, owner), place::close);
     } catch (RuntimeException e) {

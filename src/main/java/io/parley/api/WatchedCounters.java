@@ -21,7 +21,7 @@ record WatchedCounters(Node node) implements Watchable {
 
   @Override
   public NamedPage<String> names(String prefix, String after, int max) {
-    return node.stateReader().counters(node.state(), prefix, after, max).map(NamedCounter::name);
+    return node.cellReader().counters(node.state(), prefix, after, max).map(NamedCounter::name);
   }
 
   @Override

@@ -24,7 +24,7 @@ record WatchedRegisters(Node node) implements Watchable {
 
   @Override
   public NamedPage<String> names(String prefix, String after, int max) {
-    return node.stateReader().registers(prefix, after, max).map(RegisterHead::name);
+    return node.cellReader().registers(prefix, after, max).map(RegisterHead::name);
   }
 
   @Override

@@ -80,9 +80,9 @@ public record CheckpointPolicy(Optional<Duration> interval, Duration timeout, in
     }
   }
 
-  private static void within(String what, Duration got, Duration least, Duration max) {
-    if (got.compareTo(least) < 0 || got.compareTo(max) > 0) {
-      throw new IllegalArgumentException(what + ": got " + got + ", want " + least + " to " + max);
+  private static void within(String what, Duration got, Duration min, Duration max) {
+    if (got.compareTo(min) < 0 || got.compareTo(max) > 0) {
+      throw new IllegalArgumentException(what + ": got " + got + ", want " + min + " to " + max);
     }
   }
 

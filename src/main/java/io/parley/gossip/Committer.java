@@ -37,7 +37,9 @@ public final class Committer {
    */
   public WriteBatch begin(ClockReading reading) {
     refresh();
-    return gossip.begin(reading);
+    WriteBatch batch = replica.begin(gossip.timeAt(reading), gossip.compatibility());
+gossip.begun(reading, batch);
+return batch;
   }
 
   /**

@@ -195,7 +195,7 @@ public final class Gossip {
      */
     @Override
     public int maxOrigins() {
-      return Math.max(state().states().size(), peers.mostOrigins()) > Limits.MAX_MESSAGE_ORIGINS
+      return Math.max(state().states().size(), peers.maxOrigins()) > Limits.MAX_MESSAGE_ORIGINS
           ? Limits.MAX_ORIGINS
           : Compatibility.super.maxOrigins();
     }
@@ -212,15 +212,19 @@ public final class Gossip {
 
   // ---- one turn of the writer ----
 
-  /** Begins a batch. It uses this node's time, unless most live nodes agree on another. */
-  WriteBatch begin(ClockReading reading) {
-    now = reading;
-    sendPause.expire(reading.elapsed());
-    WriteBatch batch = replica.begin(clocks.time(reading), compatibility);
-    turn.begin(reading, round);
-    incarnations.begin(batch);
-    return batch;
-  }
+  /** The time for a turn: this node's, unless most live nodes agree on another. */
+long timeAt(ClockReading reading) { return clocks.time(reading); }
+
+/** What the peers can read. */
+Compatibility compatibility() { return compatibility; }
+
+/** Called when the writer has begun a turn. */
+void begun(ClockReading reading, WriteBatch batch) {
+now = reading;
+sendPause.expire(reading.elapsed());
+turn.begin(reading, round);
+incarnations.begin(batch);
+}
 
   /**
    * Processes a message. Call before any local write of the batch. A refused message changes

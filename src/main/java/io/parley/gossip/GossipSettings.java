@@ -23,9 +23,9 @@ public record GossipSettings(int fanout, int staleRounds, boolean paused, int ma
     within("maxMessageBytes", maxMessageBytes, Limits.MIN_MESSAGE_BYTES, 64 << 20);
   }
 
-  private static void within(String what, int got, int least, int max) {
-    if (got < least || got > max) {
-      throw new IllegalArgumentException(what + ": got " + got + ", want " + least + " to " + max);
+  private static void within(String what, int got, int min, int max) {
+    if (got < min || got > max) {
+      throw new IllegalArgumentException(what + ": got " + got + ", want " + min + " to " + max);
     }
   }
 }

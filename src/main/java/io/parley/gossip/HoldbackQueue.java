@@ -16,8 +16,7 @@ final class HoldbackQueue {
   /** The memory limit for waiting pushes. */
   private static final long MAX_BYTES = 16L << 20;
 
-  /** After this long, a waiting push has either been pulled or can never be applied. */
-  static final long MAX_MICROS = 10_000_000;
+  
 
   private record Held(PushMessage push, long elapsed) {}
 
@@ -45,7 +44,7 @@ final class HoldbackQueue {
 
   /** Drops pushes that have waited too long. */
   void expire(long elapsed) {
-    remove(held -> elapsed - held.elapsed() > MAX_MICROS);
+    remove(held -> elapsed - held.elapsed() > LossRecovery.HOLD_MICROS);
   }
 
   private List<PushMessage> remove(Predicate<Held> wanted) {

@@ -37,7 +37,10 @@ final class LossRecovery {
   /** The longest backoff for requests in rounds, however many brought nothing. */
   static final long MAX_QUIET_MICROS = 16 * LOST_MICROS;
 
-  /** The minimum time between marks, so that a busy node keeps at most ten. */
+  /** After this long, a waiting push has either been pulled or can never be applied. */
+  static final long HOLD_MICROS = 10_000_000;
+
+/** The minimum time between marks, so that a busy node keeps at most ten. */
   private static final long MARK_MICROS = LOST_MICROS / 8;
 
   /** What this node had until a moment. */

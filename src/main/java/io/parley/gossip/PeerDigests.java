@@ -32,21 +32,21 @@ final class PeerDigests {
     void send(String peer, Hash digest, List<Bucket> buckets);
   }
 
-  private static final class Fetch {
+  private static final class BucketFetch {
     private final BriefMessage message;
     private final PartialDigest digest;
     private final ArrayDeque<BriefMessage> waiting = new ArrayDeque<>();
     private long progressed;
     private long asked;
 
-    Fetch(BriefMessage message, long elapsed) {
+    BucketFetch(BriefMessage message, long elapsed) {
       this.message = message;
       this.digest = new PartialDigest(message.digest().hash());
       this.progressed = elapsed;
     }
   }
 
-  private final Map<String, Fetch> fetches = new TreeMap<>();
+  private final Map<String, BucketFetch> fetches = new TreeMap<>();
   private final Map<String, Digest> latest = new HashMap<>();
   private Digest lastFetched = Digest.EMPTY;
   private Digest lastStalled = Digest.EMPTY;
@@ -64,7 +64,7 @@ final class PeerDigests {
         return Optional.of(message.with(full.get()));
       }
     }
-    Fetch fetch = fetches.get(peer);
+    BucketFetch fetch = fetches.get(peer);
     if (fetch != null) {
       fetch.waiting.add(message);
       if (fetch.waiting.size() > MAX_WAITING) {
@@ -74,7 +74,7 @@ final class PeerDigests {
         ask(fetch, elapsed, requests);
       }
     } else if (fetches.size() < MAX_FETCHES) {
-      Fetch begun = new Fetch(message, elapsed);
+      BucketFetch begun = new BucketFetch(message, elapsed);
       fetches.put(peer, begun);
       ask(begun, elapsed, requests);
     }
@@ -84,7 +84,7 @@ final class PeerDigests {
   /** Takes an answer, and returns the messages that are complete now. */
   List<DigestMessage> add(BucketAnswer answer, Digest own, long elapsed, Requests requests) {
     String peer = answer.sender().node();
-    Fetch fetch = fetches.get(peer);
+    BucketFetch fetch = fetches.get(peer);
     if (fetch == null) {
       return List.of();
     }
@@ -119,7 +119,7 @@ final class PeerDigests {
     return complete;
   }
 
-  private static void ask(Fetch fetch, long elapsed, Requests requests) {
+  private static void ask(BucketFetch fetch, long elapsed, Requests requests) {
     fetch.asked = elapsed;
     requests.send(
         fetch.message.sender().node(),
@@ -129,7 +129,7 @@ final class PeerDigests {
 
   /** Gives up fetches that have stalled. The peer may have forgotten that digest. */
   void expire(long elapsed) {
-    for (Fetch fetch : List.copyOf(fetches.values())) {
+    for (BucketFetch fetch : List.copyOf(fetches.values())) {
       if (elapsed - fetch.progressed >= LossRecovery.MAX_QUIET_MICROS) {
         fetches.remove(fetch.message.sender().node());
         lastStalled = fetch.digest.found();

@@ -262,7 +262,7 @@ final class Peers {
   }
 
   /** The most origins that any peer has said it has. */
-  int mostOrigins() {
+  int maxOrigins() {
     return entries.values().stream().mapToInt(entry -> entry.known.size()).max().orElse(0);
   }
 

@@ -36,11 +36,7 @@ import org.jspecify.annotations.Nullable;
  * commit succeeded, but the writer does not know.
  */
 public final class MemoryStore implements Store {
-  private record Place(CellKind<?> kind, String name) {
-    static Place of(NamedCell cell) {
-      return new Place(cell.kind(), cell.name());
-    }
-  }
+  
 
   private static final Comparator<Stamp> ORDER =
       Comparator.comparing(Stamp::origin).thenComparingLong(Stamp::version);
@@ -48,7 +44,7 @@ public final class MemoryStore implements Store {
   private final Map<Origin, OriginState> origins = new TreeMap<>();
   private final Map<Origin, TreeMap<Long, Cell>> cells = new HashMap<>();
   private final Map<Origin, TreeMap<Long, Entry>> entries = new HashMap<>();
-  private final Map<Place, TreeMap<Stamp, NamedCell>> named = new HashMap<>();
+  private final Map<CellKey, TreeMap<Stamp, NamedCell>> named = new HashMap<>();
   private Optional<Origin> current = Optional.empty();
   private Consumer<Changes> beforeCommit = changes -> {};
   private IntConsumer probes = bytes -> {};
@@ -115,7 +111,7 @@ public final class MemoryStore implements Store {
   @Override
   public <C extends NamedCell> List<C> named(CellKind<C> kind, String name) {
     read();
-    return named.getOrDefault(new Place(kind, name), new TreeMap<>(ORDER)).values().stream()
+    return named.getOrDefault(new CellKey(kind, name), new TreeMap<>(ORDER)).values().stream()
         .map(kind.type()::cast)
         .toList();
   }
@@ -232,7 +228,7 @@ public final class MemoryStore implements Store {
   private void put(NamedCell cell) {
     place(cell);
     TreeMap<Stamp, NamedCell> of =
-        named.computeIfAbsent(Place.of(cell), place -> new TreeMap<>(ORDER));
+        named.computeIfAbsent(CellKey.of(cell), place -> new TreeMap<>(ORDER));
     of.values().stream()
         .filter(there -> !(cell instanceof CheckpointCell))
         .filter(there -> !cell.kind().ofEachOrigin() || there.origin().equals(cell.origin()))
@@ -247,7 +243,7 @@ public final class MemoryStore implements Store {
     if (cellsOf(cell.origin()).remove(cell.version()) == null) {
       throw new IllegalStateException("removed, and not there: " + cell);
     }
-    named.getOrDefault(Place.of(cell), new TreeMap<>(ORDER)).remove(cell.stamp());
+    named.getOrDefault(CellKey.of(cell), new TreeMap<>(ORDER)).remove(cell.stamp());
   }
 
   private void place(Cell cell) {

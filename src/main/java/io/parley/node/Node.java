@@ -184,8 +184,8 @@ public class Node {
   }
 
   /** Pages of counters and registers. */
-  public NamedCellReader stateReader() {
-    return running().stateReader;
+  public NamedCellReader cellReader() {
+    return running().cellReader;
   }
 
   /** Reads the whole store and compares it with the hashes. Concurrent calls share one run. */

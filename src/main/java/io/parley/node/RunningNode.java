@@ -73,7 +73,7 @@ final class RunningNode implements AutoCloseable {
   private final Executor executor;
   private final StoredSettings storedSettings;
   final LogReader logReader;
-  final NamedCellReader stateReader;
+  final NamedCellReader cellReader;
   final Metrics metrics;
   private final HazelcastTransport transport;
   final Writer writer;
@@ -130,7 +130,7 @@ final class RunningNode implements AutoCloseable {
     this.auditing = new SerialTask(executor, audit::flush);
     this.peers = new PeerRegistry(new StoredPeers(factory, beside));
     this.logReader = new LogReader(jpa);
-    this.stateReader = new NamedCellReader(jpa);
+    this.cellReader = new NamedCellReader(jpa);
     this.metrics = new Metrics();
 
     SecureRandom entropy = new SecureRandom();

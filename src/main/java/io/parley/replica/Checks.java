@@ -17,16 +17,16 @@ final class Checks {
     }
   }
 
-  static void version(long version, long least) {
-    if (version < least || version > Limits.MAX_VERSION) {
+  static void version(long version, long min) {
+    if (version < min || version > Limits.MAX_VERSION) {
       throw new IllegalArgumentException(
-          "version: got " + version + ", want " + least + " to " + Limits.MAX_VERSION);
+          "version: got " + version + ", want " + min + " to " + Limits.MAX_VERSION);
     }
   }
 
-  static void atLeast(String what, long got, long least) {
-    if (got < least) {
-      throw new IllegalArgumentException(what + ": got " + got + ", want >= " + least);
+  static void atLeast(String what, long got, long min) {
+    if (got < min) {
+      throw new IllegalArgumentException(what + ": got " + got + ", want >= " + min);
     }
   }
 

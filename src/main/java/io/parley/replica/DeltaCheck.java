@@ -14,7 +14,7 @@ final class DeltaCheck {
   /** The new cells of an acceptable delta, and the resulting log and version of its origin. */
   record Accepted(OriginState state, List<Cell> cells) {}
 
-  private record Place(CellKind<?> kind, String name) {}
+  
 
   private final long latest;
   private final boolean cut;
@@ -38,7 +38,7 @@ final class DeltaCheck {
     }
     List<Cell> cells = new ArrayList<>();
     List<Hash> leaves = new ArrayList<>();
-    Map<Place, NamedCell> latestOf = new HashMap<>();
+    Map<CellKey, NamedCell> latestOf = new HashMap<>();
     long timestamp = state.timestamp();
     for (Cell cell : delta.cells()) {
       if (cell.version() <= state.version()) {
@@ -85,10 +85,10 @@ final class DeltaCheck {
     return new Accepted(next, cells);
   }
 
-  private void checkFollows(OriginState state, NamedCell cell, Map<Place, NamedCell> latestOf)
+  private void checkFollows(OriginState state, NamedCell cell, Map<CellKey, NamedCell> latestOf)
       throws RefusedException {
-    Place place = new Place(cell.kind(), cell.name());
-    NamedCell before = latestOf.get(place);
+    CellKey key = CellKey.of(cell);
+    NamedCell before = latestOf.get(key);
     if (before == null) {
       before =
           writeSet.named(cell.kind(), cell.name(), cell.origin()).stream().findFirst().orElse(null);
@@ -96,7 +96,7 @@ final class DeltaCheck {
     if (before != null && !cell.follows(before)) {
       throw misfit(state, cell, "cell: got " + cell + ", want one that can follow " + before);
     }
-    latestOf.put(place, cell);
+    latestOf.put(key, cell);
   }
 
   /** A cell that follows the state without a gap but does not fit it belongs to another history. */

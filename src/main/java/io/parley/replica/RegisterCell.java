@@ -68,7 +68,8 @@ public record RegisterCell(
 
   @Override
   public boolean replaces(NamedCell other) {
-    return register().wins(((RegisterCell) other).register());
+    LwwRegister present = ((RegisterCell) other).register();
+return !present.merge(register()).equals(present);
   }
 
   private LwwRegister register() {

@@ -15,14 +15,14 @@ import java.util.stream.Stream;
  * the cells were committed. Not thread-safe.
  */
 final class WriteSet {
-  private record Place(CellKind<?> kind, String name) {}
+  
 
   private final ReplicaState base;
   private final Store store;
   private final Map<Origin, OriginState> origins = new TreeMap<>();
   private final List<Entry> entries = new ArrayList<>();
   private final Map<Stamp, NamedCell> put = new LinkedHashMap<>();
-  private final Map<Place, List<NamedCell>> putByPlace = new HashMap<>();
+  private final Map<CellKey, List<NamedCell>> putByKey = new HashMap<>();
   private final Map<Stamp, NamedCell> removed = new LinkedHashMap<>();
   private long replacedBytes;
   private CheckpointCells checkpoints;
@@ -41,7 +41,7 @@ final class WriteSet {
     copy.origins.putAll(origins);
     copy.entries.addAll(entries);
     copy.put.putAll(put);
-    putByPlace.forEach((place, cells) -> copy.putByPlace.put(place, new ArrayList<>(cells)));
+    putByKey.forEach((key, cells) -> copy.putByKey.put(key, new ArrayList<>(cells)));
     copy.removed.putAll(removed);
     copy.replacedBytes = replacedBytes;
     copy.checkpoints = checkpoints;
@@ -80,7 +80,7 @@ final class WriteSet {
 
   /** The cells under a name that are new in this batch. */
   <C extends NamedCell> Stream<C> staged(CellKind<C> kind, String name) {
-    return putByPlace.getOrDefault(new Place(kind, name), List.of()).stream()
+    return putByKey.getOrDefault(new CellKey(kind, name), List.of()).stream()
         .map(kind.type()::cast);
   }
 
@@ -140,17 +140,15 @@ final class WriteSet {
         removed.put(cell.stamp(), cell.withoutValue());
         replacedBytes += cell.weight();
       } else {
-        putByPlace.getOrDefault(place(cell), List.of()).remove(cell);
+        putByKey.getOrDefault(CellKey.of(cell), List.of()).remove(cell);
       }
     }
     count(by);
     put.put(by.stamp(), by);
-    putByPlace.computeIfAbsent(place(by), p -> new ArrayList<>()).add(by);
+    putByKey.computeIfAbsent(CellKey.of(by), p -> new ArrayList<>()).add(by);
   }
 
-  private static Place place(NamedCell cell) {
-    return new Place(cell.kind(), cell.name());
-  }
+  
 
   private void count(Cell cell) {
     OriginState state = state(cell.origin());

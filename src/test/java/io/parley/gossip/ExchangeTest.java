@@ -111,7 +111,7 @@ class ExchangeTest {
     b.receive(a.take(PushMessage.class).get(1));
     assertEquals(1, b.gossip.statistics().held());
 
-    b.elapsed += HoldbackQueue.MAX_MICROS + 1;
+    b.elapsed += LossRecovery.HOLD_MICROS + 1;
     b.round();
     assertEquals(0, b.gossip.statistics().held());
   }

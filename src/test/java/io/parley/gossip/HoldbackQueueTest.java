@@ -63,9 +63,9 @@ class HoldbackQueueTest {
   @Test
   void whatWaitsTooLongIsDropped() {
     holdback.add(push(1, 0), 5);
-    holdback.expire(5 + HoldbackQueue.MAX_MICROS);
+    holdback.expire(5 + LossRecovery.HOLD_MICROS);
     assertEquals(1, holdback.size());
-    holdback.expire(6 + HoldbackQueue.MAX_MICROS);
+    holdback.expire(6 + LossRecovery.HOLD_MICROS);
     assertEquals(0, holdback.size());
   }
 }

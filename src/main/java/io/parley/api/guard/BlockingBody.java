@@ -17,7 +17,7 @@ final class BlockingBody implements BodyObserver {
   private final FairShares.Lease pieces;
   private final Runnable ended;
   private final CompletableFuture<Boolean> begins = new CompletableFuture<>();
-  private final LargeCalls.Turn turn;
+  private final LargeCalls.Ticket turn;
   private long length;
   private int held;
   private boolean refused;

@@ -46,7 +46,7 @@ final class BufferedBody implements ReadListener {
   private final FairShares.Lease pieces;
   private final Set<BufferedBody> waiting;
   private final LongSupplier nanos;
-  private final LargeCalls.Turn turn;
+  private final LargeCalls.Ticket turn;
   private final Pace pace = new Pace(PATIENCE);
   private final List<byte[]> arrived = new ArrayList<>();
   private @Nullable AsyncContext call;

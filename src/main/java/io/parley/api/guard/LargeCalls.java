@@ -29,9 +29,9 @@ final class LargeCalls {
   private final LongSupplier nanos;
 
   /** Waiting turns by caller. The most recently served caller comes last. */
-  private final Map<String, ArrayDeque<Turn>> waiting = new LinkedHashMap<>();
+  private final Map<String, ArrayDeque<Ticket>> waiting = new LinkedHashMap<>();
 
-  private @Nullable Turn running;
+  private @Nullable Ticket running;
 
   /** The caller who had the last turn. All other callers go first. */
   private String last = "";
@@ -44,14 +44,14 @@ final class LargeCalls {
   }
 
   /** The turn of one call. */
-  final class Turn {
+  final class Ticket {
     private final String caller;
     private final Runnable goOn;
     private final Runnable refuse;
     private long since;
     private boolean ended;
 
-    private Turn(String caller, Runnable goOn, Runnable refuse) {
+    private Ticket(String caller, Runnable goOn, Runnable refuse) {
       this.caller = caller;
       this.goOn = goOn;
       this.refuse = refuse;
@@ -75,7 +75,7 @@ final class LargeCalls {
 
     /** Ends the turn when the call is answered or its client has gone. Idempotent. */
     void end() {
-      Turn next = null;
+      Ticket next = null;
       synchronized (LargeCalls.this) {
         boolean ran = !ended && this == running;
         ended = true;
@@ -95,19 +95,19 @@ final class LargeCalls {
     }
   }
 
-  private static @Nullable ArrayDeque<Turn> without(ArrayDeque<Turn> turns, Turn turn) {
+  private static @Nullable ArrayDeque<Ticket> without(ArrayDeque<Ticket> turns, Ticket turn) {
     turns.remove(turn);
     return turns.isEmpty() ? null : turns;
   }
 
-  private @Nullable Turn poll() {
+  private @Nullable Ticket poll() {
     if (waiting.isEmpty()) {
       return null;
     }
     String caller =
         waiting.keySet().stream().filter(name -> !name.equals(last)).findFirst().orElse(last);
-    ArrayDeque<Turn> own = waiting.remove(caller);
-    Turn next = own.remove();
+    ArrayDeque<Ticket> own = waiting.remove(caller);
+    Ticket next = own.remove();
     if (!own.isEmpty()) {
       waiting.put(caller, own);
     }
@@ -121,8 +121,8 @@ final class LargeCalls {
    * @param goOn runs when it is the call's turn
    * @param refuse runs instead if the call has waited too long
    */
-  Turn turn(String caller, Runnable goOn, Runnable refuse) {
-    return new Turn(caller, goOn, refuse);
+  Ticket turn(String caller, Runnable goOn, Runnable refuse) {
+    return new Ticket(caller, goOn, refuse);
   }
 
   /** The error for a call that did not get its turn. */
@@ -140,10 +140,10 @@ final class LargeCalls {
 
   /** Ends waits and turns that have timed out. Call it periodically. */
   void look() {
-    List<Turn> late = new ArrayList<>();
-    Turn longest;
+    List<Ticket> late = new ArrayList<>();
+    Ticket longest;
     synchronized (this) {
-      for (ArrayDeque<Turn> own : waiting.values()) {
+      for (ArrayDeque<Ticket> own : waiting.values()) {
         while (!own.isEmpty() && isOlder(own.element(), LONGEST_WAIT)) {
           late.add(own.remove());
         }
@@ -157,7 +157,7 @@ final class LargeCalls {
     }
   }
 
-  private boolean isOlder(Turn turn, Duration than) {
+  private boolean isOlder(Ticket turn, Duration than) {
     return nanos.getAsLong() - turn.since > than.toNanos();
   }
 }

@@ -199,39 +199,39 @@ public final class JsonFields {
    * A whole number in [least, max], written as a JSON number or, so that no client rounds it, as a
    * string of digits.
    */
-  public Optional<Long> whole(String name, long least, long max) {
+  public Optional<Long> whole(String name, long min, long max) {
     FieldValue value = values.get(name);
     if (value == null) {
       return Optional.empty();
     }
     if (value.type() != JsonParser.Event.VALUE_STRING) {
-      return Optional.of(number(name, value, least, max));
+      return Optional.of(number(name, value, min, max));
     }
     if (!WHOLE.matcher(value.text()).matches()) {
-      throw outOfRange(name, value, least, max);
+      throw outOfRange(name, value, min, max);
     }
     return Optional.of(
-        number(name, new FieldValue(JsonParser.Event.VALUE_NUMBER, value.text()), least, max));
+        number(name, new FieldValue(JsonParser.Event.VALUE_NUMBER, value.text()), min, max));
   }
 
-  private static long number(String name, FieldValue value, long least, long max) {
+  private static long number(String name, FieldValue value, long min, long max) {
     if (value.type() == JsonParser.Event.VALUE_NUMBER
         && value.text().length() <= MAX_NUMBER_CHARS) {
       try {
         long number = new BigDecimal(value.text()).longValueExact();
-        if (number >= least && number <= max) {
+        if (number >= min && number <= max) {
           return number;
         }
       } catch (ArithmeticException | NumberFormatException e) {
-        throw outOfRange(name, value, least, max);
+        throw outOfRange(name, value, min, max);
       }
     }
-    throw outOfRange(name, value, least, max);
+    throw outOfRange(name, value, min, max);
   }
 
-  private static RequestException outOfRange(String name, FieldValue value, long least, long max) {
+  private static RequestException outOfRange(String name, FieldValue value, long min, long max) {
     return RequestException.invalid(
-        "%s: got %s, want a whole number from %d to %d".formatted(name, value.shown(), least, max));
+        "%s: got %s, want a whole number from %d to %d".formatted(name, value.shown(), min, max));
   }
 
   /** A string field. */

@@ -18,12 +18,12 @@ public final class Names {
     return prefix == null ? "" : check("prefix", prefix, 0);
   }
 
-  private static String check(String what, String text, int least) {
+  private static String check(String what, String text, int min) {
     int characters = text.codePointCount(0, text.length());
-    if (characters < least || characters > Limits.MAX_NAME_CHARS) {
+    if (characters < min || characters > Limits.MAX_NAME_CHARS) {
       throw RequestException.invalid(
           "%s: got %s, want %d to %d characters"
-              .formatted(what, Quoted.of(text), least, Limits.MAX_NAME_CHARS));
+              .formatted(what, Quoted.of(text), min, Limits.MAX_NAME_CHARS));
     }
     for (int i = 0; i < text.length(); ) {
       int point = text.codePointAt(i);

@@ -119,7 +119,7 @@ public class Sessions {
     if (node.state().version().covers(seen)) {
       return Optional.empty();
     }
-    Bulkhead.Place place;
+    Bulkhead.Permit place;
     try {
       place = waiting.take(caller);
     } catch (ReplicationException e) {

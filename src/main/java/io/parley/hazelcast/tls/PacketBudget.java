@@ -19,11 +19,11 @@ final class PacketBudget {
 
   private static final long LOOK_NANOS = 1_000_000_000L;
 
-  private record Waiting(Object connection, int bytes, long since) {}
+  private record UnreadPacket(Object connection, int bytes, long since) {}
 
   private final long max;
   private final LongSupplier nanos;
-  private final IdentityHashMap<Packet, Waiting> waiting = new IdentityHashMap<>();
+  private final IdentityHashMap<Packet, UnreadPacket> waiting = new IdentityHashMap<>();
   private final Map<Object, Long> perConnection = new HashMap<>();
   private long bytes;
   private long looked;
@@ -51,7 +51,7 @@ final class PacketBudget {
     if (!hasRoom(length, connection)) {
       return false;
     }
-    waiting.put(packet, new Waiting(connection, length, now));
+    waiting.put(packet, new UnreadPacket(connection, length, now));
     perConnection.merge(connection, (long) length, Long::sum);
     bytes += length;
     return true;
@@ -63,13 +63,13 @@ final class PacketBudget {
 
   /** Releases a packet's room when reading begins. */
   synchronized void read(Packet packet) {
-    Waiting one = waiting.remove(packet);
+    UnreadPacket one = waiting.remove(packet);
     if (one != null) {
       release(one);
     }
   }
 
-  private boolean release(Waiting one) {
+  private boolean release(UnreadPacket one) {
     bytes -= one.bytes();
     perConnection.computeIfPresent(
         one.connection(), (c, held) -> held == one.bytes() ? null : held - one.bytes());

@@ -37,7 +37,7 @@ final class CheckpointScheduler {
 
   private final Writer writer;
   private final CheckpointService checkpoints;
-  private final SnapshotSubmitter contributions;
+  private final SnapshotSubmitter submitter;
   private final ChunkStore store;
   private final Pins pins;
   private final NodeClock clock;
@@ -57,14 +57,14 @@ final class CheckpointScheduler {
   CheckpointScheduler(
       Writer writer,
       CheckpointService checkpoints,
-      SnapshotSubmitter contributions,
+      SnapshotSubmitter submitter,
       ChunkStore store,
       Pins pins,
       NodeClock clock,
       Executor executor) {
     this.writer = writer;
     this.checkpoints = checkpoints;
-    this.contributions = contributions;
+    this.submitter = submitter;
     this.store = store;
     this.pins = pins;
     this.clock = clock;
@@ -84,7 +84,7 @@ final class CheckpointScheduler {
     if (!writer.status().writable()) {
       return;
     }
-    contributions.run();
+    submitter.run();
     last.saw(
         Checkpoints.lastAutomatic(writer.state().checkpoints()), clock.time(), clock.elapsed());
     CheckpointPolicy policy = checkpoints.policy();
@@ -121,7 +121,7 @@ final class CheckpointScheduler {
                     Checkpoints.lastAutomatic(batch.checkpoints()) <= opened
                         ? Checkpoints.openByPolicy(batch, expected, policy.timeout())
                         : null),
-            400);
+            CheckpointService.CELL_BYTES);
   }
 
   private void remove(int retain, int before) {
@@ -133,7 +133,7 @@ final class CheckpointScheduler {
                 Retention.apply(batch, retain, REMOVALS);
                 return true;
               },
-              400 * REMOVALS);
+              CheckpointService.CELL_BYTES * REMOVALS);
     }
   }
 

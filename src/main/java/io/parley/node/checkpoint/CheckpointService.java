@@ -43,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  * changes nothing.
  */
 public final class CheckpointService {
-  private static final int CELL_BYTES = 400;
+  /** What a waiting write of a checkpoint weighs. */
+static final int CELL_BYTES = 400;
 
   private final Writer writer;
   private final NodeStore store;

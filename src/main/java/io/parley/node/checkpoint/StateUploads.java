@@ -58,7 +58,7 @@ public final class StateUploads {
       InputStream body)
       throws IOException {
     checkpoints.checkSubmission(id, node, logicalTime);
-    Bulkhead.Place place = places.take(user);
+    Bulkhead.Permit place = places.take(user);
     try (StateWriter writer = new StateWriter(store, pins)) {
       byte[] buffer = new byte[BUFFER];
       for (int n = body.read(buffer); n >= 0; n = body.read(buffer)) {

@@ -61,8 +61,8 @@ public record Setting<T>(
   }
 
   static Setting<Integer> number(
-      String name, int defaultValue, int least, int max, String unit, String purpose) {
-    String allowed = String.format(Locale.ROOT, "%,d to %,d %s", least, max, unit).strip();
+      String name, int defaultValue, int min, int max, String unit, String purpose) {
+    String allowed = String.format(Locale.ROOT, "%,d to %,d %s", min, max, unit).strip();
     return new Setting<>(
         name,
         Integer.toString(defaultValue),
@@ -70,15 +70,15 @@ public record Setting<T>(
         purpose,
         text -> {
           int value = Integer.parseInt(text);
-          require(value >= least && value <= max, allowed);
+          require(value >= min && value <= max, allowed);
           return value;
         });
   }
 
   /** Like {@link #number}, for values that may not fit in an int. */
   static Setting<Long> amount(
-      String name, long defaultValue, long least, long max, String unit, String purpose) {
-    String allowed = String.format(Locale.ROOT, "%,d to %,d %s", least, max, unit).strip();
+      String name, long defaultValue, long min, long max, String unit, String purpose) {
+    String allowed = String.format(Locale.ROOT, "%,d to %,d %s", min, max, unit).strip();
     return new Setting<>(
         name,
         Long.toString(defaultValue),
@@ -86,14 +86,14 @@ public record Setting<T>(
         purpose,
         text -> {
           long value = Long.parseLong(text);
-          require(value >= least && value <= max, allowed);
+          require(value >= min && value <= max, allowed);
           return value;
         });
   }
 
   static Setting<Duration> duration(
-      String name, Duration defaultValue, Duration least, Duration max, String purpose) {
-    String allowed = "an ISO 8601 duration, " + least + " to " + max;
+      String name, Duration defaultValue, Duration min, Duration max, String purpose) {
+    String allowed = "an ISO 8601 duration, " + min + " to " + max;
     return new Setting<>(
         name,
         defaultValue.toString(),
@@ -101,7 +101,7 @@ public record Setting<T>(
         purpose,
         text -> {
           Duration value = Duration.parse(text);
-          require(value.compareTo(least) >= 0 && value.compareTo(max) <= 0, allowed);
+          require(value.compareTo(min) >= 0 && value.compareTo(max) <= 0, allowed);
           return value;
         });
   }

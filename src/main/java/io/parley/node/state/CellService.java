@@ -24,7 +24,7 @@ public final class CellService {
   private static final int WEIGHT = 400;
 
   private static final int PAGE = 256;
-  private static final long PAGE_BYTES = 1L << 20;
+  
 
   private final Writer writer;
   private final NodeStore store;
@@ -42,7 +42,7 @@ public final class CellService {
    * Omits cells that have since been replaced.
    */
   public List<NamedCell> writtenBy(Origin origin, long after, long upTo) {
-    return store.named(origin, after, upTo, PAGE, PAGE_BYTES);
+    return store.named(origin, after, upTo, PAGE, EventLog.PAGE_BYTES);
   }
 
   /** This node's cells of the given kind and name. */

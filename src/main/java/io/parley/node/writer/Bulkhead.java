@@ -14,7 +14,7 @@ public final class Bulkhead {
   private final Map<String, Integer> taken = new HashMap<>();
 
   /** A place that a user holds. */
-  public interface Place extends AutoCloseable {
+  public interface Permit extends AutoCloseable {
     /** Releases the place. Further calls do nothing. */
     @Override
     void close();
@@ -39,7 +39,7 @@ public final class Bulkhead {
    *
    * @throws ReplicationException if there is none for this user
    */
-  public synchronized Place take(String user) {
+  public synchronized Permit take(String user) {
     int all = taken.values().stream().mapToInt(i -> i).sum();
     int own = taken.getOrDefault(user, 0);
     if (all >= max || own >= share(max)) {
@@ -48,7 +48,7 @@ public final class Bulkhead {
               .formatted(what, all, own, user, max, share(max)));
     }
     taken.put(user, own + 1);
-    return new Place() {
+    return new Permit() {
       private boolean closed;
 
       @Override

@@ -46,7 +46,7 @@ public final class GroupCommit {
    * Dequeued writes deferred to the next turn, because the last turn reached its limit on replaced
    * bytes.
    */
-  private volatile List<WriteQueue.Waiting<?>> left = List.of();
+  private volatile List<WriteQueue.PendingWrite<?>> left = List.of();
 
   private volatile ReplicaState state;
 
@@ -94,7 +94,7 @@ public final class GroupCommit {
   }
 
   /** The writes that the next turn must take. */
-  List<WriteQueue.Waiting<?>> deferred() {
+  List<WriteQueue.PendingWrite<?>> deferred() {
     return left;
   }
 
@@ -104,12 +104,12 @@ public final class GroupCommit {
   }
 
   /** Returns the answers to the callers, also if the commit failed. */
-  List<Runnable> run(List<Message> messages, List<WriteQueue.Waiting<?>> writes) {
+  List<Runnable> run(List<Message> messages, List<WriteQueue.PendingWrite<?>> writes) {
     left = List.of();
     List<Runnable> outcomes = new ArrayList<>();
     long bytes =
         messages.stream().mapToLong(Message::weight).sum()
-            + writes.stream().mapToLong(WriteQueue.Waiting::bytes).sum();
+            + writes.stream().mapToLong(WriteQueue.PendingWrite::bytes).sum();
     try {
       failure.written(commit(messages, writes, outcomes));
       doubtful = false;
@@ -154,7 +154,7 @@ public final class GroupCommit {
 
   /** Commits the messages and writes, and returns the changes. */
   private Changes commit(
-      List<Message> messages, List<WriteQueue.Waiting<?>> writes, List<Runnable> outcomes) {
+      List<Message> messages, List<WriteQueue.PendingWrite<?>> writes, List<Runnable> outcomes) {
     WriteBatch batch;
     try {
       ClockReading reading = clock.read();
@@ -193,7 +193,7 @@ public final class GroupCommit {
   }
 
   /** Stages one write and returns its outcome. A refusal does not affect the other writes. */
-  private Runnable stage(WriteQueue.Waiting<?> write, WriteBatch batch) {
+  private Runnable stage(WriteQueue.PendingWrite<?> write, WriteBatch batch) {
     Optional<String> unable =
         gossip.writable()
             ? NodeClock.fault(batch.now())
@@ -214,7 +214,7 @@ public final class GroupCommit {
   }
 
   private void fail(
-      List<WriteQueue.Waiting<?>> writes, RuntimeException e, List<Runnable> outcomes) {
+      List<WriteQueue.PendingWrite<?>> writes, RuntimeException e, List<Runnable> outcomes) {
     doubtful = true;
     left = List.of();
     outcomes.clear();

@@ -29,7 +29,7 @@ final class WriteQueue {
    *
    * @param since when it was queued, {@link System#nanoTime}
    */
-  record Waiting<T>(Operation<T> operation, int bytes, long since, CompletableFuture<T> answer) {
+  record PendingWrite<T>(Operation<T> operation, int bytes, long since, CompletableFuture<T> answer) {
     /** Stages the write. Run the returned task after the commit to answer the caller. */
     Runnable stage(WriteBatch batch) {
       T result = operation.stage(batch);
@@ -43,10 +43,10 @@ final class WriteQueue {
 
   private final WriterSettings settings;
   private final LongSupplier elapsed;
-  private final BoundedQueue<Waiting<?>> small;
+  private final BoundedQueue<PendingWrite<?>> small;
 
   /** The large writes. They leave a quarter of the byte limit for small writes. */
-  private final BoundedQueue<Waiting<?>> large;
+  private final BoundedQueue<PendingWrite<?>> large;
 
   private volatile boolean stopped;
 
@@ -69,8 +69,8 @@ final class WriteQueue {
 
   /** Queues a write. Returns a failed future if the queue is full. */
   <T> CompletableFuture<T> add(Operation<T> operation, int bytes) {
-    Waiting<T> waiting =
-        new Waiting<>(operation, bytes, System.nanoTime(), new CompletableFuture<>());
+    PendingWrite<T> waiting =
+        new PendingWrite<>(operation, bytes, System.nanoTime(), new CompletableFuture<>());
     if (offer(waiting)) {
       return waiting.answer();
     }
@@ -86,7 +86,7 @@ final class WriteQueue {
                         settings.queueBytes())));
   }
 
-  private synchronized boolean offer(Waiting<?> waiting) {
+  private synchronized boolean offer(PendingWrite<?> waiting) {
     // A write above the byte limit is still accepted when nothing else waits.
     long room = waiting.bytes() > LARGE_BYTES ? largeBytes() : settings.queueBytes();
     long weight = Math.min(waiting.bytes(), room);
@@ -103,7 +103,7 @@ final class WriteQueue {
    * Takes the oldest writes of one queue, as many as fit in a transaction. Only the writer may call
    * this.
    */
-  List<Waiting<?>> take() {
+  List<PendingWrite<?>> take() {
     long now = elapsed.getAsLong();
     if (large.size() > 0 && (small.size() == 0 || now - due >= 0)) {
       inWork = true;
@@ -135,8 +135,8 @@ final class WriteQueue {
     stopped = true;
     // No lambda: Payara loads no classes during undeployment, and without an earlier write the
     // required ones are not loaded yet.
-    for (BoundedQueue<Waiting<?>> line : List.of(small, large)) {
-      for (Waiting<?> write : line.close()) {
+    for (BoundedQueue<PendingWrite<?>> line : List.of(small, large)) {
+      for (PendingWrite<?> write : line.close()) {
         write.failing(new ReplicationException("writer: this node is stopping")).run();
       }
     }

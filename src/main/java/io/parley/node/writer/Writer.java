@@ -245,9 +245,9 @@ public final class Writer {
       commit.recover();
     }
     // Deferred writes have already waited a turn. Skip messages, which could fill this turn too.
-    List<WriteQueue.Waiting<?>> left = commit.deferred();
+    List<WriteQueue.PendingWrite<?>> left = commit.deferred();
     List<Message> messages = left.isEmpty() ? messages() : List.of();
-    List<WriteQueue.Waiting<?>> writes = left.isEmpty() ? queue.take() : left;
+    List<WriteQueue.PendingWrite<?>> writes = left.isEmpty() ? queue.take() : left;
 
     if (messages.isEmpty() && writes.isEmpty()) {
       return;

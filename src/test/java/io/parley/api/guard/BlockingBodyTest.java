@@ -51,7 +51,7 @@ class BlockingBodyTest {
     assertEquals(0, ended.get());
     first.whole();
     assertEquals(1, ended.get());
-    LargeCalls.Turn next = calls.turn("ann", () -> {}, () -> {});
+    LargeCalls.Ticket next = calls.turn("ann", () -> {}, () -> {});
     next.ask();
     assertEquals(1, calls.waiting());
     first.end();

@@ -215,7 +215,7 @@ class BufferedBodyTest {
 
   @Test
   void largeOnesGoOnInTurnAlsoWhenOneOfThemCannot() throws Exception {
-    LargeCalls.Turn before = large.turn("ann", () -> {}, () -> {});
+    LargeCalls.Ticket before = large.turn("ann", () -> {}, () -> {});
     before.ask();
     large("first", true);
     BufferedBody second = large("second", false);

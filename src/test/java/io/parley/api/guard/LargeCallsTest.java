@@ -12,12 +12,12 @@ class LargeCallsTest {
   private long nanos;
   private final LargeCalls calls = new LargeCalls(() -> nanos);
 
-  private LargeCalls.Turn asks(String call) {
+  private LargeCalls.Ticket asks(String call) {
     return asks("ann", call);
   }
 
-  private LargeCalls.Turn asks(String caller, String call) {
-    LargeCalls.Turn turn = calls.turn(caller, () -> told.add(call), () -> told.add("not " + call));
+  private LargeCalls.Ticket asks(String caller, String call) {
+    LargeCalls.Ticket turn = calls.turn(caller, () -> told.add(call), () -> told.add("not " + call));
     turn.ask();
     return turn;
   }
@@ -29,10 +29,10 @@ class LargeCallsTest {
 
   @Test
   void oneGoesOnAndTheOthersInTheirOrder() {
-    LargeCalls.Turn a = asks("a");
-    LargeCalls.Turn b = asks("b");
-    LargeCalls.Turn c = asks("c");
-    LargeCalls.Turn d = asks("d");
+    LargeCalls.Ticket a = asks("a");
+    LargeCalls.Ticket b = asks("b");
+    LargeCalls.Ticket c = asks("c");
+    LargeCalls.Ticket d = asks("d");
     assertEquals(List.of("a"), told);
     c.end(); // its client has gone
     a.end();
@@ -47,14 +47,14 @@ class LargeCallsTest {
 
   @Test
   void oneThatTakesLongHoldsUpNobodyAndNobodyWaitsForEver() {
-    LargeCalls.Turn a = asks("a");
+    LargeCalls.Ticket a = asks("a");
     asks("b");
     passes(LargeCalls.LONGEST_TURN);
     assertEquals(List.of("a"), told);
     passes(Duration.ofMillis(1));
     assertEquals(List.of("a", "b"), told);
     a.end();
-    LargeCalls.Turn c = asks("c");
+    LargeCalls.Ticket c = asks("c");
     assertEquals(List.of("a", "b"), told);
     nanos += LargeCalls.LONGEST_WAIT.toNanos();
     passes(Duration.ofMillis(1));
@@ -66,10 +66,10 @@ class LargeCallsTest {
 
   @Test
   void whoHasManyDoesNotHoldUpWhoHasOne() {
-    LargeCalls.Turn first = asks("ann", "a1");
-    LargeCalls.Turn second = asks("ann", "a2");
+    LargeCalls.Ticket first = asks("ann", "a1");
+    LargeCalls.Ticket second = asks("ann", "a2");
     asks("ann", "a3");
-    LargeCalls.Turn other = asks("bob", "b1");
+    LargeCalls.Ticket other = asks("bob", "b1");
     asks("bob", "b2");
     first.end();
     other.end();

@@ -13,7 +13,7 @@ class BulkheadTest {
 
   @Test
   void oneUserLeavesRoomForOthersAndWhatIsGivenBackIsThereAgain() {
-    List<Bulkhead.Place> anns = new ArrayList<>();
+    List<Bulkhead.Permit> anns = new ArrayList<>();
     for (int i = 0; i < 6; i++) {
       anns.add(places.take("ann"));
     }
