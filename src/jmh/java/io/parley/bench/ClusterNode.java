@@ -104,10 +104,7 @@ final class ClusterNode implements AutoCloseable {
                 new QueueBounds(4096, QUEUE_BYTES),
                 new QueueBounds(4096, QUEUE_BYTES)),
             proved ? identity(node) : null,
-            executor,
-            new Membership(this),
-            this::mail,
-            () -> {});
+            executor);
     Gossip gossip = new Gossip(replica, transport, new Random(port), GossipSettings.DEFAULT);
     writer =
         new Writer(
@@ -121,17 +118,16 @@ final class ClusterNode implements AutoCloseable {
             new WriteFailure(),
             new Observer(committed));
 
-    transport.start();
+    transport.subscribe(new Membership(writer), writer::mail, () -> {});
+transport.start();
     transport.listen();
     var unused =
         timer.scheduleAtFixedRate(writer::roundDue, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private void mail() {
-    writer.mail();
-  }
+  
 
-  private record Membership(ClusterNode owner) implements MembershipObserver {
+  private record Membership(Writer writer) implements MembershipObserver {
     @Override
     public void nodeUp(String node, String address) {
       tell(
@@ -156,7 +152,7 @@ final class ClusterNode implements AutoCloseable {
     }
 
     private void tell(Function<Gossip, Boolean> change) {
-      CompletableFuture<Boolean> unused = owner.writer.control(change);
+      CompletableFuture<Boolean> unused = writer.control(change);
     }
   }
 

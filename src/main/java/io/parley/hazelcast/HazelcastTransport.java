@@ -47,19 +47,12 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
    * @param identity this node's credentials and trust; if null, anyone may connect and nothing is
    *     encrypted
    * @param executor runs the sending, two tasks at a time; not in the caller's thread
-   * @param observer told of other nodes
-   * @param wakeUp called, by a thread of Hazelcast, after a message was put in the inbox of gossip;
-   *     must not block or throw
-   * @param transferWakeUp the same for the inbox of transfers
    */
   public HazelcastTransport(
       HazelcastSettings settings,
       @Nullable MemberIdentity identity,
-      Executor executor,
-      MembershipObserver observer,
-      Runnable wakeUp,
-      Runnable transferWakeUp) {
-    this(settings, identity, executor, observer, wakeUp, transferWakeUp, MemberConfig.JOIN);
+      Executor executor) {
+    this(settings, identity, executor, MemberConfig.JOIN);
   }
 
   /**
@@ -69,14 +62,11 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
       HazelcastSettings settings,
       @Nullable MemberIdentity identity,
       Executor executor,
-      MembershipObserver observer,
-      Runnable wakeUp,
-      Runnable transferWakeUp,
       Duration join) {
     this.settings = settings;
     WireCodec codec = new WireCodec(settings.maxMessageBytes(), settings.versions());
-    this.members = new Members(settings.nodeId(), observer);
-    this.inbox = new Inbox<>(settings.inbox(), counters, wakeUp);
+    this.members = new Members(settings.nodeId());
+    this.inbox = new Inbox<>(settings.inbox(), counters);
     this.member =
         new EmbeddedMember(
             settings,
@@ -90,11 +80,20 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     PushBatcher batcher =
         new PushBatcher(one -> publisher.publish(one, counters), LockSupport::parkNanos);
     this.outbox = new OutboundQueue<>(settings.outbox(), executor, batcher);
-    this.transfers = new TransferLane(executor, publisher, transferWakeUp);
+    this.transfers = new TransferLane(executor, publisher);
     this.receiver = new Receiver(codec::decode, inbox, transfers.inbox(), window, counters, seals);
   }
 
   /**
+ * Says whom to tell of other nodes and their messages. Call it before {@link #listen}.
+ *
+ * @param wakeUp called by a thread of Hazelcast after a message was put in the inbox of gossip; must not block or throw
+ * @param transferWakeUp the same for the inbox of transfers
+ */
+public void subscribe(MembershipObserver observer, Runnable wakeUp, Runnable transferWakeUp) {
+members.subscribe(observer); inbox.subscribe(wakeUp); transfers.inbox().subscribe(transferWakeUp); }
+
+/**
    * Starts the member. Returns once it has joined the others or runs alone. This takes seconds, or
    * a minute if others accept connections but do not answer. Nothing is received before {@link
    * #listen}.

@@ -8,16 +8,15 @@ import java.util.List;
 final class Inbox<T> {
   private final BoundedQueue<T> queue;
   private final TransportCounters counters;
-  private final Runnable wakeUp;
+  private final List<Runnable> subscribers = new CopyOnWriteArrayList<>();
 
-  /**
-   * @param wakeUp called after a message was put in; must not block or throw
-   */
-  Inbox(QueueBounds bounds, TransportCounters counters, Runnable wakeUp) {
+  Inbox(QueueBounds bounds, TransportCounters counters) {
     this.queue = new BoundedQueue<>(bounds);
     this.counters = counters;
-    this.wakeUp = wakeUp;
-  }
+    }
+
+/** Runs this after each message that is put in. It must not block or throw. */
+void subscribe(Runnable wakeUp) { subscribers.add(wakeUp); }
 
   /**
    * Puts a message in, or drops it where there is no room.
@@ -27,7 +26,7 @@ final class Inbox<T> {
   void put(T message, long weight, int bytes) {
     if (queue.offer(message, weight)) {
       counters.received(bytes);
-      wakeUp.run();
+      subscribers.forEach(Runnable::run);
     } else {
       counters.dropped(DropReason.INBOX_FULL);
     }

@@ -29,17 +29,18 @@ final class Members {
   private static final Logger LOG = System.getLogger(Members.class.getName());
 
   private final String self;
-  private final MembershipObserver observer;
+  private final List<MembershipObserver> observers = new ArrayList<>();
   private Map<String, Map<UUID, String>> addresses = Map.of();
   private volatile Map<String, ProtocolVersions> others = Map.of();
   private volatile Map<String, ProtocolVersions> stated = Map.of();
   private Set<String> duplicates = Set.of();
   private boolean second;
 
-  Members(String self, MembershipObserver observer) {
+  Members(String self) {
     this.self = self;
-    this.observer = observer;
-  }
+    }
+
+synchronized void subscribe(MembershipObserver observer) { observers.add(observer); }
 
   /** The node ids of the other members. */
   Set<String> others() {
@@ -84,7 +85,7 @@ final class Members {
     }
     Map<String, Map<UUID, String>> before = addresses;
     addresses = now;
-    List<Runnable> changes = new ArrayList<>();
+    List<Consumer<MembershipObserver>> changes = new ArrayList<>();
     now.forEach((node, at) -> compare(node, before.getOrDefault(node, Map.of()), at, changes));
     duplicates =
         now.entrySet().stream()
@@ -105,28 +106,28 @@ final class Members {
     others = Map.copyOf(speaking);
     before.keySet().stream()
         .filter(node -> !node.equals(self) && !now.containsKey(node))
-        .forEach(node -> changes.add(() -> observer.nodeDown(node)));
-    changes.forEach(Members::tell);
+        .forEach(node -> changes.add(observer -> observer.nodeDown(node)));
+    changes.forEach(this::tell);
   }
 
   private void compare(
-      String node, Map<UUID, String> before, Map<UUID, String> now, List<Runnable> changes) {
+      String node, Map<UUID, String> before, Map<UUID, String> now, List<Consumer<MembershipObserver>> changes) {
     now.forEach(
         (uuid, address) -> {
           if (!before.containsKey(uuid)) {
             if (node.equals(self) || now.size() > 1) {
-              changes.add(() -> observer.duplicateNodeId(node, address));
+              changes.add(observer -> observer.duplicateNodeId(node, address));
             }
             if (!node.equals(self)) {
-              changes.add(() -> observer.nodeUp(node, address));
+              changes.add(observer -> observer.nodeUp(node, address));
             }
           }
         });
   }
 
-  private static void tell(Runnable change) {
+  private void tell(Consumer<MembershipObserver> change) {
     try {
-      change.run();
+      observers.forEach(change);
     } catch (RuntimeException e) {
       LOG.log(Level.WARNING, "The membership's observer failed", e);
     }

@@ -22,8 +22,8 @@ final class TransferLane {
   private final Inbox<ReceivedTransfer> inbox;
   private final OutboundQueue<QueuedTransfer> outbox;
 
-  TransferLane(Executor executor, Publisher publisher, Runnable wakeUp) {
-    inbox = new Inbox<>(INBOX, counters, wakeUp);
+  TransferLane(Executor executor, Publisher publisher) {
+    inbox = new Inbox<>(INBOX, counters);
     outbox =
         new OutboundQueue<>(
             OUTBOX, executor, waiting -> waiting.forEach(one -> publisher.publish(one, counters)));

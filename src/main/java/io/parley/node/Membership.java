@@ -11,15 +11,14 @@ import java.util.function.Supplier;
 final class Membership implements MembershipObserver {
   private static final System.Logger LOG = System.getLogger(Membership.class.getName());
 
-  private final Supplier<Writer> writer;
+  private final Writer writer;
   private final PeerRegistry peers;
   private final Runnable departed;
 
   /**
-   * @param writer available before the transport starts listening
    * @param departed runs once the writer's status shows that a node has left
    */
-  Membership(Supplier<Writer> writer, PeerRegistry peers, Runnable departed) {
+  Membership(Writer writer, PeerRegistry peers, Runnable departed) {
     this.departed = departed;
     this.writer = writer;
     this.peers = peers;
@@ -34,7 +33,7 @@ final class Membership implements MembershipObserver {
   public void nodeDown(String node) {
     tell(gossip -> peers.down(gossip, node));
     // A control request refreshes the status before it is answered.
-    var unused = writer.get().control(gossip -> true).thenRun(departed);
+    var unused = writer.control(gossip -> true).thenRun(departed);
   }
 
   @Override
@@ -47,6 +46,6 @@ final class Membership implements MembershipObserver {
   }
 
   private void tell(Consumer<Gossip> change) {
-    writer.get().tell(change);
+    writer.tell(change);
   }
 }

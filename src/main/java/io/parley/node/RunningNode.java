@@ -141,15 +141,12 @@ final class RunningNode implements AutoCloseable {
             entropy.nextLong(),
             settings.get(ProtocolSettings.MAX_AHEAD),
             entropy);
-    // The transport runs these callbacks only once it listens. The writer exists by then.
+    
     this.transport =
         new HazelcastTransport(
             settings.hazelcast(),
             MemberCredentials.identity(settings, clock::instant),
-            executor,
-            new Membership(this::writer, peers, this::showDeparture),
-            () -> writer().mail(),
-            () -> checkpoints().mail());
+            executor);
     Map<String, String> changed = storedSettings.all();
     Gossip gossip =
         new Gossip(
@@ -207,7 +204,8 @@ final class RunningNode implements AutoCloseable {
             transport,
             clock,
             Administration.storedInterval(settings.get(ProtocolSettings.INTERVAL), changed));
-    NodeGauges.register(metrics, settings, writer, transport, checkpoints, monitor);
+    transport.subscribe(new Membership(writer, peers, monitor::beat), writer::mail, checkpoints::mail);
+NodeGauges.register(metrics, settings, writer, transport, checkpoints, monitor);
     // Nothing to write yet. This preloads classes, because Payara loads none during undeployment.
     audit.flush();
     transport.start();
@@ -276,18 +274,7 @@ final class RunningNode implements AutoCloseable {
     }
   }
 
-  /** Gives late access to the writer for components that are created before it. */
-  private Writer writer() {
-    return writer;
-  }
-
-  private void showDeparture() {
-    monitor.beat();
-  }
-
-  private NodeCheckpoints checkpoints() {
-    return checkpoints;
-  }
+  
 
   /** Leaves the cluster first, so that peers know at once. */
   @Override

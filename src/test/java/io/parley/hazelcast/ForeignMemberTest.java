@@ -100,7 +100,7 @@ class ForeignMemberTest {
       HazelcastInstance there = member(cluster, "b", 1);
       QueueBounds bounds = new QueueBounds(16, 1 << 20);
       TransportCounters counters = new TransportCounters();
-      Inbox<Message> inbox = new Inbox<>(bounds, counters, () -> {});
+      Inbox<Message> inbox = new Inbox<>(bounds, counters);
       AtomicBoolean broken = new AtomicBoolean(true);
       WireCodec codec = new WireCodec(TransportFixture.MAX_MESSAGE);
       Receiver receiver =
@@ -112,7 +112,7 @@ class ForeignMemberTest {
                 return codec.decode(bytes);
               },
               inbox,
-              new Inbox<>(bounds, counters, () -> {}),
+              new Inbox<>(bounds, counters),
               new SendWindow(),
               counters,
               null);

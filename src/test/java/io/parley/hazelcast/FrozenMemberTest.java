@@ -44,10 +44,7 @@ class FrozenMemberTest {
                   bounds,
                   bounds),
               null,
-              task -> new Thread(task).start(),
-              new Seen(),
-              () -> {},
-              () -> {});
+              task -> new Thread(task).start());
       transport.start();
       transport.listen();
       System.out.println("listens");

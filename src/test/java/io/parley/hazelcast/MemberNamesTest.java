@@ -78,10 +78,8 @@ class MemberNamesTest {
               settings(arguments[0], arguments[1], Integer.parseInt(arguments[2]), arguments[3]),
               null,
               executor,
-              seen,
-              () -> {},
-              () -> {},
               Duration.ofSeconds(5));
+transport.subscribe(seen, () -> {}, () -> {});
       transport.start();
       transport.listen();
       System.out.println("alone " + transport.missed());

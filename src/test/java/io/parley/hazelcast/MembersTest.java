@@ -26,7 +26,7 @@ class MembersTest {
                     Members.VERSIONS_ATTRIBUTE,
                     ProtocolVersions.ALL.text()))
             .build();
-    Members members = new Members("n1", new TransportFixture.Seen());
+    Members members = new Members("n1");
     members.update(Set.of(other));
     members.update(Set.of());
 

@@ -276,9 +276,6 @@ class ProvedMembersTest {
               cluster.settings("n1", 0),
               identity("n1", SECRET),
               tasks::add,
-              new Seen(),
-              () -> {},
-              () -> {},
               Duration.ofSeconds(5));
       begin(n1);
       cluster.instance("n1", 0).getLifecycleService().terminate();

@@ -186,7 +186,8 @@ final class TransportFixture implements AutoCloseable {
       Duration join) {
     HazelcastTransport transport =
         new HazelcastTransport(
-            settings, identity, executor, observer, wakeUp, transferWakeUp, join);
+            settings, identity, executor, join);
+transport.subscribe(observer, wakeUp, transferWakeUp);
     open.add(transport::close);
     return transport;
   }

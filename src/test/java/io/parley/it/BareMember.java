@@ -47,19 +47,7 @@ final class BareMember implements AutoCloseable {
                 bounds,
                 bounds),
             identity(node),
-            executor,
-            new MembershipObserver() {
-              @Override
-              public void nodeUp(String nodeId, String address) {}
-
-              @Override
-              public void nodeDown(String nodeId) {}
-
-              @Override
-              public void duplicateNodeId(String nodeId, String address) {}
-            },
-            () -> {},
-            () -> {});
+            executor);
     transport.start();
     transport.listen();
     for (Server server : cluster.servers()) {
