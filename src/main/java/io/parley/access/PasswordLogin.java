@@ -245,7 +245,7 @@ final class PasswordLogin {
   }
 
   private static Login wrong() {
-    return new Login.Refused("user name or password: not right");
+    return new Login.Refused("user name or password: wrong");
   }
 
   private static Login busy() {
@@ -259,7 +259,7 @@ final class PasswordLogin {
       mac.update((byte) 0);
       return ByteBuffer.wrap(mac.doFinal(password.getBytes(StandardCharsets.UTF_8)));
     } catch (CloneNotSupportedException e) {
-      throw new IllegalStateException("No HmacSHA256 that can be copied by this JVM", e);
+      throw new IllegalStateException("This JVM cannot clone HmacSHA256", e);
     }
   }
 }

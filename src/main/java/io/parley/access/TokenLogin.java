@@ -118,7 +118,7 @@ final class TokenLogin {
         return new Login.Refused(fault.get());
       }
       if (!isSigned(signed)) {
-        return new Login.Refused("token: not signed by a key of the issuer's");
+        return new Login.Refused("token: not signed by any of the issuer's keys");
       }
       JWTClaimsSet claimed = signed.getJWTClaimsSet();
       claims.verify(claimed, null);
@@ -129,11 +129,11 @@ final class TokenLogin {
       return new Login.Refused("token: " + e.getMessage());
     } catch (RateLimitReachedException e) {
       // An unknown key id, and the keys were looked up a moment ago.
-      return new Login.Refused("token: not signed by a key of the issuer's");
+      return new Login.Refused("token: not signed by any of the issuer's keys");
     } catch (KeySourceException e) {
       return new Login.Busy("token: the issuer's keys cannot be read now");
     } catch (JOSEException e) {
-      return new Login.Refused("token: not signed by a key of the issuer's");
+      return new Login.Refused("token: not signed by any of the issuer's keys");
     }
   }
 
@@ -153,10 +153,10 @@ final class TokenLogin {
 
   private static Optional<String> fault(JWSHeader header) {
     if (!ALGORITHMS.contains(header.getAlgorithm())) {
-      return Optional.of("token: the algorithm is none of RS256, ES256 and EdDSA");
+      return Optional.of("token: the algorithm is not RS256, ES256 or EdDSA");
     }
     if (header.getType() != null && !TYPES.contains(header.getType())) {
-      return Optional.of("token: the type is none of JWT and at+jwt");
+      return Optional.of("token: the type is neither JWT nor at+jwt");
     }
     return header.getCriticalParams() == null || header.getCriticalParams().isEmpty()
         ? Optional.empty()

@@ -38,7 +38,7 @@ public record TokenSettings(String issuer, String audience, String keys, List<St
     boolean good = !isUrl(keys) || keys.startsWith("https:") || isOfThisMachine(keys);
     if (keys.isEmpty() || !good) {
       throw new IllegalArgumentException(
-          "keys: got \"" + keys + "\", want the path of a file, or a URL of https");
+          "keys: got \"" + keys + "\", want the path of a file, or an https URL");
     }
     return keys;
   }

@@ -200,7 +200,7 @@ final class Watches {
           }
           watch.accept(number, members);
         } catch (RuntimeException e) {
-          LOG.log(System.Logger.Level.WARNING, "A watch was told, and has failed", e);
+          LOG.log(System.Logger.Level.WARNING, "A watch's listener failed", e);
         }
       }
     }

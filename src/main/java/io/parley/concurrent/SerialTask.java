@@ -53,7 +53,7 @@ public final class SerialTask {
 
   private static void log(RuntimeException e) {
     if (e instanceof RejectedExecutionException) {
-      LOG.log(System.Logger.Level.DEBUG, "The executor takes no task", e);
+      LOG.log(System.Logger.Level.DEBUG, "The executor rejected the task", e);
     } else {
       LOG.log(System.Logger.Level.WARNING, "A task failed and will be tried again: " + e, e);
     }

@@ -79,7 +79,7 @@ final class MemberKeeper implements AutoCloseable {
     CompletableFuture<Void> last = Objects.requireNonNull(revival.get());
     CompletableFuture<Void> next = new CompletableFuture<>();
     if (last.isDone() && revival.compareAndSet(last, next)) {
-      LOG.log(Level.WARNING, "The Hazelcast member has ended by itself, and is started again");
+      LOG.log(Level.WARNING, "The Hazelcast member stopped by itself; restarting it");
       try {
         executor.execute(() -> startAgain(ended, next));
       } catch (RejectedExecutionException e) {
@@ -106,7 +106,7 @@ final class MemberKeeper implements AutoCloseable {
         }
       }
     } catch (RuntimeException e) {
-      LOG.log(Level.ERROR, "The Hazelcast member did not start; it is tried again", e);
+      LOG.log(Level.ERROR, "The Hazelcast member did not start; retrying", e);
     } finally {
       done.complete(null);
     }
@@ -128,7 +128,7 @@ final class MemberKeeper implements AutoCloseable {
     try {
       Objects.requireNonNull(revival.get()).get(LATE_START.toSeconds(), TimeUnit.SECONDS);
     } catch (TimeoutException | ExecutionException e) {
-      LOG.log(Level.WARNING, "A member that is being started ends by itself, later", e);
+      LOG.log(Level.WARNING, "A member is still starting, and will stop afterwards", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -168,7 +168,7 @@ final class MessageAuthenticator {
     try {
       return (Mac) key.clone();
     } catch (CloneNotSupportedException e) {
-      throw new IllegalStateException("No HMAC-SHA256 that can be copied by this JVM", e);
+      throw new IllegalStateException("This JVM cannot clone HMAC-SHA256", e);
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.Set;
  * A node's own certificate and the authorities that it trusts.
  *
  * @param key of the first certificate
- * @param chain the node's certificate, and those between it and an authority
+ * @param chain the node's certificate, with any intermediate certificates
  * @param authorities whose certificates are accepted
  * @param time when certificates have to be valid; empty: whenever they are shown, by the wall clock
  */

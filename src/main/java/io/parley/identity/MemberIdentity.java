@@ -60,7 +60,7 @@ public final class MemberIdentity {
   /**
    * An identity from the operator's PEM files (RFC 7468).
    *
-   * @param chain the node's certificate, and those between it and an authority
+   * @param chain the node's certificate, with any intermediate certificates
    * @param key the private key of the node's certificate, not encrypted
    * @param authorities certificates of the trusted authorities
    * @throws IllegalArgumentException naming the file, and what is wrong with it
@@ -163,6 +163,6 @@ public final class MemberIdentity {
         return trust;
       }
     }
-    throw new IllegalStateException("No trust manager for X.509 by this JVM");
+    throw new IllegalStateException("This JVM has no X.509 trust manager");
   }
 }

@@ -84,7 +84,7 @@ final class SecretAuthority {
       own.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign));
       certificate = signed(own);
     } catch (GeneralSecurityException | OperatorCreationException | CertIOException e) {
-      throw new IllegalStateException("No key on P-256 by this JVM", e);
+      throw new IllegalStateException("This JVM does not support P-256 keys", e);
     }
   }
 

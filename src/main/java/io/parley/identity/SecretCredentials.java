@@ -44,7 +44,7 @@ final class SecretCredentials implements Credentials.Source {
       generator.initialize(new ECGenParameterSpec("secp256r1"), random);
       keys = generator.generateKeyPair();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("No key on P-256 by this JVM", e);
+      throw new IllegalStateException("This JVM does not support P-256 keys", e);
     }
   }
 

@@ -62,7 +62,7 @@ final class Metrics {
         timer("parley.convergence", "From an entry's timestamp elsewhere to its commit here");
     this.offsets =
         MultiGauge.builder("parley.peer.clock.offset.seconds")
-            .description("How far a peer's clock is ahead of the time that this node goes by")
+            .description("How far a peer's clock is ahead of the time that this node uses")
             .register(registry);
     this.batch =
         DistributionSummary.builder("parley.writer.batch")

@@ -65,7 +65,7 @@ final class NodeGauges {
     metrics.gauge("parley.writer.queue", "Writes that wait", () -> writer, Writer::queued);
     metrics.gauge(
         "parley.clock.offset.seconds",
-        "How far this node's clock is ahead of the time that it goes by",
+        "How far this node's clock is ahead of the time that it uses",
         () -> writer.status().clock(),
         status -> status.offset() / 1e6);
     metrics.gauge(

@@ -73,7 +73,7 @@ final class IntervalTimer {
           wanted.toMillis(), wanted.toMillis(), new TimerConfig(null, false));
     } catch (RuntimeException e) {
       // A server sets no timer before 1970. The calls to look() then supply all beats.
-      LOG.log(System.Logger.Level.DEBUG, "The server sets no timer now", e);
+      LOG.log(System.Logger.Level.DEBUG, "The server could not create a timer", e);
     }
     return !changed;
   }

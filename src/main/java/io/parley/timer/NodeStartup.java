@@ -87,7 +87,7 @@ public class NodeStartup {
                   TimerWatch.EVERY_MILLIS,
                   TimeUnit.MILLISECONDS);
     } catch (RuntimeException e) {
-      LOG.log(System.Logger.Level.ERROR, "This node takes no part in the cluster; tries again", e);
+      LOG.log(System.Logger.Level.ERROR, "This node could not join the cluster; retrying", e);
       takePartIn(AGAIN);
     }
   }

@@ -28,7 +28,7 @@ public class TimerWatch {
       checkpoints.look();
     } catch (RuntimeException e) {
       // An exception would end the watch; the beans may be stopping.
-      LOG.log(System.Logger.Level.DEBUG, "The timers were not looked at", e);
+      LOG.log(System.Logger.Level.DEBUG, "The check of the timers failed", e);
     }
   }
 }

@@ -118,7 +118,7 @@ class PageIT extends ClusterTest {
   void whatIsWrittenElsewhereAppearsAsItWasWritten(String product) {
     Server shown = cluster.on(product);
     logIn(shown, "wrong-password-12");
-    see("user name or password: not right");
+    see("user name or password: wrong");
     logIn(shown, Admin.password());
     for (Server server : cluster.servers()) {
       awaitTile(server.name(), "ready");

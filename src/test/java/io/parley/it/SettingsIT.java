@@ -57,7 +57,7 @@ class SettingsIT extends ClusterTest {
       eventually(
           "it says so itself",
           () -> later.client().problems(),
-          problems -> problems.contains("parley.node-id: another member bears the id " + first));
+          problems -> problems.contains("parley.node-id: another member has the id " + first));
       assertEquals(503, later.client().health().status());
       for (Server healthy : List.of(first, third)) {
         assertEquals(200, healthy.client().health().status(), healthy.client().problems());

@@ -56,7 +56,7 @@ public record LocalTransactions(EntityManagerFactory factory) implements Transac
         transaction.commit();
       } catch (RuntimeException e) {
         rollBack(transaction, e);
-        throw new InDoubtException("Whether it was committed is not known: " + e.getMessage(), e);
+        throw new InDoubtException("The outcome of the commit is unknown: " + e.getMessage(), e);
       }
     }
   }

@@ -171,7 +171,7 @@ final class BufferedBody implements ReadListener {
     } else {
       finish(
           () -> {
-            throw new IOException("The body has not come whole", failure);
+            throw new IOException("The body is incomplete", failure);
           });
     }
   }

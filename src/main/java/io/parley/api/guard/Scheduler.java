@@ -55,7 +55,7 @@ public class Scheduler {
     try {
       task.run();
     } catch (RuntimeException | OutOfMemoryError e) {
-      LOG.log(System.Logger.Level.WARNING, "A beat failed; the next one comes", e);
+      LOG.log(System.Logger.Level.WARNING, "A periodic task failed and will run again", e);
     }
   }
 

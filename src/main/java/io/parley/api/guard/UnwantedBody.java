@@ -40,7 +40,7 @@ final class UnwantedBody implements ReadListener {
       since = now;
       passedOver += n;
       if (pace.tooSlow(0) || passedOver > MAX_BYTES) {
-        throw new IOException("A client that goes on with a body which was refused is cut off");
+        throw new IOException("Disconnected a client that kept sending a refused body");
       }
     }
   }

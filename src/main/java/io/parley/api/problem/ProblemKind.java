@@ -3,7 +3,7 @@ package io.parley.api.problem;
 /** What can be wrong with a call: the stable types of problems (RFC 9457) with status and title. */
 public enum ProblemKind {
   INVALID_REQUEST("invalid-request", 400, "The request is not valid"),
-  SERIALISATION("serialisation", 400, "The bytes are not what they claim to be"),
+  SERIALISATION("serialisation", 400, "The content is malformed"),
   UNAUTHENTICATED("unauthenticated", 401, "The caller is not authenticated"),
   FORBIDDEN("forbidden", 403, "The caller is not allowed to do this"),
   TLS_REQUIRED("tls-required", 403, "The connection is not encrypted"),
@@ -11,14 +11,14 @@ public enum ProblemKind {
   UNKNOWN_NAME("unknown-name", 404, "Nothing of this name is known at this node"),
   NODE_NOT_REGISTERED("node-not-registered", 404, "The node is not registered, or not expected"),
   METHOD_NOT_ALLOWED("method-not-allowed", 405, "The path does not take this method"),
-  NOT_ACCEPTABLE("not-acceptable", 406, "The path has none of the media types that were asked for"),
+  NOT_ACCEPTABLE("not-acceptable", 406, "No acceptable media type is available"),
   MERGE_CONFLICT("merge-conflict", 409, "The request contradicts what is stored"),
-  STALE_STATE("stale-state", 409, "The request is behind what is known"),
-  PRECONDITION_FAILED("precondition-failed", 412, "What is stored is not what was expected"),
+  STALE_STATE("stale-state", 409, "The request is out of date"),
+  PRECONDITION_FAILED("precondition-failed", 412, "The precondition failed"),
   TOO_LARGE("too-large", 413, "The content is larger than allowed"),
   UNSUPPORTED_MEDIA_TYPE("unsupported-media-type", 415, "The path does not take this media type"),
-  RANGE_NOT_SATISFIABLE("range-not-satisfiable", 416, "The content has no such bytes"),
-  MISDIRECTED("misdirected", 421, "The host is none of this server's names"),
+  RANGE_NOT_SATISFIABLE("range-not-satisfiable", 416, "The range is outside the content"),
+  MISDIRECTED("misdirected", 421, "The host is unknown"),
   CHECKPOINT_VERIFICATION_FAILED(
       "checkpoint-verification-failed", 422, "The hash does not match the bytes"),
   TOO_MANY_REQUESTS("too-many-requests", 429, "Too many requests"),
@@ -26,8 +26,8 @@ public enum ProblemKind {
   UNKNOWN_TRANSFER_CODING("unknown-transfer-coding", 501, "The transfer coding is not known"),
   REPLICATION("replication", 503, "This node cannot do it now; nothing has changed"),
   BEHIND("behind", 503, "This node does not have that yet"),
-  UNCONFIRMED("unconfirmed", 503, "Whether the request takes effect is not known"),
-  LIMIT_REACHED("limit-reached", 507, "This node stores no more of these");
+  UNCONFIRMED("unconfirmed", 503, "The outcome of the request is unknown"),
+  LIMIT_REACHED("limit-reached", 507, "This node has reached a limit");
 
   private final String name;
   private final int status;

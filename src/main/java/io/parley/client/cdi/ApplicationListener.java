@@ -30,7 +30,7 @@ public class ApplicationListener implements ServletContextListener {
     try {
       extension.begin(beans);
     } catch (NamingException e) {
-      throw new IllegalStateException("what consumes Parley's log cannot begin", e);
+      throw new IllegalStateException("the consumers of Parley's log cannot start", e);
     }
   }
 
@@ -41,7 +41,7 @@ public class ApplicationListener implements ServletContextListener {
         begun.close();
       }
     } catch (Exception e) {
-      throw new IllegalStateException("what consumes Parley's log has not ended", e);
+      throw new IllegalStateException("the consumers of Parley's log have not stopped", e);
     }
   }
 }

@@ -230,7 +230,7 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
     }
     for (TlsSession session : held) {
       if (!identity.trusts(session.chain())) {
-        refuse(session, "what " + session.node() + " has shown is let in no more");
+        refuse(session, "what " + session.node() + " has shown is no longer accepted");
       }
     }
   }

@@ -103,7 +103,7 @@ final class TlsSession {
       mac.init(new SecretKeySpec(key, "HmacSHA256"));
       return mac;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("No HMAC-SHA256 by this JVM", e);
+      throw new IllegalStateException("This JVM has no HMAC-SHA256", e);
     }
   }
 

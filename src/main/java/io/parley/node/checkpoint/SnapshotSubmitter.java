@@ -114,8 +114,8 @@ final class SnapshotSubmitter {
     } catch (TornSnapshotException e) {
       LOG.log(
           System.Logger.Level.INFO,
-          "No snapshot now: counters or registers change while they are read, and are too many for"
-              + " the writer to wait");
+          "Snapshot postponed: counters or registers keep changing, and pausing the writer would"
+              + " take too long");
       return;
     } finally {
       long took = clock.elapsed() - begin;

@@ -31,21 +31,21 @@ public final class AccessSettings {
   public static final Setting<Optional<Path>> ADMIN_PASSWORD_FILE =
       Setting.file(
           "parley.admin-password-file",
-          "A file with the password of the user admin, which others may not read; it is that from"
-              + " each start on, unless another administrator has removed admin. Left out: the"
+          "A file with the password of the user admin, which others may not read. Each start sets"
+              + " this password, unless another administrator has removed admin. Left out: the"
               + " first start makes one, in a file that the log names.");
 
   static final Setting<String> ISSUER =
-      text("parley.jwt.issuer", "Who must have issued a bearer token. Left out: none is taken.");
+      text("parley.jwt.issuer", "Who must have issued a bearer token. If unset, no token is accepted.");
 
   static final Setting<String> AUDIENCE =
-      text("parley.jwt.audience", "Whom a bearer token must be for.");
+      text("parley.jwt.audience", "The audience that a bearer token must name.");
 
   static final Setting<String> KEYS =
       new Setting<>(
           "parley.jwt.keys",
           "",
-          "the path of a file, or a URL of https",
+          "the path of a file, or an https URL",
           "The issuer's keys, a JSON Web Key Set.",
           value -> value.isEmpty() ? "" : TokenSettings.requireKeys(value),
           // Somebody may write a password into the URL, which is refused.
@@ -55,7 +55,7 @@ public final class AccessSettings {
       new Setting<>(
           "parley.jwt.roles",
           "roles",
-          "names of claims, each within the one before, with dots between",
+          "a path of claim names, separated by dots",
           "Where a token has its roles: a list of texts, or one text with spaces between.",
           value -> {
             Setting.require(!value.isEmpty(), "a name");
@@ -120,8 +120,8 @@ public final class AccessSettings {
           0,
           1_000_000,
           "calls",
-          "Calls that one user may make in a second, on average; beyond it: 429. 0: any number, for"
-              + " one call may cost a thousand times as much as another.");
+          "Calls that one user may make in a second, on average; beyond it: 429. The default of 0"
+              + " sets no limit, because calls differ greatly in cost.");
 
   /** The limit on one user's calls in a burst. */
   public static final Setting<Integer> USER_BURST =

@@ -14,7 +14,7 @@ public final class LimitSettings {
           1,
           Limits.MAX_VALUE_BYTES,
           "bytes",
-          "The greatest payload of an entry and value of a register.");
+          "The maximum size of an entry's payload or a register's value.");
 
   /** The maximum size of a batch of lines. */
   public static final Setting<Integer> MAX_LINES_BYTES =
@@ -24,7 +24,7 @@ public final class LimitSettings {
           1,
           64 << 20,
           "bytes",
-          "The greatest body of an append of many lines.");
+          "The maximum size of a request with many lines.");
 
   /** Lines of a batch. */
   public static final Setting<Integer> MAX_LINES =
@@ -72,7 +72,7 @@ public final class LimitSettings {
           1,
           10_000,
           "streams",
-          "Consumers of server-sent events at once, of one user three quarters of it; beyond it:"
+          "Consumers of server-sent events at once. One user gets three quarters of them. Beyond it:"
               + " 503.");
 
   /** How long to wait for a client that reads slowly. */
@@ -93,7 +93,7 @@ public final class LimitSettings {
           1,
           (int) Limits.MAX_STATE_BYTES,
           "bytes",
-          "The greatest state that is submitted to a checkpoint.");
+          "The maximum size of a state that is submitted to a checkpoint.");
 
   /** Submissions at once. */
   public static final Setting<Integer> MAX_UPLOADS =
@@ -103,7 +103,7 @@ public final class LimitSettings {
           1,
           64,
           "submissions",
-          "States that may be submitted at once, by one user three quarters of it; each holds a"
+          "States that may be submitted at once. One user gets three quarters of them. Each holds a"
               + " thread and 2 MiB. Beyond it: 503.");
 
   static final List<Setting<?>> ALL =

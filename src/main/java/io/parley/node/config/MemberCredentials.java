@@ -26,7 +26,7 @@ public final class MemberCredentials {
           "parley.cluster.secret-file",
           "A file with the secret that all nodes of the cluster share, by which they prove that"
               + " they belong to it: one line of 32 characters or more, which others may not read."
-              + " Two lines while it is changed: the first one is shown, both are let in. A change"
+              + " Two lines while it is changed: the node presents the first and accepts both. A change"
               + " takes effect within seconds.");
 
   static final Setting<List<ClusterSecret>> SECRET =
@@ -42,8 +42,8 @@ public final class MemberCredentials {
   static final Setting<Optional<Path>> CERTIFICATE =
       Setting.file(
           "parley.cluster.certificate",
-          "In place of a secret, this node's certificate, PEM, and those between it and an"
-              + " authority. Its common name is the node's id.");
+          "In place of a secret, this node's certificate, PEM, with any intermediate"
+              + " certificates. Its common name is the node's id.");
 
   static final Setting<Optional<Path>> KEY =
       Setting.file("parley.cluster.key", "The private key of the certificate, PEM, not encrypted.");
@@ -70,7 +70,7 @@ public final class MemberCredentials {
    * This node's identity in the cluster. Null means no authentication, which is allowed only on
    * loopback.
    *
-   * @param time the time that this node goes by
+   * @param time the time that this node uses
    * @throws IllegalArgumentException naming the setting and what would be right
    */
   public static @Nullable MemberIdentity identity(Settings settings, InstantSource time) {

@@ -42,7 +42,7 @@ public final class ProtocolSettings {
           Limits.MIN_MESSAGE_BYTES,
           64 << 20,
           "bytes",
-          "The greatest message; the same on all nodes. A peer far behind is fed in pages of 512"
+          "The maximum size of a message; the same on all nodes. A peer far behind is fed in pages of 512"
               + " KiB, or of one value that is greater.");
 
   /** The highest version of the protocol. */

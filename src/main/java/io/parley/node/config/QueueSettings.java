@@ -32,7 +32,7 @@ public final class QueueSettings {
           1,
           10_000,
           "writes",
-          "Writes that one transaction takes: more is faster, and longer.");
+          "Writes that one transaction takes: more raises throughput and latency.");
 
   /** Bytes of one transaction. */
   public static final Setting<Integer> WRITER_BATCH_BYTES =
@@ -52,7 +52,7 @@ public final class QueueSettings {
           16,
           1_000_000,
           "messages",
-          "Messages that may wait, each way; what is dropped heals by rounds.");
+          "Messages that may wait, each way; later rounds make up for dropped ones.");
 
   /** Bytes of messages that wait. */
   public static final Setting<Integer> INBOX_BYTES =

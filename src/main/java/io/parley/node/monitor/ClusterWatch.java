@@ -145,7 +145,7 @@ final class ClusterWatch {
           outlier,
           outlier
               ? ReadinessProblems.apart(status.clock().offset())
-                  + " those of most live nodes, and it goes by theirs"
+                  + " those of most live nodes, so it uses their time"
               : "with those of most live nodes");
     }
     for (Peer peer : status.peers()) {

@@ -39,7 +39,7 @@ public final class ReadinessProblems {
     }
     if (transport.secondOfItsId()) {
       problems.add(
-          "parley.node-id: another member bears the id "
+          "parley.node-id: another member has the id "
               + writer.state().current().node()
               + " and was there before this node; give this one another id and an empty database");
     }
@@ -70,7 +70,7 @@ public final class ReadinessProblems {
     }
     if (!transport.splitFrom().isEmpty()) {
       warnings.add(
-          "gossip: takes nothing from %s, because an administrator wants it so (splitFrom)"
+          "gossip: takes nothing from %s, because an administrator split the cluster (splitFrom)"
               .formatted(new TreeSet<>(transport.splitFrom())));
     }
     status.incompatible().forEach(one -> warnings.add("protocol: " + one));
@@ -97,7 +97,7 @@ public final class ReadinessProblems {
       problems.add(
           "clock: this node's is "
               + apart(clock.offset())
-              + " those of most live nodes; it goes by theirs until it is mended");
+              + " those of most live nodes; it uses their time until its clock is fixed");
     }
     clock
         .written()
@@ -106,8 +106,8 @@ public final class ReadinessProblems {
                 problems.add(
                     "clock: this node wrote timestamps that are "
                         + apart(micros)
-                        + " its clock now; other nodes leave out what it writes until they no"
-                        + " longer are"));
+                        + " its clock now; other nodes skip its writes until that time has"
+                        + " come"));
     return problems;
   }
 

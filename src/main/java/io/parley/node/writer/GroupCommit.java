@@ -225,7 +225,7 @@ public final class GroupCommit {
   public static String notJoined(List<Incompatible> incompatible) {
     return incompatible.isEmpty()
         ? "node: still joining, it takes no writes yet; try again in a moment"
-        : "node: takes no writes, for it cannot learn what others know of it: "
+        : "node: takes no writes, because its peers use incompatible protocols: "
             + incompatible.stream().map(Incompatible::toString).collect(Collectors.joining("; "));
   }
 }

@@ -191,7 +191,7 @@ public final class Writer {
   private void failed(RuntimeException e) {
     failure.failed(
         e instanceof RejectedExecutionException
-            ? "the server takes no task: " + e.getMessage()
+            ? "the server rejected the task: " + e.getMessage()
             : "the writer: " + e,
         0,
         e);

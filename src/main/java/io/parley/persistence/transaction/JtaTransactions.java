@@ -56,7 +56,7 @@ public record JtaTransactions(EntityManagerFactory factory, UserTransaction tran
       // failure at commit in one, including a connection that broke before the answer.
       throw e instanceof StoreException known
           ? known
-          : new InDoubtException("Whether it was committed is not known: " + e.getMessage(), e);
+          : new InDoubtException("The outcome of the commit is unknown: " + e.getMessage(), e);
     } finally {
       close(em);
     }

@@ -200,7 +200,7 @@ public final class RedoLog {
         files.begin(at.key(), at.number());
         stored = 0;
       } catch (IOException e) {
-        throw new StoreException("The redo log cannot be begun: " + e.getMessage(), e);
+        throw new StoreException("The redo log cannot be created: " + e.getMessage(), e);
       }
     } else if (files.bytes() > MAX_BYTES) {
       shorten();
@@ -264,7 +264,7 @@ public final class RedoLog {
     T found = read.apply(em);
     check(em);
     if (before % 2 != 0 || before != recoveries.get()) {
-      throw new StoreException("The database gets back what it lacked; try again", null);
+      throw new StoreException("The database is replaying its redo log; try again", null);
     }
     return found;
   }

@@ -56,7 +56,7 @@ final class SynchronousStores {
       throws SQLException, ReflectiveOperationException {
     Object found = ofH2(connection);
     if (found == null) {
-      throw new SQLException("The pool has no connection of H2's behind its own");
+      throw new SQLException("The pool's connection does not wrap an H2 connection");
     }
     for (String next :
         List.of("getSession", "getDatabase", "getStore", "getMvStore", "getFileStore")) {

@@ -65,8 +65,8 @@ class ProblemsTest {
   void theBodyIsARfc9457Problem() {
     byte[] body = Problem.of(ProblemKind.STALE_STATE, "got \"a\u0001\", want b").body("/p/%20");
     assertEquals(
-        "{\"type\":\"urn:parley:problem:stale-state\",\"title\":\"The request is behind what is"
-            + " known\",\"status\":409,\"detail\":\"got \\\"a\\u0001\\\", want"
+        "{\"type\":\"urn:parley:problem:stale-state\",\"title\":\"The request is out of"
+            + " date\",\"status\":409,\"detail\":\"got \\\"a\\u0001\\\", want"
             + " b\",\"instance\":\"/p/%20\"}",
         new String(body, StandardCharsets.UTF_8));
   }
