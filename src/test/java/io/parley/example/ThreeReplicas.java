@@ -5,12 +5,9 @@ import io.parley.local.LocalNode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/**
- * Three nodes accept writes while one is cut off, and then converge. After {@code mvn package}, run
- * {@code java -cp target/parley-core.jar src/test/java/io/parley/example/ThreeReplicas.java}.
- */
+/** Three nodes accept writes while one is cut off, and then converge. */
 public final class ThreeReplicas {
-  private ThreeReplicas() {}
+  
 
   public static void main(String[] args) {
     LocalNetwork network = new LocalNetwork(System.currentTimeMillis() * 1000, 42);
@@ -33,7 +30,7 @@ public final class ThreeReplicas {
 
   private static void print(String when, LocalNode... nodes) {
     System.out.println(when);
-    for (LocalNode node : List.of(nodes)) {
+    for (LocalNode node : nodes) {
       System.out.printf(
           "  %s: entries %d, visits %s, digest %.8s%n",
           node.id(),
