@@ -119,13 +119,11 @@ final class ClusterNode implements AutoCloseable {
             new Observer(committed));
 
     transport.subscribe(new Membership(writer), writer::mail, () -> {});
-transport.start();
+    transport.start();
     transport.listen();
     var unused =
         timer.scheduleAtFixedRate(writer::roundDue, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
   }
-
-  
 
   private record Membership(Writer writer) implements MembershipObserver {
     @Override

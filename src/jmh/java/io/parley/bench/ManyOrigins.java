@@ -3,11 +3,13 @@ package io.parley.bench;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Delta;
 import io.parley.replica.Page;
+import io.parley.replica.RefusedException;
 import io.parley.replica.Replica;
 import io.parley.replica.Replicas;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -21,7 +23,26 @@ final class ManyOrigins implements Measurement {
   private static final int ROUNDS = 5;
 
   @Override
-  public List<Row> run(Path folder) throws Exception {
+  public List<Row> run(Path folder) throws RefusedException {
+    List<Row> rows = new ArrayList<>(times(folder));
+    rows.add(heap(folder.resolve("full")));
+    return rows;
+  }
+
+  /** Includes the store's caches and those of H2. */
+  private static Row heap(Path folder) {
+    try (Database database = Database.ours(folder)) {
+      Store store = database.store();
+      long before = ReplicaHeap.used();
+      Replica replica = open("n1", store);
+      replica.digest().root();
+      double each = (ReplicaHeap.used() - before) / 1024.0 / replica.state().states().size();
+      return Row.toCompare(
+          "Heap of an origin with an entry and a counter", Row.number(each) + " KiB", "", "");
+    }
+  }
+
+  private static List<Row> times(Path folder) throws RefusedException {
     try (Database full = Database.ours(folder.resolve("full"));
         Database fresh = Database.ours(folder.resolve("fresh"))) {
       Replica many = open("n1", full.store());
@@ -57,6 +78,7 @@ final class ManyOrigins implements Measurement {
   private static Delta firstWrite(int number) {
     WriteBatch batch = open("earlier-" + number, new Forgetful()).begin(number + 1L);
     batch.append("text/plain", new byte[200]);
+    batch.increment("visits-" + number, 1);
     return batch.written().orElseThrow();
   }
 

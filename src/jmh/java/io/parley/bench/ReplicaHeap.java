@@ -50,7 +50,7 @@ final class ReplicaHeap implements Measurement {
     }
   }
 
-  private static long used() {
+  static long used() {
     long used = Long.MAX_VALUE;
     for (int i = 0; i < 5; i++) {
       System.gc();

@@ -38,8 +38,8 @@ public final class Committer {
   public WriteBatch begin(ClockReading reading) {
     refresh();
     WriteBatch batch = replica.begin(gossip.timeAt(reading), gossip.compatibility());
-gossip.begun(reading, batch);
-return batch;
+    gossip.begun(reading, batch);
+    return batch;
   }
 
   /**

@@ -213,18 +213,22 @@ public final class Gossip {
   // ---- one turn of the writer ----
 
   /** The time for a turn: this node's, unless most live nodes agree on another. */
-long timeAt(ClockReading reading) { return clocks.time(reading); }
+  long timeAt(ClockReading reading) {
+    return clocks.time(reading);
+  }
 
-/** What the peers can read. */
-Compatibility compatibility() { return compatibility; }
+  /** What the peers can read. */
+  Compatibility compatibility() {
+    return compatibility;
+  }
 
-/** Called when the writer has begun a turn. */
-void begun(ClockReading reading, WriteBatch batch) {
-now = reading;
-sendPause.expire(reading.elapsed());
-turn.begin(reading, round);
-incarnations.begin(batch);
-}
+  /** Called when the writer has begun a turn. */
+  void begun(ClockReading reading, WriteBatch batch) {
+    now = reading;
+    sendPause.expire(reading.elapsed());
+    turn.begin(reading, round);
+    incarnations.begin(batch);
+  }
 
   /**
    * Processes a message. Call before any local write of the batch. A refused message changes

@@ -16,8 +16,6 @@ final class HoldbackQueue {
   /** The memory limit for waiting pushes. */
   private static final long MAX_BYTES = 16L << 20;
 
-  
-
   private record Held(PushMessage push, long elapsed) {}
 
   private final ArrayDeque<Held> waiting = new ArrayDeque<>();

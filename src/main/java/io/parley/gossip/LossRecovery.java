@@ -40,7 +40,7 @@ final class LossRecovery {
   /** After this long, a waiting push has either been pulled or can never be applied. */
   static final long HOLD_MICROS = 10_000_000;
 
-/** The minimum time between marks, so that a busy node keeps at most ten. */
+  /** The minimum time between marks, so that a busy node keeps at most ten. */
   private static final long MARK_MICROS = LOST_MICROS / 8;
 
   /** What this node had until a moment. */

@@ -49,9 +49,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
    * @param executor runs the sending, two tasks at a time; not in the caller's thread
    */
   public HazelcastTransport(
-      HazelcastSettings settings,
-      @Nullable MemberIdentity identity,
-      Executor executor) {
+      HazelcastSettings settings, @Nullable MemberIdentity identity, Executor executor) {
     this(settings, identity, executor, MemberConfig.JOIN);
   }
 
@@ -85,15 +83,19 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   }
 
   /**
- * Says whom to tell of other nodes and their messages. Call it before {@link #listen}.
- *
- * @param wakeUp called by a thread of Hazelcast after a message was put in the inbox of gossip; must not block or throw
- * @param transferWakeUp the same for the inbox of transfers
- */
-public void subscribe(MembershipObserver observer, Runnable wakeUp, Runnable transferWakeUp) {
-members.subscribe(observer); inbox.subscribe(wakeUp); transfers.inbox().subscribe(transferWakeUp); }
+   * Says whom to tell of other nodes and their messages. Call it before {@link #listen}.
+   *
+   * @param wakeUp called by a thread of Hazelcast after a message was put in the inbox of gossip;
+   *     must not block or throw
+   * @param transferWakeUp the same for the inbox of transfers
+   */
+  public void subscribe(MembershipObserver observer, Runnable wakeUp, Runnable transferWakeUp) {
+    members.subscribe(observer);
+    inbox.subscribe(wakeUp);
+    transfers.inbox().subscribe(transferWakeUp);
+  }
 
-/**
+  /**
    * Starts the member. Returns once it has joined the others or runs alone. This takes seconds, or
    * a minute if others accept connections but do not answer. Nothing is received before {@link
    * #listen}.

@@ -3,6 +3,7 @@ package io.parley.hazelcast;
 import io.parley.concurrent.BoundedQueue;
 import io.parley.concurrent.QueueBounds;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A bounded queue of received messages of one kind. Thread-safe. */
 final class Inbox<T> {
@@ -13,10 +14,12 @@ final class Inbox<T> {
   Inbox(QueueBounds bounds, TransportCounters counters) {
     this.queue = new BoundedQueue<>(bounds);
     this.counters = counters;
-    }
+  }
 
-/** Runs this after each message that is put in. It must not block or throw. */
-void subscribe(Runnable wakeUp) { subscribers.add(wakeUp); }
+  /** Runs this after each message that is put in. It must not block or throw. */
+  void subscribe(Runnable wakeUp) {
+    subscribers.add(wakeUp);
+  }
 
   /**
    * Puts a message in, or drops it where there is no room.

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -38,9 +39,11 @@ final class Members {
 
   Members(String self) {
     this.self = self;
-    }
+  }
 
-synchronized void subscribe(MembershipObserver observer) { observers.add(observer); }
+  synchronized void subscribe(MembershipObserver observer) {
+    observers.add(observer);
+  }
 
   /** The node ids of the other members. */
   Set<String> others() {
@@ -111,7 +114,10 @@ synchronized void subscribe(MembershipObserver observer) { observers.add(observe
   }
 
   private void compare(
-      String node, Map<UUID, String> before, Map<UUID, String> now, List<Consumer<MembershipObserver>> changes) {
+      String node,
+      Map<UUID, String> before,
+      Map<UUID, String> now,
+      List<Consumer<MembershipObserver>> changes) {
     now.forEach(
         (uuid, address) -> {
           if (!before.containsKey(uuid)) {

@@ -2,6 +2,7 @@ package io.parley.local;
 
 import io.parley.crdt.Origin;
 import io.parley.replica.Cell;
+import io.parley.replica.CellKey;
 import io.parley.replica.CellKind;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
@@ -36,7 +37,6 @@ import org.jspecify.annotations.Nullable;
  * commit succeeded, but the writer does not know.
  */
 public final class MemoryStore implements Store {
-  
 
   private static final Comparator<Stamp> ORDER =
       Comparator.comparing(Stamp::origin).thenComparingLong(Stamp::version);

@@ -5,7 +5,6 @@ import io.parley.hazelcast.MembershipObserver;
 import io.parley.node.admin.PeerRegistry;
 import io.parley.node.writer.Writer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** Passes membership changes to the writer, because only the writer may touch the protocol. */
 final class Membership implements MembershipObserver {

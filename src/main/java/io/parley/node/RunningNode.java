@@ -141,12 +141,10 @@ final class RunningNode implements AutoCloseable {
             entropy.nextLong(),
             settings.get(ProtocolSettings.MAX_AHEAD),
             entropy);
-    
+
     this.transport =
         new HazelcastTransport(
-            settings.hazelcast(),
-            MemberCredentials.identity(settings, clock::instant),
-            executor);
+            settings.hazelcast(), MemberCredentials.identity(settings, clock::instant), executor);
     Map<String, String> changed = storedSettings.all();
     Gossip gossip =
         new Gossip(
@@ -204,8 +202,9 @@ final class RunningNode implements AutoCloseable {
             transport,
             clock,
             Administration.storedInterval(settings.get(ProtocolSettings.INTERVAL), changed));
-    transport.subscribe(new Membership(writer, peers, monitor::beat), writer::mail, checkpoints::mail);
-NodeGauges.register(metrics, settings, writer, transport, checkpoints, monitor);
+    transport.subscribe(
+        new Membership(writer, peers, monitor::beat), writer::mail, checkpoints::mail);
+    NodeGauges.register(metrics, settings, writer, transport, checkpoints, monitor);
     // Nothing to write yet. This preloads classes, because Payara loads none during undeployment.
     audit.flush();
     transport.start();
@@ -273,8 +272,6 @@ NodeGauges.register(metrics, settings, writer, transport, checkpoints, monitor);
       auditing.ask();
     }
   }
-
-  
 
   /** Leaves the cluster first, so that peers know at once. */
   @Override

@@ -15,9 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The order is a linear extension of causality, because timestamps are (I4).
  */
 final class CellMerge<C extends Cell> {
-/** Smaller reads from the store cost more than they save. */
-static final int MIN_READ_BYTES = 64 * 1024;
-
+  /** Smaller reads from the store cost more than they save. */
+  static final int MIN_READ_BYTES = 64 * 1024;
 
   /** Reads one origin's next cells, in version order. */
   interface Source<C extends Cell> {

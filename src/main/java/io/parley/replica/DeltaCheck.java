@@ -14,8 +14,6 @@ final class DeltaCheck {
   /** The new cells of an acceptable delta, and the resulting log and version of its origin. */
   record Accepted(OriginState state, List<Cell> cells) {}
 
-  
-
   private final long latest;
   private final boolean cut;
   private final WriteSet writeSet;

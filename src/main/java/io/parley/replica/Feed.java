@@ -39,7 +39,9 @@ public record Feed(List<Entry> entries, VersionVector next, boolean more) {
     int origins = Math.max(1, ahead.size());
     CellMerge<Entry> merge =
         new CellMerge<>(
-            store::entries, Math.min(max + 1, 256), Math.max(CellMerge.MIN_READ_BYTES, bytes / origins));
+            store::entries,
+            Math.min(max + 1, 256),
+            Math.max(CellMerge.MIN_READ_BYTES, bytes / origins));
     Map<Origin, Long> next = new HashMap<>();
     ahead.forEach(
         (origin, version) ->

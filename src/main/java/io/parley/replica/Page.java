@@ -44,7 +44,8 @@ public record Page(List<Delta> deltas, boolean more) {
       return new Page(List.of(), false);
     }
     CellMerge<Cell> merge =
-        new CellMerge<>(store::cells, CHUNK_CELLS, Math.max(CellMerge.MIN_READ_BYTES, bytes / ahead.size()));
+        new CellMerge<>(
+            store::cells, CHUNK_CELLS, Math.max(CellMerge.MIN_READ_BYTES, bytes / ahead.size()));
     for (OriginState origin : ahead) {
       long after = have.get(origin.origin());
       merge.add(origin.origin(), after, origin.version(), store.earliest(origin.origin(), after));

@@ -69,7 +69,7 @@ public record RegisterCell(
   @Override
   public boolean replaces(NamedCell other) {
     LwwRegister present = ((RegisterCell) other).register();
-return !present.merge(register()).equals(present);
+    return !present.merge(register()).equals(present);
   }
 
   private LwwRegister register() {

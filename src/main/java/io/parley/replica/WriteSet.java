@@ -15,7 +15,6 @@ import java.util.stream.Stream;
  * the cells were committed. Not thread-safe.
  */
 final class WriteSet {
-  
 
   private final ReplicaState base;
   private final Store store;
@@ -147,8 +146,6 @@ final class WriteSet {
     put.put(by.stamp(), by);
     putByKey.computeIfAbsent(CellKey.of(by), p -> new ArrayList<>()).add(by);
   }
-
-  
 
   private void count(Cell cell) {
     OriginState state = state(cell.origin());

@@ -3,11 +3,9 @@ package io.parley.example;
 import io.parley.local.LocalNetwork;
 import io.parley.local.LocalNode;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /** Three nodes accept writes while one is cut off, and then converge. */
 public final class ThreeReplicas {
-  
 
   public static void main(String[] args) {
     LocalNetwork network = new LocalNetwork(System.currentTimeMillis() * 1000, 42);

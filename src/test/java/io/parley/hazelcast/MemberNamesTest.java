@@ -79,7 +79,7 @@ class MemberNamesTest {
               null,
               executor,
               Duration.ofSeconds(5));
-transport.subscribe(seen, () -> {}, () -> {});
+      transport.subscribe(seen, () -> {}, () -> {});
       transport.start();
       transport.listen();
       System.out.println("alone " + transport.missed());

@@ -273,10 +273,7 @@ class ProvedMembersTest {
       BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
       HazelcastTransport n1 =
           new HazelcastTransport(
-              cluster.settings("n1", 0),
-              identity("n1", SECRET),
-              tasks::add,
-              Duration.ofSeconds(5));
+              cluster.settings("n1", 0), identity("n1", SECRET), tasks::add, Duration.ofSeconds(5));
       begin(n1);
       cluster.instance("n1", 0).getLifecycleService().terminate();
       n1.revive();

@@ -184,10 +184,8 @@ final class TransportFixture implements AutoCloseable {
       Runnable wakeUp,
       Runnable transferWakeUp,
       Duration join) {
-    HazelcastTransport transport =
-        new HazelcastTransport(
-            settings, identity, executor, join);
-transport.subscribe(observer, wakeUp, transferWakeUp);
+    HazelcastTransport transport = new HazelcastTransport(settings, identity, executor, join);
+    transport.subscribe(observer, wakeUp, transferWakeUp);
     open.add(transport::close);
     return transport;
   }

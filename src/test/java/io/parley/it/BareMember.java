@@ -8,7 +8,6 @@ import io.parley.concurrent.QueueBounds;
 import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.HazelcastSettings;
 import io.parley.hazelcast.HazelcastTransport;
-import io.parley.hazelcast.MembershipObserver;
 import io.parley.identity.MemberIdentity;
 import io.parley.identity.SecretFile;
 import java.time.InstantSource;
@@ -32,7 +31,8 @@ final class BareMember implements AutoCloseable {
     this.cluster = cluster;
     this.node = node;
     this.port = Ports.reserved();
-    QueueBounds bounds = new QueueBounds(1000, 16 << 20);
+    // Holds several seconds of a flood, so that a pause of the sender does not lower its rate.
+    QueueBounds bounds = new QueueBounds(100_000, 128 << 20);
     transport =
         new HazelcastTransport(
             new HazelcastSettings(

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CheckpointService {
   /** What a waiting write of a checkpoint weighs. */
-static final int CELL_BYTES = 400;
+  static final int CELL_BYTES = 400;
 
   private final Writer writer;
   private final NodeStore store;

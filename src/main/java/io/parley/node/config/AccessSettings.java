@@ -36,7 +36,9 @@ public final class AccessSettings {
               + " first start makes one, in a file that the log names.");
 
   static final Setting<String> ISSUER =
-      text("parley.jwt.issuer", "Who must have issued a bearer token. If unset, no token is accepted.");
+      text(
+          "parley.jwt.issuer",
+          "Who must have issued a bearer token. If unset, no token is accepted.");
 
   static final Setting<String> AUDIENCE =
       text("parley.jwt.audience", "The audience that a bearer token must name.");

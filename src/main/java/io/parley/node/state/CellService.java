@@ -24,7 +24,6 @@ public final class CellService {
   private static final int WEIGHT = 400;
 
   private static final int PAGE = 256;
-  
 
   private final Writer writer;
   private final NodeStore store;

@@ -29,7 +29,8 @@ final class WriteQueue {
    *
    * @param since when it was queued, {@link System#nanoTime}
    */
-  record PendingWrite<T>(Operation<T> operation, int bytes, long since, CompletableFuture<T> answer) {
+  record PendingWrite<T>(
+      Operation<T> operation, int bytes, long since, CompletableFuture<T> answer) {
     /** Stages the write. Run the returned task after the commit to answer the caller. */
     Runnable stage(WriteBatch batch) {
       T result = operation.stage(batch);

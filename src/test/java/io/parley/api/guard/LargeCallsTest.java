@@ -17,7 +17,8 @@ class LargeCallsTest {
   }
 
   private LargeCalls.Ticket asks(String caller, String call) {
-    LargeCalls.Ticket turn = calls.turn(caller, () -> told.add(call), () -> told.add("not " + call));
+    LargeCalls.Ticket turn =
+        calls.turn(caller, () -> told.add(call), () -> told.add("not " + call));
     turn.ask();
     return turn;
   }
