@@ -18,11 +18,7 @@ import java.util.List;
 final class CellReader {
 
   /** A stored cell and the size of its value. */
-  private record Sized(long version, long bytes) {
-    static Sized of(long version, Object bytes) {
-      return new Sized(version, bytes == null ? 0 : (Integer) bytes);
-    }
-  }
+  private record Sized(long version, long bytes) {}
 
   private final EntityManager em;
   private final Origins origins;
@@ -145,25 +141,31 @@ final class CellReader {
   }
 
   private List<Sized> namedSizes(long upTo, int max) {
-    return named("c.id, c.sizeBytes", Object[].class, upTo, max).stream()
-        .map(row -> Sized.of(OriginKey.number((Long) row[0]), row[1]))
-        .toList();
+    // A tombstone's size is null, which reads as 0.
+    return named(
+        "id, size_bytes",
+        row -> new Sized(OriginKey.number(row.getLong(1)), row.getInt(2)),
+        upTo,
+        max);
   }
 
   private List<NamedCell> namedRows(long upTo, int max) {
-    return named("c", CellRow.class, upTo, max).stream().map(row -> row.cell(origin)).toList();
+    return named(CellRow.COLUMNS, CellRow::new, upTo, max).stream()
+        .map(row -> row.cell(origin))
+        .toList();
   }
 
-  private <R> List<R> named(String what, Class<R> type, long upTo, int max) {
-    return em.createQuery(
-            "select "
-                + what
-                + " from CellRow c where c.id > :after and c.id <= :upTo order by c.id",
-            type)
-        .setParameter("after", OriginKey.of(number, after))
-        .setParameter("upTo", OriginKey.of(number, upTo))
-        .setMaxResults(max)
-        .getResultList();
+  /** Plain SQL, because each snapshot reads all of these rows. */
+  private <R> List<R> named(String columns, Statements.RowMapper<R> mapper, long upTo, int max) {
+    return Statements.query(
+        em,
+        "select "
+            + columns
+            + " from parley_cell where id > ? and id <= ? order by id fetch first ? rows only",
+        mapper,
+        OriginKey.of(number, after),
+        OriginKey.of(number, upTo),
+        max);
   }
 
   /** Takes cells until their total weight reaches {@code bytes}. */

@@ -8,11 +8,16 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 
 /** A register, a share of a counter, or any other cell but a log entry. */
 @Entity
 @Table(name = "parley_cell")
 class CellRow {
+  /** What {@link #cell} needs. */
+  static final String COLUMNS = "id, kind, name, stamp, content";
+
   /** {@link OriginKey} with the version. */
   @Id long id;
 
@@ -34,6 +39,15 @@ class CellRow {
   byte[] content;
 
   protected CellRow() {}
+
+  /** A row that is read without a persistence context, in the order of {@link #COLUMNS}. */
+  CellRow(ResultSet row) throws SQLException {
+    id = row.getLong(1);
+    kind = row.getInt(2);
+    name = row.getString(3);
+    stamp = row.getLong(4);
+    content = row.getBytes(5);
+  }
 
   CellRow(int originNo, NamedCell cell) {
     id = OriginKey.of(originNo, cell.version());
