@@ -1,6 +1,5 @@
 package io.parley.api;
 
-
 import io.parley.api.http.Cursor;
 import io.parley.api.http.Paging;
 import io.parley.api.problem.RequestException;

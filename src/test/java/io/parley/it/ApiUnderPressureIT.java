@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.Role;
-import jakarta.ws.rs.HEAD;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayList;
@@ -102,6 +101,7 @@ class ApiUnderPressureIT extends ApiTest {
   @Test
   @Order(2)
   void batchesThatWaitForOtherNodesAreBoundedAndLeaveRoomForOtherUsers() {
+    // Just too small to take turns as a large call. Seven of them fill a share of 512 MiB.
     byte[] batch = bytes("{\"op\":\"increment\",\"name\":\"events\"}\n".repeat(7000));
     Set<Integer> statuses = ConcurrentHashMap.newKeySet();
     String other = Tokens.good(Role.WRITER);

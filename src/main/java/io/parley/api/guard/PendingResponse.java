@@ -133,11 +133,20 @@ public final class PendingResponse<T> {
       Supplier<Response> answer,
       AnsweredListener answered,
       AtomicBoolean sent) {
-    ServerCalls.run(() -> context.start(() -> finish(context, answer.get(), answered, sent)));
+    try {
+      ServerCalls.run(() -> context.start(() -> finish(context, answer, answered, sent)));
+    } catch (RuntimeException e) {
+      // Nothing else would release the call's quota and memory.
+      answered.answered();
+      LOG.log(System.Logger.Level.DEBUG, "A call cannot be answered", e);
+    }
   }
 
   private static void finish(
-      AsyncContext context, Response answer, AnsweredListener answered, AtomicBoolean sent) {
+      AsyncContext context,
+      Supplier<Response> answer,
+      AnsweredListener answered,
+      AtomicBoolean sent) {
     if (!sent.compareAndSet(false, true)) {
       return;
     }
@@ -145,7 +154,7 @@ public final class PendingResponse<T> {
       write(
           (HttpServletResponse) context.getResponse(),
           (HttpServletRequest) context.getRequest(),
-          answer);
+          answer.get());
     } catch (IOException e) {
       LOG.log(System.Logger.Level.DEBUG, "A client has gone", e);
     } finally {

@@ -116,8 +116,8 @@ public final class AuditTrail {
       Key key =
           new Key(event.caller(), event.sender(), known, stranger ? "" : event.path(), status);
       if (!stranger && !refused.containsKey(key) && refusalsOf(event.caller()) >= MAX_PATHS) {
-        key = new Key(event.caller(), event.sender(), OTHERS, OTHERS, status);
-        event = new StoredEvent(0, event.micros(), caller, sender, OTHERS, OTHERS, status, 1);
+        key = new Key(event.caller(), OTHERS, OTHERS, OTHERS, status);
+        event = new StoredEvent(0, event.micros(), caller, OTHERS, OTHERS, OTHERS, status, 1);
       }
       if (!refused.containsKey(key) && refused.size() >= MAX_AT_ONCE) {
         key = new Key(OTHERS, OTHERS, OTHERS, OTHERS, status);

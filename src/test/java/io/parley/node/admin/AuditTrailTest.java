@@ -84,7 +84,7 @@ class AuditTrailTest {
   @Test
   void aUserWhoTriesManyPathsHidesNobodyElse() {
     for (int i = 0; i < 1000; i++) {
-      audit.refused("eve", "10.0.0.1", "GET", "/" + i, 403);
+      audit.refused("eve", "10.0.0." + i % 256, "GET", "/" + i, 403);
     }
     audit.refused("?admin", "10.0.0.2", "GET", "/users", 401);
     assertEquals("?admin", all().get(0).caller());
