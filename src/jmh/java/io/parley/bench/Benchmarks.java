@@ -37,7 +37,8 @@ public final class Benchmarks {
     ALL.put("origins", new ManyOrigins());
     ALL.put("visibility", new Visibility());
     ALL.put("sustained", new Sustained());
-    ALL.put("checkpoint", new StateStorage().and(new CheckpointOpening()));
+    // Created late: it holds 256 MiB, and the members' processes load this class too.
+    ALL.put("checkpoint", folder -> new StateStorage().and(new CheckpointOpening()).run(folder));
     ALL.put("proof", ProofBenchmark::measure);
     ALL.put("login", LoginBenchmark::measure);
     ALL.put("bootstrap", new Bootstrap());
