@@ -22,6 +22,12 @@
     <param-value>true</param-value>
   </context-param>
 
+  <!-- The paths of DirectCalls use no request, session or conversation scope, so Weld need not set them up. -->
+  <context-param>
+    <param-name>org.jboss.weld.context.mapping</param-name>
+    <param-value>(?!/api/v1/(log/entries|replica)$).*</param-value>
+  </context-param>
+
   <!-- In this order: who may call comes first. What waits for its body goes on behind the guard. -->
   <filter>
     <filter-name>guard</filter-name>
@@ -33,12 +39,23 @@
     <filter-class>io.parley.api.guard.PendingResponses</filter-class>
     <async-supported>true</async-supported>
   </filter>
+  <filter>
+    <filter-name>direct-calls</filter-name>
+    <filter-class>io.parley.api.DirectCalls</filter-class>
+    <async-supported>true</async-supported>
+  </filter>
   <filter-mapping>
     <filter-name>guard</filter-name>
     <url-pattern>/*</url-pattern>
   </filter-mapping>
   <filter-mapping>
     <filter-name>pending-responses</filter-name>
+    <url-pattern>/api/*</url-pattern>
+    <dispatcher>REQUEST</dispatcher>
+    <dispatcher>ASYNC</dispatcher>
+  </filter-mapping>
+  <filter-mapping>
+    <filter-name>direct-calls</filter-name>
     <url-pattern>/api/*</url-pattern>
     <dispatcher>REQUEST</dispatcher>
     <dispatcher>ASYNC</dispatcher>

@@ -22,7 +22,7 @@ public class AsyncResponses {
   /** Longer than a commit on a slow disk. Most clients have given up by then. */
   static final Duration WAIT = Duration.ofSeconds(30);
 
-  @Inject private HttpServletRequest request;
+  @Inject private HttpServletRequest current;
 
   @Inject private Replication replication;
 
@@ -36,17 +36,32 @@ public class AsyncResponses {
 
   <T> void when(
       CompletionStage<T> stage, UriInfo uri, Duration wait, Function<T, Response> answer) {
+    when(stage, current, Paths.of(uri), wait, answer);
+  }
+
+  /** For {@link DirectCalls}, which have no JAX-RS context. */
+  <T> void when(
+      CompletionStage<T> stage, HttpServletRequest request, Function<T, Response> answer) {
+    when(stage, request, request.getRequestURI(), WAIT, answer);
+  }
+
+  private <T> void when(
+      CompletionStage<T> stage,
+      HttpServletRequest request,
+      String path,
+      Duration wait,
+      Function<T, Response> answer) {
     // The level was validated before the call began.
     Optional<ReplicationLevel> level = ReplicationLevel.of(request);
     if (level.isEmpty() || request.getMethod().equals("GET")) {
-      new PendingResponse<>(stage, answer, Paths.of(uri), wait, true).keep(request);
+      new PendingResponse<>(stage, answer, path, wait, true).keep(request);
       return;
     }
     // Only a request thread builds the answer: it can be large.
     new PendingResponse<>(
             stage.thenCompose(done -> replication.of(level.get())),
             held -> held.in(answer.apply(stage.toCompletableFuture().join())),
-            Paths.of(uri),
+            path,
             wait,
             false)
         .keep(request);

@@ -66,7 +66,7 @@ public class BatchResource {
           ProblemKind.UNSUPPORTED_MEDIA_TYPE,
           "Content-Type: got %s, want %s".formatted(Quoted.of(mediaType), MediaTypes.LINES));
     }
-    String key = LogResource.idempotencyKey(headers);
+    String key = LogResource.idempotencyKey(request);
     byte[] bytes =
         RequestBody.read(
             body,

@@ -17,6 +17,7 @@ import io.parley.node.Node;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.error.UnknownNameException;
+import io.parley.node.state.Appended;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.Value;
 import io.parley.persistence.IdempotentAnswer;
@@ -41,7 +42,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
-import java.net.URI;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -68,17 +69,17 @@ public class LogResource {
   @POST
   @Path("entries")
   @Produces(MediaType.APPLICATION_JSON)
-  public void append(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {
-    String mediaType = MediaTypes.ofBody(headers.getHeaderString(HttpHeaders.CONTENT_TYPE));
-    String key = idempotencyKey(headers);
+  public void append(InputStream body, @Context HttpServletRequest request) {
+    String mediaType = MediaTypes.ofBody(request.getHeader(HttpHeaders.CONTENT_TYPE));
+    String key = idempotencyKey(request);
     // Read this outside the callback: injected objects work only on the request thread.
-    URI base = uri.getBaseUri();
+    String entries = Paths.base(request) + "log/entries/";
     Settings settings = node.settings();
     EventLog log = node.log();
     if (MediaTypes.essence(mediaType).equals(MediaTypes.LINES)) {
       byte[] bytes =
           RequestBody.read(
-              body, headers, settings.get(LimitSettings.MAX_LINES_BYTES), "parley.max-lines-bytes");
+              body, request, settings.get(LimitSettings.MAX_LINES_BYTES), "parley.max-lines-bytes");
       List<Value> lines =
           Lines.split(
                   bytes,
@@ -89,28 +90,26 @@ public class LogResource {
               .toList();
       responses.when(
           log.append(lines, key),
-          uri,
-          appended ->
-              Responses.jsonBuilder(Response.Status.CREATED, EntryJson.many(appended))
-                  .location(place(base, appended.origin(), appended.first()))
-                  .build());
+          request,
+          appended -> created(entries, appended, EntryJson.many(appended)));
     } else {
       byte[] payload =
           RequestBody.read(
-              body, headers, settings.get(LimitSettings.MAX_VALUE), "parley.max-value");
+              body, request, settings.get(LimitSettings.MAX_VALUE), "parley.max-value");
       requireJson(mediaType, payload);
       responses.when(
           log.append(List.of(new Value(mediaType, payload)), key),
-          uri,
-          appended ->
-              Responses.jsonBuilder(Response.Status.CREATED, EntryJson.one(appended))
-                  .location(place(base, appended.origin(), appended.first()))
-                  .build());
+          request,
+          appended -> created(entries, appended, EntryJson.one(appended)));
     }
   }
 
-  private static URI place(URI base, Origin origin, long sequence) {
-    return Paths.under(base, "log", "entries", origin.toString(), Long.toString(sequence));
+  private static Response created(String entries, Appended appended, JsonObjectBuilder body) {
+    String location =
+        entries + Paths.encoded(appended.origin().toString()) + "/" + appended.first();
+    return Responses.jsonBuilder(Response.Status.CREATED, body)
+        .header(HttpHeaders.LOCATION, location)
+        .build();
   }
 
   /** Checks that a payload with a JSON media type is valid JSON. */
@@ -134,9 +133,9 @@ public class LogResource {
   }
 
   /** The caller's idempotency key, or null if there is none. */
-  static @Nullable String idempotencyKey(HttpHeaders headers) {
-    List<String> keys = headers.getRequestHeader(IDEMPOTENCY_KEY);
-    if (keys == null || keys.isEmpty()) {
+  static @Nullable String idempotencyKey(HttpServletRequest request) {
+    List<String> keys = Collections.list(request.getHeaders(IDEMPOTENCY_KEY));
+    if (keys.isEmpty()) {
       return null;
     }
     if (keys.size() > 1) {

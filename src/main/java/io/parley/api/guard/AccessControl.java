@@ -34,7 +34,6 @@ import java.util.function.IntConsumer;
  */
 @ApplicationScoped
 public class AccessControl {
-  private static final String BASE = "/api/v1";
 
   /** The request attribute that holds the caller. */
   private static final String CALLER = AccessControl.class.getName() + ".caller";
@@ -233,7 +232,7 @@ public class AccessControl {
    */
   private static Optional<List<String>> read(HttpServletRequest request) {
     String uri = request.getRequestURI();
-    String base = request.getContextPath() + BASE;
+    String base = request.getContextPath() + Paths.BASE;
     if (!uri.equals(base) && !uri.startsWith(base + "/")) {
       return Optional.empty();
     }

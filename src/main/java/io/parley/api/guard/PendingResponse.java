@@ -1,5 +1,6 @@
 package io.parley.api.guard;
 
+import io.parley.api.http.ServletResponses;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
@@ -7,7 +8,6 @@ import jakarta.servlet.AsyncContext;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.time.Duration;
@@ -77,7 +77,7 @@ public final class PendingResponse<T> {
     if (request.getAttribute(ATTRIBUTE) instanceof PendingResponse<?> pending) {
       request.removeAttribute(ATTRIBUTE);
       if (pending.isSoon()) {
-        write(response, request, pending.response());
+        ServletResponses.write(response, request, pending.response());
       } else {
         pending.later(request, response, scheduler);
       }
@@ -151,7 +151,7 @@ public final class PendingResponse<T> {
       return;
     }
     try {
-      write(
+      ServletResponses.write(
           (HttpServletResponse) context.getResponse(),
           (HttpServletRequest) context.getRequest(),
           answer.get());
@@ -179,19 +179,6 @@ public final class PendingResponse<T> {
       return answer.apply(result.join());
     } catch (RuntimeException e) {
       return Problems.of(e).response(instance);
-    }
-  }
-
-  private static void write(HttpServletResponse response, HttpServletRequest request, Response from)
-      throws IOException {
-    response.setStatus(from.getStatus());
-    from.getHeaders()
-        .forEach(
-            (name, values) -> values.forEach(value -> response.addHeader(name, value.toString())));
-    byte[] body = from.getEntity() instanceof byte[] bytes ? bytes : new byte[0];
-    response.setHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length));
-    if (!request.getMethod().equals("HEAD")) {
-      response.getOutputStream().write(body);
     }
   }
 }

@@ -11,13 +11,10 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import jakarta.ws.rs.ext.ExceptionMapper;
 import jakarta.ws.rs.ext.Provider;
-import java.io.IOException;
 
 /** Maps every exception to a problem. Redirects and other non-errors pass unchanged. */
 @Provider
 public class ProblemMapper implements ExceptionMapper<Throwable> {
-
-  private static final System.Logger LOG = System.getLogger(ProblemMapper.class.getName());
 
   @Context private UriInfo uri;
 
@@ -25,27 +22,12 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
 
   @Override
   public Response toResponse(Throwable failure) {
-    passOverBody();
+    RequestBody.refused(request);
     if (failure instanceof WebApplicationException http) {
       Response response = http.getResponse();
       return response.getStatus() < 400 ? response : withHeaders(response, failure);
     }
     return Problems.of(failure).response(Paths.of(uri));
-  }
-
-  /**
-   * Discards the body, unless the client waits for 100 Continue. That client gets the response at
-   * once.
-   */
-  private void passOverBody() {
-    if (request.getHeader("Expect") != null) {
-      return;
-    }
-    try {
-      RequestBody.passOver(request.getInputStream());
-    } catch (IOException e) {
-      LOG.log(System.Logger.Level.DEBUG, "A body that is refused cannot be read either", e);
-    }
   }
 
   /** Builds the problem and keeps the server's headers, such as Allow. */

@@ -1,5 +1,6 @@
 package io.parley.api.http;
 
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.UriInfo;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -10,6 +11,9 @@ import java.util.Optional;
 
 /** Paths of requests and of stored resources. */
 public final class Paths {
+  /** The path of the API, relative to the context path. */
+  public static final String BASE = "/api/v1";
+
   private Paths() {}
 
   /** The path of this request, as it was sent. */
@@ -17,12 +21,25 @@ public final class Paths {
     return uri.getRequestUri().getRawPath();
   }
 
+  /** The address of the API as this request's client sees it, with a slash at the end. */
+  public static String base(HttpServletRequest request) {
+    StringBuffer url = request.getRequestURL();
+    return url.substring(0, url.indexOf("/", url.indexOf("//") + 2))
+        + request.getContextPath()
+        + BASE
+        + "/";
+  }
+
+  /** One segment, percent-encoded. */
+  public static String encoded(String segment) {
+    return URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20");
+  }
+
   /** A path under the base of the API; each segment is percent-encoded. */
   public static URI under(URI base, String... segments) {
     StringBuilder path = new StringBuilder();
     for (String segment : segments) {
-      path.append(path.isEmpty() ? "" : "/")
-          .append(URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20"));
+      path.append(path.isEmpty() ? "" : "/").append(encoded(segment));
     }
     return base.resolve(path.toString());
   }

@@ -3,15 +3,21 @@ package io.parley.api.http;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.HttpHeaders;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a request's body, and refuses it as soon as it exceeds a limit. */
 public final class RequestBody {
+  private static final System.Logger LOG = System.getLogger(RequestBody.class.getName());
+
   /** A body of a few fields needs no more. */
   private static final int MAX_FIELDS_BYTES = 64 * 1024;
 
@@ -30,9 +36,24 @@ public final class RequestBody {
    * @param setting the limit's name, for the message
    */
   public static byte[] read(InputStream body, HttpHeaders headers, int limit, String setting) {
-    InputStream limited = limited(body, headers, limit, setting);
+    return read(body, headers.getHeaderString(HttpHeaders.CONTENT_LENGTH), limit, setting);
+  }
+
+  /** As {@link #read(InputStream, HttpHeaders, int, String)}, also outside JAX-RS. */
+  public static byte[] read(
+      InputStream body, HttpServletRequest request, int limit, String setting) {
+    return read(body, request.getHeader(HttpHeaders.CONTENT_LENGTH), limit, setting);
+  }
+
+  private static byte[] read(InputStream body, @Nullable String length, int limit, String setting) {
+    int expected = Math.min(announced(length, limit, setting), CHUNK);
+    InputStream limited = limited(body, limit, setting);
     try {
-      return limited.readAllBytes();
+      // Reading an unknown length costs a buffer of 8 KiB. Most bodies are far shorter.
+      byte[] start = limited.readNBytes(expected + 1);
+      return start.length <= expected
+          ? start
+          : new SequenceInputStream(new ByteArrayInputStream(start), limited).readAllBytes();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -45,14 +66,22 @@ public final class RequestBody {
    */
   public static InputStream limited(
       InputStream body, HttpHeaders headers, int limit, String setting) {
-    String announced = headers.getHeaderString(HttpHeaders.CONTENT_LENGTH);
-    if (announced != null
-        && LENGTH.matcher(announced).matches()
-        && Long.parseLong(announced) > limit) {
-      throw LimitedBody.tooLarge(announced + " bytes", limit, setting);
-    }
+    announced(headers.getHeaderString(HttpHeaders.CONTENT_LENGTH), limit, setting);
+    return limited(body, limit, setting);
+  }
+
+  private static InputStream limited(InputStream body, int limit, String setting) {
     return new LimitedBody(
         body == null ? InputStream.nullInputStream() : body, limit, setting, System::nanoTime);
+  }
+
+  /** Checks the announced length and returns it; 0 if there is none. */
+  private static int announced(@Nullable String length, int limit, String setting) {
+    long bytes = length != null && LENGTH.matcher(length).matches() ? Long.parseLong(length) : 0;
+    if (bytes > limit) {
+      throw LimitedBody.tooLarge(length + " bytes", limit, setting);
+    }
+    return (int) bytes;
   }
 
   /** Reads the fields of a JSON object; an empty body has none. */
@@ -85,6 +114,21 @@ public final class RequestBody {
     int left = MAX_BUFFERED_BYTES;
     for (int n = 0; n >= 0 && left > 0 && body.available() > 0; left -= n) {
       n = body.read(chunk, 0, Math.min(left, chunk.length));
+    }
+  }
+
+  /**
+   * Discards a refused body, unless the client waits for 100 Continue. That client gets the
+   * response at once.
+   */
+  public static void refused(HttpServletRequest request) {
+    if (request.getHeader("Expect") != null) {
+      return;
+    }
+    try {
+      passOver(request.getInputStream());
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.DEBUG, "A body that is refused cannot be read either", e);
     }
   }
 
