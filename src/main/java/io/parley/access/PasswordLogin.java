@@ -5,8 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -22,12 +20,10 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Checks user names and passwords. Hashing takes some tenths of a second on purpose, so valid
- * credentials are cached under a keyed hash while they are in use. A changed user is checked again.
- * Only a few hashes run at once, and calls with the same credentials share one. Thread-safe.
+ * credentials stay in the {@link LoginCache} while they are in use. A changed user is checked
+ * again. Only a few hashes run at once, and calls with the same credentials share one. Thread-safe.
  */
 final class PasswordLogin {
-  private static final Duration REMEMBERED = Duration.ofMinutes(10);
-  private static final int MAX_REMEMBERED = 4096;
 
   /** Half of the cores are left for calls with cached credentials. */
   private static final int HASHING = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
@@ -49,8 +45,6 @@ final class PasswordLogin {
 
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  private record Verified(User user, long usedAt) {}
-
   private final Users users;
   private final LongSupplier nanos;
   private final LoginThrottle guesses = new LoginThrottle();
@@ -63,15 +57,7 @@ final class PasswordLogin {
   private final ConcurrentMap<ByteBuffer, CompletableFuture<Login>> running =
       new ConcurrentHashMap<>();
   private final ConcurrentMap<String, Integer> checking = new ConcurrentHashMap<>();
-  private final Map<ByteBuffer, Verified> verified =
-      new LinkedHashMap<>(64, 0.75f, true) {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<ByteBuffer, Verified> eldest) {
-          return size() > MAX_REMEMBERED;
-        }
-      };
+  private final LoginCache cache = new LoginCache();
 
   PasswordLogin(Users users, SecureRandom random, LongSupplier nanos) {
     this.users = users;
@@ -95,19 +81,15 @@ final class PasswordLogin {
   Login check(String name, String password, String address) {
     ByteBuffer fingerprint = fingerprint(name, password);
     Optional<User> user = users.find(name);
-    boolean known = false;
-    synchronized (verified) {
-      Verified before = verified.get(fingerprint);
-      if (before != null && user.isPresent() && before.user() == user.get()) {
-        long now = nanos.getAsLong();
-        if (now - before.usedAt() < REMEMBERED.toNanos()) {
-          verified.put(fingerprint, new Verified(before.user(), now));
-          return accepted(before.user());
-        }
-        // Credentials that were valid before skip the throttle.
-        known = true;
-      }
+    String network = LoginThrottle.network(address);
+    LoginCache.Match match =
+        user.map(one -> cache.match(one, fingerprint, network, nanos.getAsLong()))
+            .orElse(LoginCache.Match.UNKNOWN);
+    if (match == LoginCache.Match.FRESH) {
+      return accepted(user.orElseThrow());
     }
+    // Credentials that were valid before skip the throttle.
+    boolean known = match == LoginCache.Match.STALE;
     if (!known) {
       Duration wait = guesses.wait(name, address, nanos.getAsLong());
       if (!wait.isZero()) {
@@ -220,7 +202,9 @@ final class PasswordLogin {
     boolean right;
     try {
       // An unknown name takes as long as a known one, so that the time does not tell them apart.
-      right = user.map(User::password).orElse(nobodys).matches(password) && user.isPresent();
+      right =
+          user.filter(one -> cache.isInUse(one, fingerprint, nanos.getAsLong())).isPresent()
+              || (user.map(User::password).orElse(nobodys).matches(password) && user.isPresent());
     } finally {
       hashing.release();
     }
@@ -230,9 +214,7 @@ final class PasswordLogin {
       return wrong();
     }
     guesses.succeeded(name, address);
-    synchronized (verified) {
-      verified.put(fingerprint, new Verified(user.get(), nanos.getAsLong()));
-    }
+    cache.put(user.get(), fingerprint, LoginThrottle.network(address), nanos.getAsLong());
     return accepted(user.get());
   }
 

@@ -103,7 +103,7 @@ class PasswordLoginTest {
     }
     Login.TooMany first = assertInstanceOf(Login.TooMany.class, login("ann", "guess", "evil"));
     assertEquals(Duration.ofSeconds(1), first.pause());
-    assertInstanceOf(Login.TooMany.class, login("ann", RIGHT + "x", "evil"));
+    assertEquals(first, login("ann", RIGHT, "evil"), "the answer must not tell right from wrong");
     assertInstanceOf(Login.Accepted.class, login("ann", RIGHT, "home"));
     nanos.addAndGet(first.pause().toNanos());
     assertInstanceOf(Login.Refused.class, login("ann", "guess", "evil"));
@@ -123,6 +123,26 @@ class PasswordLoginTest {
       login("ann", "guess " + i, "proxy");
     }
     assertInstanceOf(Login.TooMany.class, login("ann", "guess", "proxy"));
+    assertInstanceOf(Login.Accepted.class, login("ann", RIGHT, "proxy"));
+  }
+
+  @Test
+  void theCacheChecksOnlyAFewGuessesFromTheUsersOwnAddress() {
+    user("ann", Role.READER);
+    user("bob", Role.READER);
+    login("ann", RIGHT, "proxy");
+    login("bob", RIGHT, "proxy");
+    for (int i = 0; i < 1000; i++) {
+      login("ann", "last year's password", "proxy");
+    }
+    assertInstanceOf(Login.Accepted.class, login("ann", RIGHT, "proxy"));
+    for (int i = 0; i < LoginCache.GUESSES_A_MINUTE; i++) {
+      login("ann", "guess " + i, "proxy");
+    }
+    assertEquals(login("ann", "guess", "proxy"), login("ann", RIGHT, "proxy"));
+    assertInstanceOf(Login.Accepted.class, login("bob", RIGHT, "proxy"));
+    assertInstanceOf(Login.Accepted.class, login("ann", RIGHT, "home"));
+    nanos.addAndGet(Duration.ofMinutes(1).toNanos());
     assertInstanceOf(Login.Accepted.class, login("ann", RIGHT, "proxy"));
   }
 

@@ -1,0 +1,110 @@
+package io.parley.access;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The credentials that were right before, as keyed hashes, by user and network.
+ *
+ * <p>A cached login skips the {@link LoginThrottle}, so the cache would tell a guesser which
+ * password is right. It therefore answers only for a network from which the user has logged in.
+ * There it compares a few different wrong passwords a minute, and then knows nothing for the rest
+ * of that minute. A client that repeats one outdated password counts once. Bounded and thread-safe.
+ */
+final class LoginCache {
+  static final int GUESSES_A_MINUTE = 32;
+
+  private static final long MINUTE = Duration.ofMinutes(1).toNanos();
+  private static final long FRESH = Duration.ofMinutes(10).toNanos();
+  private static final int KEPT = 8192;
+
+  /** Stands for the network from which the user called last. */
+  private static final String ANYWHERE = "*";
+
+  /** What the cache knows of some credentials. */
+  enum Match {
+    /** Right, and in use. */
+    FRESH,
+    /** Right when they were last used, which is long ago. */
+    STALE,
+    UNKNOWN
+  }
+
+  private record Key(String name, String network) {}
+
+  private record Verified(User user, ByteBuffer fingerprint, long usedAt) {
+    Match match(User current, ByteBuffer offered, long nanos) {
+      if (user != current || !fingerprint.equals(offered)) {
+        return Match.UNKNOWN;
+      }
+      return nanos - usedAt < FRESH ? Match.FRESH : Match.STALE;
+    }
+  }
+
+  /** A login, and the wrong passwords that it was compared with in the current minute. */
+  private static final class Slot {
+    final Set<Integer> guesses = new HashSet<>();
+    long since;
+    Verified verified;
+
+    Slot(Verified verified) {
+      this.verified = verified;
+      this.since = verified.usedAt();
+    }
+  }
+
+  private final Map<Key, Slot> slots =
+      new LinkedHashMap<>(64, 0.75f, true) {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Key, Slot> eldest) {
+          return size() > KEPT;
+        }
+      };
+
+  /** Compares credentials with those that this user has used from this network. */
+  synchronized Match match(User user, ByteBuffer fingerprint, String network, long nanos) {
+    Slot slot = slots.get(new Key(user.name(), network));
+    if (slot == null) {
+      return Match.UNKNOWN;
+    }
+    if (nanos - slot.since >= MINUTE) {
+      slot.since = nanos;
+      slot.guesses.clear();
+    }
+    if (slot.guesses.size() >= GUESSES_A_MINUTE) {
+      return Match.UNKNOWN;
+    }
+    Match match = slot.verified.match(user, fingerprint, nanos);
+    if (match == Match.UNKNOWN) {
+      slot.guesses.add(fingerprint.getInt(0));
+    } else if (match == Match.FRESH) {
+      put(user, fingerprint, network, nanos);
+    }
+    return match;
+  }
+
+  /**
+   * Whether they are in use on any network. Ask only where a wrong password is counted as a
+   * failure.
+   */
+  synchronized boolean isInUse(User user, ByteBuffer fingerprint, long nanos) {
+    Slot slot = slots.get(new Key(user.name(), ANYWHERE));
+    return slot != null && slot.verified.match(user, fingerprint, nanos) == Match.FRESH;
+  }
+
+  /** Remembers right credentials. The guesses of this minute stay counted. */
+  synchronized void put(User user, ByteBuffer fingerprint, String network, long nanos) {
+    Verified verified = new Verified(user, fingerprint, nanos);
+    for (String where : List.of(network, ANYWHERE)) {
+      slots.computeIfAbsent(new Key(user.name(), where), key -> new Slot(verified)).verified =
+          verified;
+    }
+  }
+}
