@@ -61,6 +61,19 @@ root_alone() {
     done
 }
 
+# Root runs programs from a folder, or copies files from it. So the node's user must not be able to change anything in it, or above it.
+protected() { # what it is, folder
+    open=$(find -L "$2" -user "$user" -print -quit 2> /dev/null || :)
+    [ -n "$open" ] || open=$(as_user find -L "$2" -writable -print -quit 2> /dev/null || :)
+    for folder in "$2" "$(readlink -f "$2")"; do
+        while [ -z "$open" ] && [ "$folder" != "$(dirname "$folder")" ]; do
+            folder=$(dirname "$folder")
+            open=$(as_user find -H "$folder" -maxdepth 0 \( -user "$user" -o -writable ! -perm -o=t \) 2> /dev/null || :)
+        done
+    done
+    [ -z "$open" ] || fail "$1: user $user may change $open, want it to be root's alone (chown -R root: and chmod -R go-w)"
+}
+
 # Makes root the owner of BASE. In older releases the node's user owned it. Nobody else can replace it.
 own() {
     root_alone "$(dirname "$1")"
@@ -110,7 +123,7 @@ key_store() {
             -passout "file:$work/key-store-password" -out "$work/key-store" 2> "$work/output"
     ) || {
         cat "$work/output" >&2
-        fail "HTTPS_CERTIFICATE, HTTPS_KEY: openssl makes no key store of $https_certificate and $https_key, see above; nothing was changed"
+        fail "HTTPS_CERTIFICATE, HTTPS_KEY: openssl makes no key store of $https_certificate and $https_key, see above; the node keeps its configuration"
     }
     put "$1" < "$work/key-store"
     rm -f "$work/key-store-password" "$work/key-store"
@@ -165,6 +178,8 @@ common() {
     java_home=$(required JAVA_HOME 'the home of a JDK')
     java=$java_home/bin/java
     [ -x "$java" ] || fail "JAVA_HOME: got $java_home, want the home of a JDK: there is no bin/java"
+    protected JAVA_HOME "$java_home"
+    protected HOME "$home"
     version=$(as_user "$java" -version 2>&1 | sed -n 's/.*version "\([0-9]*\).*/\1/p')
     [ "${version:-0}" -ge 17 ] || fail "JAVA_HOME: got Java ${version:-?}, want 17 or newer"
 

@@ -99,7 +99,7 @@ as_owner env "JBOSS_HOME=$home" \
     "JAVA_OPTS=-Djboss.server.base.dir=$new -Djboss.server.log.dir=$new/log -Dlogging.configuration=file:$home/bin/jboss-cli-logging.properties" \
     "$home/bin/jboss-cli.sh" "--file=$work/all.cli" > "$work/output" 2>&1 || {
     tail -n 30 "$work/output" >&2
-    fail 'WildFly refused the configuration, see above; nothing was changed'
+    fail 'WildFly refused the configuration, see above; the node keeps its configuration'
 }
 rm -rf "$new/configuration/standalone_xml_history" "$new/tmp" "$new/data" "$new/log"
 chown -R "root:$group" "$new"

@@ -187,15 +187,17 @@ class InstallIT {
     // Otherwise another test could configure the server during the copy.
     NodeContainer.alone(() -> sh("cp -a %s %s".formatted(unpacked, home)));
     sh("chown -R root:root %1$s; chmod -R go+rX,go-w %1$s".formatted(home));
-    String said =
-        sh(
-            "sh server-config/%s/install.sh %s %s %s %s/parley.env %5$s/parley nobody"
-                .formatted(
-                    product,
-                    home,
-                    Deployments.WAR.toAbsolutePath(),
-                    Deployments.WAR.resolveSibling("server").toAbsolutePath(),
-                    folder));
+    String install =
+        "sh server-config/%s/install.sh %s %s %s %s/parley.env %5$s/parley nobody"
+            .formatted(
+                product,
+                home,
+                Deployments.WAR.toAbsolutePath(),
+                Deployments.WAR.resolveSibling("server").toAbsolutePath(),
+                folder);
+    String refused = sh("chmod o+w %1$s/bin; %2$s || chmod o-w %1$s/bin".formatted(home, install));
+    assertTrue(refused.contains("user nobody may change " + home + "/bin"), refused);
+    String said = sh(install);
     assertTrue(said.contains("HTTPS at https://127.0.0.1:" + https), said);
     String database = sh(". %s/parley.env; echo \"$PARLEY_DB_PASSWORD\"".formatted(folder));
     assertTrue(database.length() >= 22 && DATABASE_PASSWORDS.add(database), "a random password");
