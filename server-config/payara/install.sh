@@ -46,6 +46,11 @@ if [ $database = postgresql ]; then
 fi
 as_user rm -rf "$new/docroot" "$new/osgi-cache" "$new/logs"
 as_user mkdir "$new/docroot" "$new/logs"
+{
+    sed 's|</web-app>||' "$home/glassfish/domains/domain1/config/default-web.xml"
+    cat "$here/dedicated/default-web.fragment"
+    echo '</web-app>'
+} | put "$new/config/default-web.xml"
 # Anyone who sends the indicator can administer without a password, and it is the same in all unmodified servers.
 # The new one is on no command line, where every user of this machine would see it.
 # The server's data grid and its message broker listen everywhere, so they are off before the scripts say so.
@@ -72,7 +77,7 @@ printf 'AS_ADMIN_PASSWORD=\nAS_ADMIN_NEWPASSWORD=%s\n' "$password" > "$work/chan
 run() {
     "$@" > "$work/output" 2>&1 || {
         tail -n 30 "$work/output" >&2
-        fail "$what; nothing was changed"
+        fail "$what; the node keeps its configuration"
     }
 }
 what='the password of admin was not set, see above'
@@ -128,14 +133,14 @@ asadmin --user admin --passwordfile "$new/admin-password" --port "$admin_port" -
     > "$work/output" 2>&1 || result=$?
 if [ $result != 0 ] || grep -qE '^Command [^ ]+ failed\.' "$work/output"; then
     grep -B 4 -E '^Command [^ ]+ failed\.' "$work/output" >&2 || tail -n 30 "$work/output" >&2
-    fail 'Payara refused a command, see above; nothing was changed'
+    fail 'Payara refused a command, see above; the node keeps its configuration'
 fi
 what='Payara does not stop after it was configured'
 run asadmin stop-domain --domaindir "$base" server.new
 trap 'rm -rf "$work"' EXIT
 
 as_user sed -i '/<application-ref/s/ enabled="false"//' "$new/config/domain.xml"
-as_user grep -q '<application-ref[^>]*ref="parley"' "$new/config/domain.xml" || fail 'the WAR is not in domain.xml; nothing was changed'
+as_user grep -q '<application-ref[^>]*ref="parley"' "$new/config/domain.xml" || fail 'the WAR is not in domain.xml; the node keeps its configuration'
 as_user rm -rf "$new/osgi-cache" "$new/logs"
 as_user mkdir "$new/logs"
 keep_password "$base/server/parley-admin-password" "$new/parley-admin-password"

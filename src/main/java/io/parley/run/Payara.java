@@ -1,5 +1,7 @@
 package io.parley.run;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +59,15 @@ record Payara(Installation installation) implements ServerProduct {
     System.out.println("Configuring " + home().getFileName() + " by " + directory);
     Files.deleteIfExists(marker);
     new PayaraSetup(this).run(scripts);
+    if (installation.dedicated()) {
+      Path defaults = domain().resolve("config").resolve("default-web.xml");
+      String fragment =
+          Files.readString(directory.resolve("dedicated").resolve("default-web.fragment"));
+      Files.writeString(
+          defaults,
+          Files.readString(defaults, ISO_8859_1).replace("</web-app>", fragment + "</web-app>"),
+          ISO_8859_1);
+    }
     scripts.markApplied(marker);
   }
 

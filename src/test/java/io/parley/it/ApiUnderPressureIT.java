@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.Role;
+import jakarta.ws.rs.HEAD;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** No client can take down a 512 MiB node by storing, reading or sending slowly. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -33,6 +37,7 @@ class ApiUnderPressureIT extends ApiTest {
   private static final int READERS = 12;
   private static final int SLOW = 60;
   private static final int APPENDS = 150;
+  private static final int MORE_THAN_THREADS = 210;
 
   private static final String HEAD =
       """
@@ -95,6 +100,49 @@ class ApiUnderPressureIT extends ApiTest {
     }
     assertTrue(server.isAlive());
     assertFalse(server.log().contains("java.lang.OutOfMemoryError"), "the server's log");
+  }
+
+  /**
+   * The server answers these before Parley sees them. A request that held a thread would leave none
+   * for the last ones.
+   */
+  @ParameterizedTest
+  @Order(1)
+  @ValueSource(strings = {"/parley", "/parley/page", "/health/live", "//health", "/openapi"})
+  void aStrangersUnfinishedFormHoldsNoThread(String path) throws IOException {
+    String request =
+        """
+        POST %s HTTP/1.1
+        Host: localhost
+        Content-Type: application/x-www-form-urlencoded
+        Content-Length: 9000
+
+        a"""
+            .formatted(path);
+    List<Socket> strangers = new ArrayList<>();
+    ScheduledExecutorService beat = Executors.newSingleThreadScheduledExecutor();
+    try {
+      for (int i = 0; i < MORE_THAN_THREADS; i++) {
+        Socket stranger = api.begin(request);
+        strangers.add(stranger);
+        var unused = beat.scheduleWithFixedDelay(() -> drip(stranger), 2, 2, TimeUnit.SECONDS);
+        assertEquals('H', stranger.getInputStream().read());
+      }
+      api.get("/replica").is(200);
+    } finally {
+      beat.shutdownNow();
+      for (Socket socket : strangers) {
+        socket.close();
+      }
+    }
+  }
+
+  private static void drip(Socket socket) {
+    try {
+      socket.getOutputStream().write('x');
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Each line is refused with a long answer, and each batch waits for a node that is not there. */
