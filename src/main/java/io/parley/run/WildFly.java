@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +103,11 @@ record WildFly(Installation installation) implements ServerProduct {
     Directories.delete(node.server());
     Directories.copyFiles(configurations(), node.server().resolve("configuration"));
     Secrets.properties(WildFlyCommand.settings(node), node.settings());
+    // This logger lists the system properties at each start, and hides only those named "password".
+    Files.writeString(
+        WildFlyCommand.bootLogging(node),
+        "\nlogger.org.jboss.as.config.level=INFO\n",
+        StandardOpenOption.APPEND);
     Files.createDirectories(deployments(node));
   }
 

@@ -33,6 +33,7 @@ final class WildFlyCommand {
               + "java.lang.*;java.io.*;java.util.ArrayList;java.util.Collections*;java.util.UUID;"
               + "com.hazelcast.core.*;com.hazelcast.spi.exception.*;!*",
           JvmOptions.H2,
+          "-Dserver.io.threads=" + (Runtime.getRuntime().availableProcessors() + 1) / 2,
           // Keep no idle server threads, which would retain an application; see 70-threads.cli.
           "-Dorg.jboss.as.server-service.core.threads=0");
 
@@ -57,9 +58,7 @@ final class WildFlyCommand {
     command.add("-Djboss.server.base.dir=" + node.server());
     command.add("-Djboss.server.log.dir=" + node.log().getParent());
     command.add("-Dorg.jboss.boot.log.file=" + node.log());
-    command.add(
-        "-Dlogging.configuration="
-            + wildFly.configurations().resolve("logging.properties").toUri());
+    command.add("-Dlogging.configuration=" + bootLogging(node).toUri());
     command.add("-Djboss.node.name=" + node.id());
     command.add("-Djboss.tx.node.id=" + node.id());
     command.add("-Djboss.bind.address=127.0.0.1");
@@ -74,6 +73,11 @@ final class WildFlyCommand {
     // Everybody on this machine sees a command line, and there may be a password in the settings.
     command.add("--properties=" + settings(node).toAbsolutePath());
     return command;
+  }
+
+  /** Configures logging until the server has read its own configuration. */
+  static Path bootLogging(NodeSpec node) {
+    return settings(node).resolveSibling("logging.properties");
   }
 
   /** The file with the node's settings. */
