@@ -32,6 +32,9 @@
       <property name="hibernate.hbm2ddl.auto" value="none"/>
       <!-- The entities are listed above. Hibernate would still read every class of the WAR. -->
       <property name="hibernate.archive.scanner" value="org.hibernate.boot.archive.scan.internal.DisabledScanner"/>
+      <!-- Nothing is mapped in XML or audited by Envers. Setting them up slows each start. -->
+      <property name="hibernate.xml_mapping_enabled" value="false"/>
+      <property name="hibernate.integration.envers.enabled" value="false"/>
       <property name="hibernate.jdbc.batch_size" value="64"/>
       <property name="hibernate.order_inserts" value="true"/>
       <!-- Lists of names come in few lengths, so that their statements are found prepared. -->

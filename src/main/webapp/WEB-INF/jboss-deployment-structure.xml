@@ -11,6 +11,11 @@
       <module name="io.micrometer"/>
       <!-- Would look at each call, and finds nothing to validate: the calls do it themselves. -->
       <module name="org.jboss.resteasy.resteasy-validator-provider"/>
+      <!-- Formats that the API does not speak. Loading them slows each start. -->
+      <module name="org.jboss.resteasy.resteasy-atom-provider"/>
+      <module name="org.jboss.resteasy.resteasy-crypto"/>
+      <module name="org.jboss.resteasy.resteasy-jaxb-provider"/>
+      <module name="org.jboss.resteasy.resteasy-multipart-provider"/>
     </exclusions>
   </deployment>
 </jboss-deployment-structure>
