@@ -8,11 +8,22 @@ source "$(dirname "$0")/wrk.sh"
 warming=${1:-60}
 connections=(1 16 64 256)
 
+# Seconds of processor time that the JIT compilers of the three nodes have used. Needs Linux.
+compiled() {
+  for name in n1 n2 n3; do grep -hs CompilerThre "/proc/$(process_of $name)"/task/*/stat || true; done |
+    sed 's/.*) //' | awk -v ticks="$(getconf CLK_TCK)" '{ sum += $12 + $13 } END { printf "%d", sum / ticks }'
+}
+
 echo "Starting three nodes" >&2
 start_nodes
 write_scripts
 rates=()
-for ((i = 0; i < warming; i += seconds)); do rates+=("$(measure 64 "$seconds" "$scratch/append.lua" "$append")"); done
+compiling=()
+before=$(compiled)
+for ((i = 0; i < warming; i += seconds)); do
+  rates+=("$(measure 64 "$seconds" "$scratch/append.lua" "$append")")
+  compiling+=($(($(compiled) - before)))
+done
 ours=()
 for c in "${connections[@]}"; do ours+=("$(measure "$c" "$seconds" "$scratch/append.lua" "$append")"); done
 cat "$scratch/append.lua" - > "$scratch/lines.lua" << 'END'
@@ -65,3 +76,4 @@ done
 echo
 echo "Requests of 100 lines, 8 connections: $lines"
 echo "Appends a second while warming, for each $seconds s: ${rates[*]%%/*}"
+echo "Seconds that the compilers had used by then: ${compiling[*]}"

@@ -19,7 +19,9 @@ final class Sustained implements Measurement {
   private static final String ROWS = "rows";
   private static final Duration WARM_UP = Duration.ofSeconds(60);
   private static final Duration LOAD = Duration.ofSeconds(2);
-  private static final int ROUNDS = 16;
+  private static final int ROUNDS = 24;
+  private static final int WARM_UP_TURNS = 9;
+  private static final Duration WARM_UP_TURN = Duration.ofSeconds(10);
   private static final Duration CATCH_UP = Duration.ofSeconds(60);
 
   @Override
@@ -29,9 +31,12 @@ final class Sustained implements Measurement {
         Cluster map = new Cluster("map", folder, ports.subList(MEMBERS, 2 * MEMBERS));
         Cluster clear = new Cluster("clear", folder, ports.subList(2 * MEMBERS, 3 * MEMBERS));
         Cluster rows = new Cluster(ROWS, folder, ports.subList(0, MEMBERS))) {
-      parley.load(WARM_UP);
       map.load(WARM_UP);
-      clear.load(WARM_UP);
+      // In turns, so that neither side has been idle for minutes when the rounds begin.
+      for (int i = 0; i < WARM_UP_TURNS; i++) {
+        parley.load(WARM_UP_TURN);
+        clear.load(WARM_UP_TURN);
+      }
       double[] ours = new double[ROUNDS];
       double[] unproved = new double[ROUNDS];
       double[] baseline = new double[ROUNDS];

@@ -99,7 +99,10 @@ final class MessageAuthenticator {
     if (!isShort(bytes)) {
       return null;
     }
-    Sealed sealed = PARSER.parseFrom(UnsafeByteOperations.unsafeWrap(bytes));
+    CodedInputStream input = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
+    // Saves a copy of the envelope.
+    input.enableAliasing(true);
+    Sealed sealed = PARSER.parseFrom(input);
     List<Seal> seals =
         sealed.getSealsList().stream().filter(seal -> seal.getReceiver().equals(self)).toList();
     String sender = sealed.getSender();
