@@ -122,10 +122,18 @@ final class Visibility implements Measurement {
       long pause = i < 0 ? 0 : PAUSE.toMillis();
       double publishMillis = publish(writer, others);
       Thread.sleep(pause);
-      double writeMillis = write(writer, others);
-      Thread.sleep(pause);
-      double clearMillis = write(clearWriter, clearOthers);
-      Thread.sleep(pause);
+      // Both sides run the same code in this JVM, and the second finds it in the processor's
+      // caches.
+      double writeMillis = 0;
+      double clearMillis = 0;
+      for (boolean proved : List.of(i % 2 == 0, i % 2 != 0)) {
+        if (proved) {
+          writeMillis = write(writer, others);
+        } else {
+          clearMillis = write(clearWriter, clearOthers);
+        }
+        Thread.sleep(pause);
+      }
       double commitMillis = rows.commit(1);
       Thread.sleep(pause);
       if (i >= 0) {
