@@ -21,6 +21,12 @@ final class WriteQueue {
   /** After a large write, small writes get this multiple of its duration. */
   private static final int SHARE = 3;
 
+  /**
+   * If this many small writes queued up behind a large one, the next large one waits as long as
+   * that one took, even while the writer is idle. Their callers need the processors to send more.
+   */
+  static final int CROWD = 32;
+
   /** The cap on the time that small writes get after a large write. */
   private static final long LONGEST_MICROS = 2_000_000;
 
@@ -57,6 +63,9 @@ final class WriteQueue {
   private long due;
   private boolean inWork;
 
+  /** No large write is taken before this time. */
+  private volatile long restUntil;
+
   /**
    * @param elapsed this node's monotonic clock, in microseconds
    */
@@ -64,6 +73,7 @@ final class WriteQueue {
     this.settings = settings;
     this.elapsed = elapsed;
     this.due = elapsed.getAsLong();
+    this.restUntil = due;
     this.small = new BoundedQueue<>(new QueueBounds(settings.queueCount(), settings.queueBytes()));
     this.large = new BoundedQueue<>(new QueueBounds(settings.queueCount(), largeBytes()));
   }
@@ -106,7 +116,7 @@ final class WriteQueue {
    */
   List<PendingWrite<?>> take() {
     long now = elapsed.getAsLong();
-    if (large.size() > 0 && (small.size() == 0 || now - due >= 0)) {
+    if (hasLarge() && (small.size() == 0 || now - due >= 0)) {
       inWork = true;
       taken = now;
       return large.drain(1, settings.batchBytes());
@@ -120,7 +130,19 @@ final class WriteQueue {
       inWork = false;
       long now = elapsed.getAsLong();
       due = now + Math.min(SHARE * (now - taken), LONGEST_MICROS);
+      if (small.size() >= CROWD) {
+        restUntil = now + Math.min(now - taken, LONGEST_MICROS);
+      }
     }
+  }
+
+  /** Whether {@link #take} would return a write now. */
+  boolean hasDue() {
+    return small.size() > 0 || hasLarge();
+  }
+
+  private boolean hasLarge() {
+    return large.size() > 0 && elapsed.getAsLong() - restUntil >= 0;
   }
 
   boolean isEmpty() {

@@ -174,10 +174,15 @@ public final class Writer {
     task.ask();
   }
 
-  /** Handles the beat for retrying a failed store, which is separate from the beat for rounds. */
+  /**
+   * Handles the beat for retrying a failed store, which is separate from the beat for rounds. It
+   * also resumes a large write that made way for small ones.
+   */
   public void retryDue() {
     if (failure.what() != null) {
       retryDue.set(true);
+    }
+    if (hasWork()) {
       task.ask();
     }
   }
@@ -216,7 +221,7 @@ public final class Writer {
         || mail.get()
         || !controls.isEmpty()
         || !commit.deferred().isEmpty()
-        || !queue.isEmpty();
+        || queue.hasDue();
   }
 
   private void turn(Executor answering) {
