@@ -180,6 +180,11 @@ common() {
     [ -x "$java" ] || fail "JAVA_HOME: got $java_home, want the home of a JDK: there is no bin/java"
     protected JAVA_HOME "$java_home"
     protected HOME "$home"
+    protected WAR "$war"
+    protected 'these scripts' "$(dirname "$here")"
+    for library in "$libraries"/*-lib; do
+        protected LIBRARIES "$library"
+    done
     version=$(as_user "$java" -version 2>&1 | sed -n 's/.*version "\([0-9]*\).*/\1/p')
     [ "${version:-0}" -ge 17 ] || fail "JAVA_HOME: got Java ${version:-?}, want 17 or newer"
 

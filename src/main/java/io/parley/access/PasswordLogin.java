@@ -45,6 +45,12 @@ final class PasswordLogin {
 
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
+  /**
+   * Only calls of one network share a check. A guesser elsewhere could test passwords by joining
+   * it.
+   */
+  private record Attempt(ByteBuffer fingerprint, String network) {}
+
   private final Users users;
   private final LongSupplier nanos;
   private final LoginThrottle guesses = new LoginThrottle();
@@ -54,7 +60,7 @@ final class PasswordLogin {
   private final Semaphore suspects = new Semaphore(MAX_OF_SUSPECTS);
   private final Semaphore joining = new Semaphore(MAX_WAITING / 2);
   private final Semaphore waiting = new Semaphore(HASHING + MAX_WAITING);
-  private final ConcurrentMap<ByteBuffer, CompletableFuture<Login>> running =
+  private final ConcurrentMap<Attempt, CompletableFuture<Login>> running =
       new ConcurrentHashMap<>();
   private final ConcurrentMap<String, Integer> checking = new ConcurrentHashMap<>();
   private final LoginCache cache = new LoginCache();
@@ -111,11 +117,11 @@ final class PasswordLogin {
 
   private Login checkOnce(
       ByteBuffer fingerprint, String name, Optional<User> user, String password, String address) {
-    CompletableFuture<Login> other = running.get(fingerprint);
+    String network = LoginThrottle.network(address);
+    CompletableFuture<Login> other = running.get(new Attempt(fingerprint, network));
     if (other != null) {
       return joined(other, name, address);
     }
-    String network = LoginThrottle.network(address);
     try {
       return begins(network)
           ? whileWaiting(() -> checkFirst(fingerprint, name, user, password, address))
@@ -129,14 +135,15 @@ final class PasswordLogin {
       ByteBuffer fingerprint, String name, Optional<User> user, String password, String address)
       throws InterruptedException, ExecutionException, TimeoutException {
     CompletableFuture<Login> mine = new CompletableFuture<>();
-    CompletableFuture<Login> other = running.putIfAbsent(fingerprint, mine);
+    Attempt attempt = new Attempt(fingerprint, LoginThrottle.network(address));
+    CompletableFuture<Login> other = running.putIfAbsent(attempt, mine);
     if (other != null) {
       return other.get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
     }
     try {
       mine.complete(hash(fingerprint, name, user, password, address));
     } finally {
-      running.remove(fingerprint);
+      running.remove(attempt);
       mine.complete(busy());
     }
     return mine.get();

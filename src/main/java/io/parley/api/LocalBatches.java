@@ -45,7 +45,9 @@ import org.jspecify.annotations.Nullable;
 @TransactionManagement(TransactionManagementType.BEAN)
 public class LocalBatches {
   private static final String INSTANCE = "/parley/api/v1/batch";
-  private static final String FROM = "127.0.0.1";
+
+  /** Not an address, so that guesses over HTTP cannot slow these callers. */
+  private static final String FROM = "local";
 
   @Inject private Node node;
 

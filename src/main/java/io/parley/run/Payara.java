@@ -53,22 +53,26 @@ record Payara(Installation installation) implements ServerProduct {
   public void configure(Path directory) throws IOException, InterruptedException, RunFailure {
     Scripts scripts = Scripts.read(directory, installation, ".asadmin");
     Path marker = domains().resolve(domain().getFileName() + ".marker");
-    if (scripts.wereApplied(marker)) {
-      return;
+    if (!scripts.wereApplied(marker)) {
+      System.out.println("Configuring " + home().getFileName() + " by " + directory);
+      Files.deleteIfExists(marker);
+      new PayaraSetup(this).run(scripts);
+      scripts.markApplied(marker);
     }
-    System.out.println("Configuring " + home().getFileName() + " by " + directory);
-    Files.deleteIfExists(marker);
-    new PayaraSetup(this).run(scripts);
     if (installation.dedicated()) {
-      Path defaults = domain().resolve("config").resolve("default-web.xml");
-      String fragment =
-          Files.readString(directory.resolve("dedicated").resolve("default-web.fragment"));
-      Files.writeString(
-          defaults,
-          Files.readString(defaults, ISO_8859_1).replace("</web-app>", fragment + "</web-app>"),
-          ISO_8859_1);
+      extendWebDefaults(Files.readString(directory.resolve("dedicated/default-web.fragment")));
     }
-    scripts.markApplied(marker);
+  }
+
+  private void extendWebDefaults(String fragment) throws IOException {
+    String file = "config/default-web.xml";
+    String wanted =
+        Files.readString(domains().resolve("domain1").resolve(file), ISO_8859_1)
+            .replace("</web-app>", fragment + "</web-app>");
+    // Other nodes may be copying the file.
+    if (!wanted.equals(Files.readString(domain().resolve(file), ISO_8859_1))) {
+      Files.writeString(domain().resolve(file), wanted, ISO_8859_1);
+    }
   }
 
   @Override

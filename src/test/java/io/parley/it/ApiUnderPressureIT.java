@@ -108,7 +108,15 @@ class ApiUnderPressureIT extends ApiTest {
    */
   @ParameterizedTest
   @Order(1)
-  @ValueSource(strings = {"/parley", "/parley/page", "/health/live", "//health", "/openapi"})
+  @ValueSource(
+      strings = {
+        "/parley",
+        "/parley/page",
+        "/parley/api/v1/../../page",
+        "/health/live",
+        "//health",
+        "/openapi"
+      })
   void aStrangersUnfinishedFormHoldsNoThread(String path) throws IOException {
     String request =
         """

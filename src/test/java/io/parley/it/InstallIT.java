@@ -187,14 +187,13 @@ class InstallIT {
     // Otherwise another test could configure the server during the copy.
     NodeContainer.alone(() -> sh("cp -a %s %s".formatted(unpacked, home)));
     sh("chown -R root:root %1$s; chmod -R go+rX,go-w %1$s".formatted(home));
+    // The installer checks who can write to its inputs, and the build's folder may be open to all.
+    sh(
+        "mkdir %1$s/build; cp -r server-config %2$s %3$s/*-lib %1$s/build; chmod -R go-w %1$s/build"
+            .formatted(folder, Deployments.WAR, Deployments.WAR.resolveSibling("server")));
     String install =
-        "sh server-config/%s/install.sh %s %s %s %s/parley.env %5$s/parley nobody"
-            .formatted(
-                product,
-                home,
-                Deployments.WAR.toAbsolutePath(),
-                Deployments.WAR.resolveSibling("server").toAbsolutePath(),
-                folder);
+        "sh %1$s/build/server-config/%2$s/install.sh %3$s %1$s/build/parley.war %1$s/build %1$s/parley.env %1$s/parley nobody"
+            .formatted(folder, product, home);
     String refused = sh("chmod o+w %1$s/bin; %2$s || chmod o-w %1$s/bin".formatted(home, install));
     assertTrue(refused.contains("user nobody may change " + home + "/bin"), refused);
     String said = sh(install);
