@@ -73,17 +73,17 @@ final class BlockingBody implements BodyObserver {
     }
   }
 
-  /** Call it when the request thread returns. */
+  /** Ends the body's turn when the request thread returns. */
   void end() {
     ended.run();
+    turn.end();
   }
 
   /**
-   * Ends the turn and releases the memory when the call is answered. Until then its result may hold
-   * the bytes. For any thread.
+   * Releases the memory when the call is answered. Until then its result may hold the bytes. For
+   * any thread.
    */
   void release() {
     pieces.release();
-    turn.end();
   }
 }
