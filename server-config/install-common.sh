@@ -63,8 +63,8 @@ root_alone() {
 
 # Root runs programs from a folder, or copies files from it. So the node's user must not be able to change anything in it, or above it.
 protected() { # what it is, folder
-    open=$(find -L "$2" -user "$user" -print -quit 2> /dev/null || :)
-    [ -n "$open" ] || open=$(as_user find -L "$2" -writable -print -quit 2> /dev/null || :)
+    open=$(find -H "$2" -xdev -user "$user" -print -quit 2> /dev/null || :)
+    [ -n "$open" ] || open=$(as_user find -H "$2" -xdev -writable -print -quit 2> /dev/null || :)
     for folder in "$2" "$(readlink -f "$2")"; do
         while [ -z "$open" ] && [ "$folder" != "$(dirname "$folder")" ]; do
             folder=$(dirname "$folder")

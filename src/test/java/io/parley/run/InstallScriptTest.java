@@ -65,7 +65,7 @@ class InstallScriptTest {
 
   @Test
   void whatRootRunsAndReadsIsNamedByRootAlone() throws Exception {
-    Path settings = Files.writeString(folder.resolve("parley.env"), "JAVA_HOME=/\n");
+    Path settings = Files.writeString(folder.resolve("parley.env"), "JAVA_HOME=/no/jdk\n");
     String install =
         "touch \"$base.war\"; common / \"$base.war\" / " + settings + " \"$base\" nobody";
     for (String mode : List.of("chown nobody", "chown root", "chmod 620", "chmod 604")) {
