@@ -45,6 +45,9 @@ final class IssuerKeys {
   private final Semaphore lookups = new Semaphore(MAX_LOOKUPS);
   private volatile @Nullable Known known;
 
+  /** Whether the last attempt to read the source has failed. */
+  private volatile boolean unreadable;
+
   IssuerKeys(TokenSettings settings, InstantSource clock) {
     this.clock = clock;
     this.tolerated = settings.isUrl() ? OUTAGE : FRESH.multipliedBy(2);
@@ -124,7 +127,14 @@ final class IssuerKeys {
       List<JWK> found = source.get(wanted, null);
       Instant now = clock.instant();
       known = new Known(all(found), now, now);
+      unreadable = false;
       return found;
+    } catch (RateLimitReachedException e) {
+      // Failed attempts use up the limit too. They say nothing about which keys the issuer has.
+      throw unreadable ? new KeySourceException("the last attempt to read the keys failed", e) : e;
+    } catch (KeySourceException e) {
+      unreadable = true;
+      throw e;
     } finally {
       lookups.release();
     }

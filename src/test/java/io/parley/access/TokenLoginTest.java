@@ -266,7 +266,10 @@ class TokenLoginTest {
   @Test
   void withoutKeysThatCanBeReadNobodyIsRefusedForGood() throws Exception {
     Files.delete(file);
-    assertInstanceOf(Login.Busy.class, login(KEYS.sign(JWSAlgorithm.RS256, claims().build())));
+    String token = KEYS.sign(JWSAlgorithm.RS256, claims().build());
+    for (int call = 0; call < 10; call++) {
+      assertInstanceOf(Login.Busy.class, login(token), "call " + call);
+    }
   }
 
   private static final class NoUsers implements Users {
