@@ -8,10 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
@@ -26,6 +29,10 @@ import org.jspecify.annotations.Nullable;
 final class PemCredentials implements Credentials.Source {
   /** Longer chains and lists of authorities are taken for a mistake. */
   private static final int MAX_BYTES = 1 << 20;
+
+  /** A signature algorithm for each usual type of key. */
+  private static final Map<String, String> SIGNATURES =
+      Map.of("EC", "SHA256withECDSA", "RSA", "SHA256withRSA", "EdDSA", "EdDSA");
 
   private final String node;
   private final Path chain;
@@ -49,9 +56,11 @@ final class PemCredentials implements Credentials.Source {
     if (present == null || !now.equals(texts)) {
       List<X509Certificate> shown = certificates(chain, now.get(0));
       requireNode(shown.get(0));
+      PrivateKey own = privateKey(now.get(1));
+      requirePair(own, shown.get(0).getPublicKey());
       present =
           new Credentials(
-              privateKey(now.get(1)),
+              own,
               shown,
               certificates(authorities, now.get(2)).stream()
                   .map(certificate -> new TrustAnchor(certificate, null))
@@ -72,6 +81,28 @@ final class PemCredentials implements Credentials.Source {
     }
     if (!named.equals(node)) {
       throw refused(chain, "is for " + named + ", want one whose common name is " + node);
+    }
+  }
+
+  /** A renewal replaces two files, and this node may look between the two. */
+  private void requirePair(PrivateKey own, PublicKey shown) {
+    String algorithm = SIGNATURES.get(shown.getAlgorithm());
+    if (algorithm != null && !signsFor(algorithm, own, shown)) {
+      throw refused(key, "has another key, want the one of the certificate in " + chain);
+    }
+  }
+
+  private static boolean signsFor(String algorithm, PrivateKey own, PublicKey shown) {
+    try {
+      Signature signature = Signature.getInstance(algorithm);
+      signature.initSign(own);
+      signature.update(shown.getEncoded());
+      byte[] signed = signature.sign();
+      signature.initVerify(shown);
+      signature.update(shown.getEncoded());
+      return signature.verify(signed);
+    } catch (GeneralSecurityException e) {
+      return false;
     }
   }
 

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +20,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MemberIdentityTest {
   private static final ClusterSecret SECRET = ClusterSecret.of("0123456789abcdefghijklmnopqrstuv");
@@ -119,6 +122,18 @@ class MemberIdentityTest {
     Path none = folder.resolve("none.pem");
     message = refused(() -> MemberIdentity.ofFiles("n1", none, key, authorities));
     assertTrue(message.contains("none.pem"), message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"EC", "RSA", "Ed25519"})
+  void aRenewalIsTakenOnlyWhenCertificateAndKeyBelongTogether(String type) throws Exception {
+    MemberIdentity identity =
+        new CertificateFiles(folder, "0123456789abcdefghijklmnopqrstuv").identity("n1");
+    KeyPair keys = KeyPairGenerator.getInstance(type).generateKeyPair();
+    pem("n1.pem", new SecretAuthority(SECRET).certify("n1", keys, BigInteger.TWO, Instant.now()));
+    assertFalse(identity.refresh());
+    pem("n1.key", new JcaPKCS8Generator(keys.getPrivate(), null));
+    assertTrue(identity.refresh());
   }
 
   @Test
