@@ -114,15 +114,9 @@ class ProvedMembersTest {
       List<Socket> sockets = new ArrayList<>();
       try {
         for (int i = 0; i <= Connections.MAX_OF_NODE; i++) {
-          Socket socket =
-              identity("n2", SECRET)
-                  .context()
-                  .getSocketFactory()
-                  .createSocket(InetAddress.getLoopbackAddress(), cluster.port(0));
+          Socket socket = connect(identity("n2", SECRET), cluster.port(0));
           sockets.add(socket);
-          socket.setSoTimeout((int) Eventually.DEADLINE.toMillis());
           socket.getOutputStream().write(new byte[32]);
-          assertEquals(32, socket.getInputStream().readNBytes(32).length);
         }
         List<Socket> old = sockets.subList(0, Connections.MAX_OF_NODE);
         CompletableFuture.anyOf(
@@ -240,6 +234,35 @@ class ProvedMembersTest {
             return n2.drain(10, Long.MAX_VALUE).size() > 0;
           });
     }
+  }
+
+  @Test
+  void connectionsThatWereMadeWithTheOldSecretEndWithIt() throws IOException {
+    AtomicReference<List<ClusterSecret>> secrets = new AtomicReference<>(List.of(SECRET));
+    MemberIdentity n1 = MemberIdentity.ofSecrets("n1", secrets::get, InstantSource.system());
+    try (TransportFixture cluster = new TransportFixture("tls", 1)) {
+      begin(cluster.transport(cluster.settings("n1", 0), n1, new Seen()));
+      try (Socket member = connect(identity("n2", SECRET), cluster.port(0));
+          Socket late = connect(identity("n3", SECRET), cluster.port(0))) {
+        member.getOutputStream().write(new byte[32]);
+        secrets.set(List.of(OTHER));
+        assertEquals(0, answer(member));
+        // This one has finished TLS before the change, and sends its key only now.
+        late.getOutputStream().write(new byte[32]);
+        // Less than the time until the node checks all connections again.
+        late.setSoTimeout(20_000);
+        assertEquals(0, answer(late));
+      }
+    }
+  }
+
+  /** Finishes TLS, and reads the key that the member sends first. */
+  private static Socket connect(MemberIdentity identity, int port) throws IOException {
+    Socket socket =
+        identity.context().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port);
+    socket.setSoTimeout((int) Eventually.DEADLINE.toMillis());
+    assertEquals(32, socket.getInputStream().readNBytes(32).length);
+    return socket;
   }
 
   @Test

@@ -186,6 +186,8 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
       }
       setKeys(node);
     }
+    // The secret may have changed since this handshake began.
+    after(Duration.ZERO, () -> requireTrust(session));
     LOG.log(Level.DEBUG, "{0} is {1}", session.channel(), node);
   }
 
@@ -228,10 +230,12 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
       changes += changed ? 1 : 0;
       held = proved.values().stream().flatMap(Set::stream).toList();
     }
-    for (TlsSession session : held) {
-      if (!identity.trusts(session.chain())) {
-        refuse(session, "what " + session.node() + " has shown is no longer accepted");
-      }
+    held.forEach(this::requireTrust);
+  }
+
+  private void requireTrust(TlsSession session) {
+    if (!identity.trusts(session.chain())) {
+      refuse(session, "what " + session.node() + " has shown is no longer accepted");
     }
   }
 
