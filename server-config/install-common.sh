@@ -104,6 +104,14 @@ local_address() {
     fi
 }
 
+# A node refuses calls that come in clear from elsewhere, but by then their passwords have crossed the network.
+encrypted() { # address, HTTPS port, proxies
+    case $1 in
+        127.*.*.* | ::1 | localhost) ;;
+        *) [ -n "$2$3" ] || fail "HTTP_ADDRESS: got $1 without TLS, want 127.0.0.1, or HTTPS_CERTIFICATE and HTTPS_KEY, or PARLEY_HTTP_PROXIES" ;;
+    esac
+}
+
 # The processes of servers on a folder: it is among their arguments. Other users may write there what they like.
 servers_on() {
     for process in $(find /proc -maxdepth 1 -name '[0-9]*' \( -user "$user" -o -user root \)); do
@@ -205,6 +213,7 @@ common() {
         done
         command -v openssl > /dev/null || fail 'HTTPS_CERTIFICATE: needs openssl, which is not there'
     fi
+    encrypted "$http_address" "$https_port" "$(setting PARLEY_HTTP_PROXIES)"
     heap=$(required HEAP 'such as 512m')
     echo "$heap" | grep -qE '^[1-9][0-9]*[kKmMgG]$' || fail "HEAP: got $heap, want a number and k, m or g, such as 512m"
     required PARLEY_NODE_ID "this node's name" > /dev/null

@@ -120,7 +120,7 @@ class InstallIT {
         PARLEY_HAZELCAST_BIND='127.0.0.1'
         PARLEY_HAZELCAST_PORT='%6$d'
         PARLEY_HAZELCAST_MEMBERS='127.0.0.1:%6$d'
-        PARLEY_DB_URL='jdbc:h2:file:%4$s/parley/data/parley;WRITE_DELAY=2147483647;DB_CLOSE_ON_EXIT=FALSE'
+        PARLEY_DB_URL='jdbc:h2:file:%4$s/parley/data/parley;CIPHER=AES;WRITE_DELAY=2147483647;DB_CLOSE_ON_EXIT=FALSE'
         PARLEY_DB_USER='sa'
         PARLEY_DB_PASSWORD=''
         """
@@ -196,6 +196,15 @@ class InstallIT {
             .formatted(folder, product, home);
     String refused = sh("chmod o+w %1$s/bin; %2$s || chmod o-w %1$s/bin".formatted(home, install));
     assertTrue(refused.contains("user nobody may change " + home + "/bin"), refused);
+    refused =
+        sh(
+            """
+            cp -p %1$s/parley.env %1$s/kept.env
+            sed -i '/^HTTPS_/d; s/^HTTP_ADDRESS=.*/HTTP_ADDRESS=0.0.0.0/' %1$s/parley.env
+            %2$s || mv %1$s/kept.env %1$s/parley.env
+            """
+                .formatted(folder, install));
+    assertTrue(refused.contains("HTTP_ADDRESS: got 0.0.0.0 without TLS"), refused);
     String said = sh(install);
     assertTrue(said.contains("HTTPS at https://127.0.0.1:" + https), said);
     String database = sh(". %s/parley.env; echo \"$PARLEY_DB_PASSWORD\"".formatted(folder));
@@ -219,12 +228,12 @@ class InstallIT {
     new Http2Calls(client, url, admin).check();
     new Http2Calls(client, "http://127.0.0.1:" + http, admin).check();
     stop();
-    String file = "jdbc:h2:file:%s/parley/data/parley;IFEXISTS=TRUE".formatted(folder);
+    String file = "jdbc:h2:file:%s/parley/data/parley;CIPHER=AES;IFEXISTS=TRUE".formatted(folder);
     eventually(
         "the password opens the database",
         () -> DriverManager.getConnection(file, "sa", database).close());
     assertThrows(
         SQLInvalidAuthorizationSpecException.class,
-        () -> DriverManager.getConnection(file, "sa", ""));
+        () -> DriverManager.getConnection(file, "sa", database.split(" ", -1)[0] + " sa"));
   }
 }
