@@ -63,6 +63,13 @@ public final class Database implements AutoCloseable {
         : new JpaStore(factory, transactions);
   }
 
+  /** The store of an H2 database with {@code parley.db.sync=true}. */
+  JpaStore forcingStore() {
+    EmbeddedDatabase embedded = EmbeddedDatabase.of(pool).orElseThrow();
+    return new JpaStore(
+        factory, new H2Transactions(new LocalTransactions(factory), embedded, true));
+  }
+
   public JpaChunkStore chunks() {
     return new JpaChunkStore(factory, transactions);
   }
@@ -106,7 +113,7 @@ public final class Database implements AutoCloseable {
   }
 
   /** Shuts down as H2 does when it cannot write. Data not yet in the file is lost. */
-  void crash() {
+  public void crash() {
     try (Connection connection = connection();
         var statement = connection.createStatement()) {
       statement.execute("shutdown immediately");

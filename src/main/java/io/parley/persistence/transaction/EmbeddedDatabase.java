@@ -71,9 +71,22 @@ public record EmbeddedDatabase(Path file, boolean delayed, DataSource source) {
 
   /** See {@link SynchronousStores}. */
   void endThreads() {
+    ifDelayed(SynchronousStores::require);
+  }
+
+  /** See {@link Compaction}. */
+  void compact() {
+    ifDelayed(Compaction::step);
+  }
+
+  private interface Work {
+    void on(Connection connection) throws SQLException;
+  }
+
+  private void ifDelayed(Work work) {
     if (delayed) {
       try (Connection connection = source.getConnection()) {
-        SynchronousStores.require(connection);
+        work.on(connection);
       } catch (SQLException e) {
         throw new StoreException("The database does not answer: " + e.getMessage(), e);
       }

@@ -28,6 +28,7 @@ public final class H2Transactions implements Transactions {
   private final EmbeddedDatabase database;
   private final boolean forced;
   private final LongSupplier free;
+  private final LongSupplier nanos;
 
   /** Fair, so that a busy thread cannot starve the writer. */
   private final ReentrantLock writing = new ReentrantLock(true);
@@ -37,20 +38,25 @@ public final class H2Transactions implements Transactions {
    * @param forced whether a transaction is on disk when it returns, so that it survives a power cut
    */
   public H2Transactions(Transactions transactions, EmbeddedDatabase database, boolean forced) {
-    this(transactions, database, forced, database.file().toFile()::getUsableSpace);
+    this(
+        transactions, database, forced, database.file().toFile()::getUsableSpace, System::nanoTime);
   }
 
   /**
-   * Also takes the source of the free disk space.
-   *
    * @param free bytes that the disk has left
+   * @param nanos a clock that only goes forward
    */
   H2Transactions(
-      Transactions transactions, EmbeddedDatabase database, boolean forced, LongSupplier free) {
+      Transactions transactions,
+      EmbeddedDatabase database,
+      boolean forced,
+      LongSupplier free,
+      LongSupplier nanos) {
     this.transactions = transactions;
     this.database = database;
     this.forced = forced;
     this.free = free;
+    this.nanos = nanos;
   }
 
   /** Whether a redo log is needed: H2 delays its writes, or an earlier run left a log. */
@@ -64,6 +70,10 @@ public final class H2Transactions implements Transactions {
 
   boolean forced() {
     return forced;
+  }
+
+  long nanoTime() {
+    return nanos.getAsLong();
   }
 
   /** {@inheritDoc} On return, the transaction is in the database's file. */
@@ -121,6 +131,19 @@ public final class H2Transactions implements Transactions {
                   mark(em, nextMark());
                   em.createNativeQuery(onDisk ? "checkpoint sync" : "checkpoint").executeUpdate();
                 }));
+  }
+
+  /**
+   * Like {@link #store}, and takes a step of {@link Compaction}. The file is forced, so the moved
+   * pages are on disk before H2 can reuse their old place.
+   */
+  void storeCompacted(Consumer<EntityManager> check) {
+    requireRoom();
+    exclusively(
+        () -> {
+          database.compact();
+          store(check, true);
+        });
   }
 
   /** A mark that this database has never had. */

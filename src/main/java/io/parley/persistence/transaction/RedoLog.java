@@ -86,7 +86,7 @@ public final class RedoLog {
   /** How many recoveries have begun and ended: odd while one is under way. */
   private final AtomicInteger recoveries = new AtomicInteger();
 
-  private volatile long shortened = System.nanoTime();
+  private volatile long shortened;
 
   /** The size of the current log file when the database last wrote its own file. */
   private volatile long stored;
@@ -98,6 +98,7 @@ public final class RedoLog {
     this.database = database;
     this.files = database.redo();
     this.redo = redo;
+    this.shortened = database.nanoTime();
   }
 
   /**
@@ -232,7 +233,7 @@ public final class RedoLog {
       }
     }
     long bytes = files.bytes();
-    if (open && System.nanoTime() - shortened > SHORTEN_NANOS) {
+    if (open && database.nanoTime() - shortened > SHORTEN_NANOS) {
       shorten();
     } else if (bytes - stored > STORE_BYTES) {
       database.store(this::check, false);
@@ -245,10 +246,10 @@ public final class RedoLog {
   private synchronized void shorten() {
     try {
       files.turn();
-      database.store(this::check, true);
+      database.storeCompacted(this::check);
       files.dropOlder();
       stored = 0;
-      shortened = System.nanoTime();
+      shortened = database.nanoTime();
     } catch (IOException e) {
       throw new StoreException("The redo log cannot be shortened: " + e.getMessage(), e);
     }

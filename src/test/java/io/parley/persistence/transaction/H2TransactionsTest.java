@@ -22,7 +22,8 @@ class H2TransactionsTest {
       AtomicLong free = new AtomicLong(H2Transactions.RESERVED_BYTES - 1);
       AtomicInteger begun = new AtomicInteger();
       H2Transactions transactions =
-          new H2Transactions(work -> begun.incrementAndGet(), database, false, free::get);
+          new H2Transactions(
+              work -> begun.incrementAndGet(), database, false, free::get, System::nanoTime);
       StoreException full =
           assertThrows(StoreException.class, () -> transactions.run(em -> begun.incrementAndGet()));
       assertTrue(full.getMessage().endsWith("got 63 MiB free, want 64"), full.getMessage());

@@ -1,0 +1,58 @@
+package io.parley.persistence.transaction;
+
+import java.lang.System.Logger.Level;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/**
+ * Keeps the file of an H2 database near the size of what it holds.
+ *
+ * <p>H2 writes its file in chunks, and reuses a chunk only when all its pages are replaced. A page
+ * of the log is never replaced, so it would keep its whole chunk. Compaction marks the pages of
+ * sparse chunks as changed, and the next store writes them together. H2 does this by itself only in
+ * the thread that {@link SynchronousStores} ends.
+ */
+final class Compaction {
+  private static final System.Logger LOG = System.getLogger(Compaction.class.getName());
+
+  /** Chunks that use at most this share, in percent, are emptied. */
+  private static final int SPARSE = 75;
+
+  /** What one step moves at most. Writes wait meanwhile. */
+  private static final int MAX_BYTES = 2 << 20;
+
+  private static volatile boolean unknown;
+
+  private Compaction() {}
+
+  /** Takes one step. Nobody may write meanwhile. */
+  static void step(Connection connection) throws SQLException {
+    if (unknown) {
+      return;
+    }
+    try {
+      H2Internals h2 = H2Internals.of(connection);
+      // The public method would also move full chunks, again and again.
+      Method rewrite = h2.ofFile("rewriteChunks", int.class, int.class);
+      Runnable rewriting =
+          () -> {
+            try {
+              rewrite.invoke(h2.file(), MAX_BYTES, SPARSE);
+            } catch (ReflectiveOperationException e) {
+              throw new IllegalStateException(e);
+            }
+          };
+      h2.store()
+          .getClass()
+          .getMethod("executeFilestoreOperation", Runnable.class)
+          .invoke(h2.store(), rewriting);
+    } catch (InvocationTargetException e) {
+      throw new SQLException("H2 cannot compact its file: " + e.getCause(), e);
+    } catch (ReflectiveOperationException | RuntimeException e) {
+      unknown = true;
+      LOG.log(Level.WARNING, "This release of H2 is not known: its file is not compacted", e);
+    }
+  }
+}
