@@ -1,6 +1,7 @@
 package io.parley.api;
 
 import io.parley.api.guard.PageBudget;
+import io.parley.api.http.JsonFields;
 import io.parley.api.http.Names;
 import io.parley.api.http.RequestBody;
 import io.parley.api.text.Json;
@@ -103,8 +104,10 @@ public class CounterResource {
   }
 
   private static long by(InputStream body, HttpHeaders headers) {
-    return RequestBody.fields(body, headers, List.of("by"))
-        .whole("by", 1, Long.MAX_VALUE)
-        .orElse(1L);
+    return by(RequestBody.fields(body, headers, List.of("by")));
+  }
+
+  static long by(JsonFields fields) {
+    return fields.whole("by", 1, Long.MAX_VALUE).orElse(1L);
   }
 }

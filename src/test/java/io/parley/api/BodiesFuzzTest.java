@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 class BodiesFuzzTest {
   private static final List<String> FIELDS =
       List.of(
-          "id expectedNodes timeout automatic interval retain fanout staleRounds paused splitFrom password roles value"
+          "id expectedNodes timeout automatic interval retain fanout staleRounds paused splitFrom password roles value by"
               .split(" "));
 
   private static final List<Consumer<JsonFields>> CALLS =
@@ -20,6 +20,7 @@ class BodiesFuzzTest {
           CheckpointResource::opening,
           CheckpointPolicyResource::change,
           GossipResource::change,
+          CounterResource::by,
           MaximumResource::value,
           fields -> fields.secret("password"),
           fields -> fields.texts("roles", "roles").ifPresent(UserResource::roles));

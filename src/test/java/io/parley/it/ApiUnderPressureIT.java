@@ -10,6 +10,8 @@ import jakarta.ws.rs.HEAD;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -59,6 +61,7 @@ class ApiUnderPressureIT extends ApiTest {
       unit = TimeUnit.MINUTES,
       threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void readersOfLargePagesAndSlowSendersTakeNoMemoryAndHoldUpNobody() throws Exception {
+    Socket stalled = api.begin(HEAD + "and no more");
     for (int i = 0; i < 40; i++) {
       api.post("/log/entries", JSON, NESTED).is(201);
     }
@@ -98,8 +101,18 @@ class ApiUnderPressureIT extends ApiTest {
         socket.close();
       }
     }
+    assertCutOff(stalled);
     assertTrue(server.isAlive());
     assertFalse(server.log().contains("java.lang.OutOfMemoryError"), "the server's log");
+  }
+
+  private static void assertCutOff(Socket stalled) throws IOException {
+    try (stalled) {
+      String answer = new String(stalled.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      assertTrue(answer.isEmpty() || answer.startsWith("HTTP/1.1 4"), answer);
+    } catch (SocketException e) {
+      // A reset cuts it off, too.
+    }
   }
 
   /**
