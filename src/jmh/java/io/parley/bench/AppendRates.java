@@ -7,15 +7,26 @@ import java.util.function.ToDoubleFunction;
 /** The results of the {@link DurableAppend} rounds, in rows per second. */
 final class AppendRates {
   private record Round(
-      double ours, double jdbc, double handedOver, double store, double rowsPerCommit) {}
+      double ours,
+      double jdbc,
+      double handedOver,
+      double hashed,
+      double store,
+      double rowsPerCommit) {}
 
   private final List<Round> rounds = new ArrayList<>();
 
-  void add(double ours, double jdbc, double handedOver, double store, double rowsPerCommit) {
-    rounds.add(new Round(ours, jdbc, handedOver, store, rowsPerCommit));
+  void add(
+      double ours,
+      double jdbc,
+      double handedOver,
+      double hashed,
+      double store,
+      double rowsPerCommit) {
+    rounds.add(new Round(ours, jdbc, handedOver, hashed, store, rowsPerCommit));
   }
 
-  /** The line with the target, and two that say where the time goes. */
+  /** The line with the target, and three that say where the time goes. */
   List<Row> rows(int callers) {
     String who =
         callers
@@ -36,6 +47,11 @@ final class AppendRates {
             Row.number(median(Round::handedOver)) + " rows/s",
             baseline,
             Row.number(median(r -> r.handedOver() / r.jdbc()))),
+        Row.toCompare(
+            "… the same with the three hashes of each entry: the floor for one writer / JDBC",
+            Row.number(median(Round::hashed)) + " rows/s",
+            baseline,
+            Row.number(median(r -> r.hashed() / r.jdbc()))),
         Row.toCompare(
             "… the store by itself, in one thread / JDBC",
             Row.number(median(Round::store)) + " rows/s",

@@ -18,7 +18,6 @@ import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,13 +30,16 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Measures appends through the single writer into H2. The baseline writes the same rows in the same
- * batches to a second H2 database with plain JDBC. Also measures the thread hand-over and the store
- * separately.
+ * batches to a second H2 database with plain JDBC. Also measures the thread hand-over, the hashes
+ * and the store separately.
  */
 final class DurableAppend implements Measurement {
-  private static final int ROUNDS = 7;
-  private static final Duration WARM_UP = Duration.ofSeconds(4);
-  private static final Duration ROUND = Duration.ofMillis(1500);
+  private static final int ROUNDS = 15;
+
+  /** The optimising compiler is busy for about this many rounds, and takes one processor. */
+  private static final int WARM_UP_ROUNDS = 25;
+
+  private static final Duration ROUND = Duration.ofMillis(500);
 
   @Override
   public List<Row> run(Path folder) throws Exception {
@@ -55,26 +57,31 @@ final class DurableAppend implements Measurement {
         Database plain = Database.plain(Files.createDirectories(folder.resolve("jdbc")));
         Database handedOver =
             Database.plain(Files.createDirectories(folder.resolve("handed-over")));
+        Database hashing = Database.plain(Files.createDirectories(folder.resolve("hashing")));
         Database provided = Database.ours(Files.createDirectories(folder.resolve("store")))) {
       Writer writer = writer(database, executor, recorder);
       OriginState origin = OriginState.empty(writer.state().current());
       JpaStore store = provided.store();
       try (JdbcAppend jdbc = new JdbcAppend(plain.connection(), origin);
-          JdbcAppend handed = new JdbcAppend(handedOver.connection(), origin)) {
+          JdbcAppend handed = new JdbcAppend(handedOver.connection(), origin);
+          JdbcAppend hashed = new JdbcAppend(hashing.connection(), origin)) {
         AppendRates rates = new AppendRates();
-        for (int round = -1; round < ROUNDS; round++) {
+        for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
           long before = System.nanoTime();
-          long appended = Callers.run(writer, callers, round < 0 ? WARM_UP : ROUND);
+          long appended = Callers.run(writer, callers, ROUND);
           double ours = appended * 1e9 / (System.nanoTime() - before);
           List<Changes> written = recorder.take();
           double byJdbc = rate(appended, written, jdbc::write);
-          double overThreads = rate(appended, written, c -> handOver(executor, handed, c));
+          double overThreads = rate(appended, written, c -> handOver(executor, handed::write, c));
+          double withHashes =
+              rate(appended, written, c -> handOver(executor, hashed::hashAndWrite, c));
           double byStore = rate(appended, written, store::write);
           if (round >= 0) {
-            rates.add(ours, byJdbc, overThreads, byStore, appended / (double) written.size());
+            rates.add(
+                ours, byJdbc, overThreads, withHashes, byStore, appended / (double) written.size());
           }
         }
-        for (Database other : List.of(plain, handedOver, provided)) {
+        for (Database other : List.of(plain, handedOver, hashing, provided)) {
           if (database.entries() != other.entries()) {
             throw new AssertionError(
                 "rows: got " + database.entries() + " beside " + other.entries());
@@ -103,7 +110,7 @@ final class DurableAppend implements Measurement {
   }
 
   /** Commits in one thread and answers in another, as for asynchronous callers. */
-  private static void handOver(ExecutorService executor, JdbcAppend jdbc, Changes changes)
+  private static void handOver(ExecutorService executor, Write jdbc, Changes changes)
       throws Exception {
     CompletableFuture<Void> answered = new CompletableFuture<>();
     executor.execute(
@@ -111,7 +118,7 @@ final class DurableAppend implements Measurement {
           try {
             jdbc.write(changes);
             executor.execute(() -> answered.complete(null));
-          } catch (SQLException e) {
+          } catch (Exception e) {
             answered.completeExceptionally(e);
           }
         });

@@ -1,5 +1,7 @@
 package io.parley.bench;
 
+import io.parley.merkle.Frontier;
+import io.parley.merkle.Hash;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.Limits;
@@ -7,6 +9,8 @@ import io.parley.replica.OriginState;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Writes the minimum for appends with plain JDBC: the entry rows in one batch, and the new state of
@@ -18,6 +22,7 @@ final class JdbcAppend implements AutoCloseable {
   private final Connection connection;
   private final PreparedStatement insert;
   private final PreparedStatement update;
+  private Frontier log = Frontier.EMPTY;
 
   JdbcAppend(Connection connection, OriginState origin) throws SQLException {
     this.connection = connection;
@@ -43,6 +48,16 @@ final class JdbcAppend implements AutoCloseable {
     update =
         connection.prepareStatement(
             "update parley_origin set version = ?, stamp = ?, frontier = ? where origin_no = ?");
+  }
+
+  /** Also calculates what {@link #write} is given: each entry's hashes, and the log's tree. */
+  void hashAndWrite(Changes changes) throws SQLException {
+    List<Hash> leaves = new ArrayList<>();
+    for (Entry e : changes.entries()) {
+      leaves.add(new Entry(e.stamp(), e.sequence(), e.mediaType(), e.salt(), e.payload()).leaf());
+    }
+    log = log.appendAll(leaves);
+    write(changes);
   }
 
   void write(Changes changes) throws SQLException {
