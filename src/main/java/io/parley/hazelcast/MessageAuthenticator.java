@@ -6,6 +6,7 @@ import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
+import io.parley.hazelcast.tls.Postmark;
 import io.parley.hazelcast.tls.ReceivedKey;
 import io.parley.hazelcast.wire.Seal;
 import io.parley.hazelcast.wire.Sealed;
@@ -23,16 +24,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates the sender and the receiver of a message. Hazelcast lets any member publish under
- * any name and replay messages. Only the two ends of a connection know its key. Thread-safe.
+ * any name and replay messages.
+ *
+ * <p>From version {@value #POSTMARKS} of the protocol the proof is the {@link Postmark} of the
+ * connection by which the message came. Before, it is an HMAC of the whole message for each
+ * connection, with a key that only its two ends know. Thread-safe.
  */
 final class MessageAuthenticator {
+  /** The first version of the protocol with postmarks. */
+  static final int POSTMARKS = 7;
+
+  private static final ByteString BLANK = ByteString.copyFrom(Postmark.blank());
+
   private static final int TAG_BYTES = 16;
 
   /** More receivers than a cluster has nodes. */
   private static final int MAX_SEALS = 4096;
 
-  /** Sender, envelope and number. */
-  private static final int OTHER_FIELDS = 3;
+  /** Sender, envelope, number and postmark. */
+  private static final int OTHER_FIELDS = 4;
 
   private static final Parser<Sealed> PARSER = DiscardUnknownFieldsParser.wrap(Sealed.parser());
 
@@ -65,18 +75,23 @@ final class MessageAuthenticator {
   record Opened(String sender, byte[] envelope) {}
 
   /**
-   * Seals an envelope for these nodes. A node that is not connected gets no seal and drops the
-   * message. Each of a few connections to a node gets a seal, because two members may share an id
-   * by mistake and the older one must keep working.
+   * Seals an envelope for these nodes. Any other node drops it.
+   *
+   * @param version of the protocol, which all receivers speak
    */
-  byte[] seal(Collection<String> receivers, byte[] envelope) {
+  byte[] seal(Collection<String> receivers, byte[] envelope, int version) {
     long number = numbers.incrementAndGet();
     Sealed.Builder sealed =
         Sealed.newBuilder()
             .setSender(self)
             .setEnvelope(UnsafeByteOperations.unsafeWrap(envelope))
             .setNumber(number);
+    if (version >= POSTMARKS) {
+      receivers.forEach(receiver -> sealed.addSealsBuilder().setReceiver(receiver));
+      return sealed.setPostmark(BLANK).build().toByteArray();
+    }
     for (String receiver : receivers) {
+      // For each connection: two members may share an id by mistake, and the older one must work.
       for (Mac key : sent.with(receiver)) {
         byte[] proof = proof(key, self, receiver, envelope);
         sealed.addSeals(
@@ -109,6 +124,12 @@ final class MessageAuthenticator {
     byte[] envelope = sealed.getEnvelope().toByteArray();
     long number = sealed.getNumber();
     List<ReceivedKey> keys = seals.isEmpty() ? List.of() : received.with(sender);
+    if (!sealed.getPostmark().isEmpty()) {
+      byte[] postmark = sealed.getPostmark().toByteArray();
+      return keys.stream().anyMatch(key -> key.postmark().matches(postmark) && key.take(number))
+          ? new Opened(sender, envelope)
+          : null;
+    }
     if (number == 0 && keys.stream().anyMatch(ReceivedKey::isNumbered)) {
       return null;
     }

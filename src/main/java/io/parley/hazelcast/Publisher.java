@@ -18,6 +18,13 @@ import org.jspecify.annotations.Nullable;
 final class Publisher {
   private static final Logger LOG = System.getLogger(Publisher.class.getName());
 
+  /** An envelope in a version of the protocol. */
+  private record Encoded(byte[] bytes, int version) {
+    int length() {
+      return bytes.length;
+    }
+  }
+
   private final HazelcastSettings settings;
   private final WireCodec codec;
   private final Members members;
@@ -60,11 +67,11 @@ final class Publisher {
         counters,
         outgoing.node(),
         version -> codec.encode(outgoing.message(), version),
-        (running, bytes) -> {
+        (running, encoded) -> {
           if (outgoing.node() == null) {
-            publishToAll(running, bytes, counters);
+            publishToAll(running, encoded, counters);
           } else {
-            publishTo(outgoing.node(), running, bytes, counters);
+            publishTo(outgoing.node(), running, encoded, counters);
           }
         });
   }
@@ -74,12 +81,12 @@ final class Publisher {
         counters,
         outgoing.node(),
         version -> codec.encode(new Origin(settings.nodeId(), 0), outgoing.message(), version),
-        (running, bytes) -> {
+        (running, encoded) -> {
           String node = outgoing.node();
-          if (members.others().contains(node) && !window.mayPush(node, bytes.length)) {
+          if (members.others().contains(node) && !window.mayPush(node, encoded.length())) {
             counters.dropped(DropReason.SILENT_MEMBER);
           } else {
-            publishTo(node, running, bytes, counters);
+            publishTo(node, running, encoded, counters);
           }
         });
   }
@@ -91,7 +98,7 @@ final class Publisher {
       TransportCounters of,
       @Nullable String node,
       IntFunction<byte[]> encoded,
-      BiConsumer<HazelcastInstance, byte[]> publisher) {
+      BiConsumer<HazelcastInstance, Encoded> publisher) {
     HazelcastInstance running = keeper.instance();
     if (running == null) {
       of.dropped(DropReason.NOT_RUNNING);
@@ -108,7 +115,7 @@ final class Publisher {
       if (bytes.length > settings.maxMessageBytes()) {
         of.dropped(DropReason.TOO_LONG);
       } else {
-        publisher.accept(running, bytes);
+        publisher.accept(running, new Encoded(bytes, version.getAsInt()));
       }
     } catch (RuntimeException e) {
       of.dropped(DropReason.SEND_FAILED);
@@ -117,12 +124,12 @@ final class Publisher {
   }
 
   private void publishTo(
-      String node, HazelcastInstance running, byte[] bytes, TransportCounters of) {
+      String node, HazelcastInstance running, Encoded encoded, TransportCounters of) {
     if (members.others().contains(node)) {
       running
           .<byte[]>getTopic(MemberConfig.NODE_TOPIC + node)
-          .publish(sealed(List.of(node), bytes));
-      of.sent(bytes.length);
+          .publish(sealed(List.of(node), encoded));
+      of.sent(encoded.length());
     } else {
       of.dropped(DropReason.NO_MEMBER);
     }
@@ -131,21 +138,22 @@ final class Publisher {
   /**
    * Publishes on the shared topic. While a member is silent, sends to each other member instead.
    */
-  private void publishToAll(HazelcastInstance running, byte[] bytes, TransportCounters counters) {
+  private void publishToAll(
+      HazelcastInstance running, Encoded encoded, TransportCounters counters) {
     List<String> reached = new ArrayList<>();
     boolean all = true;
     for (String node : members.others()) {
       if (common(node).isEmpty()) {
         continue; // it cannot read what it gets over the topic for all
       }
-      if (window.mayPush(node, bytes.length)) {
+      if (window.mayPush(node, encoded.length())) {
         reached.add(node);
       } else {
         all = false;
         counters.dropped(DropReason.SILENT_MEMBER);
       }
     }
-    byte[] sealed = sealed(reached, bytes);
+    byte[] sealed = sealed(reached, encoded);
     if (all) {
       ITopic<byte[]> live = running.getTopic(MemberConfig.LIVE_TOPIC);
       live.publish(sealed);
@@ -153,10 +161,12 @@ final class Publisher {
       reached.forEach(
           node -> running.<byte[]>getTopic(MemberConfig.NODE_TOPIC + node).publish(sealed));
     }
-    counters.sent(bytes.length);
+    counters.sent(encoded.length());
   }
 
-  private byte[] sealed(List<String> receivers, byte[] bytes) {
-    return seals == null ? bytes : seals.seal(receivers, bytes);
+  private byte[] sealed(List<String> receivers, Encoded encoded) {
+    return seals == null
+        ? encoded.bytes()
+        : seals.seal(receivers, encoded.bytes(), encoded.version());
   }
 }

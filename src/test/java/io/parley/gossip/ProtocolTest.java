@@ -158,7 +158,7 @@ class ProtocolTest {
   @Test
   void i7AmongMembersThatItCannotAskANodeTakesNoWritesAndNamesThem() {
     Server late = new Server("n3", new MemoryStore(), 9);
-    late.versions = new ProtocolVersions(7, 8);
+    late.versions = new ProtocolVersions(90, 91);
     List<Server> all = new ArrayList<>(group);
     all.add(late);
     Server.connect(all);

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 
 /** I12: a node proves its claims about itself to each receiver. */
 class MessageAuthenticatorTest {
+  private static final int WITH_TAGS = MessageAuthenticator.POSTMARKS - 1;
+
   private final Map<String, List<Mac>> keys = new HashMap<>();
   private final Map<Mac, ReceivedKey> received = new HashMap<>();
   private final Random random = new Random(1);
@@ -60,7 +62,7 @@ class MessageAuthenticatorTest {
     connect("a", "b");
     connect("a", "c");
     connect("b", "c");
-    byte[] sealed = of("a").seal(List.of("b", "c", "gone"), bytes("text"));
+    byte[] sealed = of("a").seal(List.of("b", "c", "gone"), bytes("text"), WITH_TAGS);
     for (String receiver : List.of("b", "c")) {
       MessageAuthenticator.Opened opened = of(receiver).open(sealed);
       assertEquals("a", opened.sender());
@@ -70,7 +72,7 @@ class MessageAuthenticatorTest {
     connect("b", "d");
     assertNull(of("d").open(sealed), "who was not there");
     // c forwards the message as if it came from a.
-    assertNull(of("d").open(of("c").seal(List.of("d"), bytes("text"))), "not connected");
+    assertNull(of("d").open(of("c").seal(List.of("d"), bytes("text"), WITH_TAGS)), "not connected");
     byte[] asC = Sealed.parseFrom(sealed).toBuilder().setSender("c").build().toByteArray();
     assertNull(of("b").open(asC), "another sender");
     byte[] renamed =
@@ -83,11 +85,35 @@ class MessageAuthenticatorTest {
     assertNull(of("d").open(renamed), "sent on to another receiver");
   }
 
+  /** What a listener gets after the message has come by the connection of this direction. */
+  private byte[] arrived(String direction, byte[] sealed) {
+    byte[] packet = sealed.clone();
+    received
+        .computeIfAbsent(keys.get(direction).get(0), ReceivedKey::new)
+        .postmark()
+        .stamp(packet, packet.length);
+    return packet;
+  }
+
+  @Test
+  void aPostmarkProvesTheSenderOnceAndToItsReceiversAlone() throws InvalidProtocolBufferException {
+    connect("a", "b");
+    connect("a", "c");
+    connect("c", "b");
+    byte[] sealed = of("a").seal(List.of("b"), bytes("text"), MessageAuthenticator.POSTMARKS);
+    assertNull(of("b").open(sealed), "by no connection");
+    assertNull(of("b").open(arrived("c>b", sealed)), "passed on by another node");
+    assertNull(of("b").open(arrived("a>c", sealed)), "with the postmark of another node");
+    assertNull(of("c").open(arrived("a>c", sealed)), "for another node");
+    assertArrayEquals(bytes("text"), of("b").open(arrived("a>b", sealed)).envelope());
+    assertNull(of("b").open(arrived("a>b", sealed)), "twice");
+  }
+
   @Test
   void noBitMayBeAnotherOne() throws InvalidProtocolBufferException {
     connect("a", "b");
     Sealed.Builder message =
-        Sealed.parseFrom(of("a").seal(List.of("b"), bytes("text"))).toBuilder();
+        Sealed.parseFrom(of("a").seal(List.of("b"), bytes("text"), WITH_TAGS)).toBuilder();
     message.getSealsBuilder(0).clearTag(); // for others
     byte[] sealed = message.build().toByteArray();
     MessageAuthenticator receiver = of("b");
@@ -109,7 +135,7 @@ class MessageAuthenticatorTest {
   void aMessageOfAConnectionBeforeIsTakenWhileThatIsThereAndNotAfter()
       throws InvalidProtocolBufferException {
     connect("a", "b");
-    byte[] sealed = of("a").seal(List.of("b"), bytes("text"));
+    byte[] sealed = of("a").seal(List.of("b"), bytes("text"), WITH_TAGS);
     connect("a", "b");
     assertEquals("a", of("b").open(sealed).sender());
     keys.get("a>b").remove(1);
@@ -122,7 +148,7 @@ class MessageAuthenticatorTest {
     List<Mac> first = List.copyOf(keys.get("a>b"));
     connect("a", "b");
     List<Mac> second = List.of(keys.get("a>b").get(0));
-    byte[] sealed = of("a").seal(List.of("b"), bytes("text"));
+    byte[] sealed = of("a").seal(List.of("b"), bytes("text"), WITH_TAGS);
     for (List<Mac> own : List.of(first, second)) {
       received.clear(); // each has its own
       keys.put("a>b", own);
@@ -138,7 +164,7 @@ class MessageAuthenticatorTest {
     MessageAuthenticator receiver = of("b");
     List<byte[]> sealed = new ArrayList<>();
     for (int i = 0; i < 3 * ReceivedKey.WINDOW; i++) {
-      sealed.add(sender.seal(List.of("b"), bytes("text " + i)));
+      sealed.add(sender.seal(List.of("b"), bytes("text " + i), WITH_TAGS));
     }
     // Reorder some messages.
     for (int i = 0; i < sealed.size(); i += 2) {
@@ -159,7 +185,7 @@ class MessageAuthenticatorTest {
       throws InvalidProtocolBufferException {
     connect("a", "b");
     MessageAuthenticator sender = of("a");
-    byte[] sealed = sender.seal(List.of("b"), bytes("text"));
+    byte[] sealed = sender.seal(List.of("b"), bytes("text"), WITH_TAGS);
     byte[] old = Sealed.parseFrom(sealed).toBuilder().clearNumber().build().toByteArray();
     MessageAuthenticator receiver = of("b");
     assertEquals("a", receiver.open(old).sender());

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests members with different protocol versions. */
 class MixedVersionsTest {
-  private static final ProtocolVersions LATER = new ProtocolVersions(7, 8);
+  private static final ProtocolVersions LATER = new ProtocolVersions(90, 91);
 
   @Test
   void eachGetsWhatItCanReadAndWhoSharesNoVersionGetsNothing() {
@@ -45,7 +45,9 @@ class MixedVersionsTest {
           "to which nothing is sent",
           () -> now.statistics().dropped().equals(Map.of(DropReason.NO_COMMON_VERSION, 1L)));
       before.close();
-      await("who is left speaks the latest", () -> now.versionForAll() == 6);
+      await(
+          "who is left speaks the latest",
+          () -> now.versionForAll() == ProtocolVersions.ALL.highest());
     }
   }
 }

@@ -104,7 +104,7 @@ class UpgradeIT extends ClusterTest {
       all.addAll(clients);
     }
 
-    awaitSpoken(6);
+    awaitSpoken(ProtocolVersions.ALL.highest());
     // Only the new version supports this call.
     assertEquals(200, raiseMaximum(cluster.server(0)).status());
     cluster.awaitEqual();

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /**
  * Refuses an oversized packet before allocating memory for it. Drops packets that have a forbidden
- * type or exceed the budget.
+ * type or exceed the budget. Gives each event the connection's {@link Postmark}.
  */
 final class BoundedPacketDecoder extends PacketDecoder {
   private static final Logger LOG = System.getLogger(BoundedPacketDecoder.class.getName());
@@ -74,15 +74,25 @@ final class BoundedPacketDecoder extends PacketDecoder {
       return;
     }
     // Hazelcast sends one event of 100,000 as an operation, which another queue takes.
-    boolean room =
-        packet.getPacketType() == Packet.Type.EVENT
-            ? budget.admit(packet, connection)
-            : bytes.length <= PacketBudget.SMALL
-                || !AllowedTypes.isEvent(packet.getType(), at -> bytes[HeapData.DATA_OFFSET + at]);
+    boolean room = true;
+    if (packet.getPacketType() == Packet.Type.EVENT) {
+      stamp(bytes, bytes.length);
+      room = budget.admit(packet, connection);
+    } else if (AllowedTypes.isEvent(packet.getType(), at -> bytes[HeapData.DATA_OFFSET + at])) {
+      // The operation has a number behind its event.
+      stamp(bytes, bytes.length - Integer.BYTES);
+      room = bytes.length <= PacketBudget.SMALL;
+    }
     if (room) {
       super.onPacketComplete(packet);
     } else {
       full.run();
+    }
+  }
+
+  private void stamp(byte[] packet, int end) {
+    if (channel.attributeMap().get(TlsSession.class) instanceof TlsSession session) {
+      session.receivedKey().postmark().stamp(packet, end);
     }
   }
 

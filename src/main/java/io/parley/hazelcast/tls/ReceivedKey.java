@@ -12,6 +12,7 @@ public final class ReceivedKey {
   public static final int WINDOW = 4096;
 
   private final Mac mac;
+  private final Postmark postmark = new Postmark();
   private final BitSet taken = new BitSet(WINDOW);
   private long highest;
 
@@ -25,6 +26,11 @@ public final class ReceivedKey {
   /** HMAC-SHA256 with this key; to be copied before it is used. */
   public Mac mac() {
     return mac;
+  }
+
+  /** What this key's connection writes into the messages that it receives. */
+  public Postmark postmark() {
+    return postmark;
   }
 
   /** Whether a numbered message has arrived. */

@@ -332,7 +332,7 @@ class WriterTest {
   @Test
   void i7WhoCannotAskTheOthersRefusesWritesAndNamesThemWithBothRanges() {
     writer = writer(new WriterSettings(8, 10_000, 4, 2_000));
-    others = new ProtocolVersions(7, 8);
+    others = new ProtocolVersions(90, 91);
     writer.tell(gossip -> gossip.peerUp("n2", "192.0.2.2:5701"));
     for (int round = 0; round < 60; round++) {
       writer.roundDue();
@@ -341,7 +341,10 @@ class WriterTest {
     }
     CompletableFuture<Entry> refused = append("a");
     runTasks();
-    String why = "n2 speaks version 7 to 8, this node 4 to 6, and they exchange nothing";
+    String why =
+        "n2 speaks version 90 to 91, this node "
+            + ProtocolVersions.ALL
+            + ", and they exchange nothing";
     assertTrue(failure(refused).getMessage().endsWith(why), failure(refused).getMessage());
   }
 

@@ -1,0 +1,77 @@
+package io.parley.hazelcast;
+
+import static io.parley.hazelcast.TransportFixture.await;
+import static io.parley.hazelcast.TransportFixture.push;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.parley.gossip.ProtocolVersions;
+import io.parley.hazelcast.TransportFixture.Seen;
+import io.parley.identity.ClusterSecret;
+import io.parley.identity.MemberIdentity;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** I12 on real members: a message counts only if it came by its sender's own connection. */
+class PostmarksTest {
+  private static final String SYNC_FREQUENCY = "hazelcast.event.sync.frequency";
+  private static final int VERSION = ProtocolVersions.ALL.highest();
+
+  private static HazelcastTransport join(TransportFixture cluster, int index, Seen seen) {
+    String node = "n" + index;
+    List<ClusterSecret> secrets = List.of(ClusterSecret.of("0123456789abcdefghijklmnopqrstuvwxyz"));
+    HazelcastTransport transport =
+        cluster.transport(
+            cluster.settings(node, index),
+            MemberIdentity.ofSecrets(node, () -> secrets, InstantSource.system()),
+            seen);
+    transport.start();
+    transport.listen();
+    return transport;
+  }
+
+  /** A message as this node would publish it for n0. */
+  private static byte[] of(String node) {
+    WireCodec codec = new WireCodec(TransportFixture.MAX_MESSAGE, ProtocolVersions.ALL);
+    return new MessageAuthenticator(node, other -> List.of(), other -> List.of())
+        .seal(List.of("n0"), codec.encode(push(node, 10), VERSION), VERSION);
+  }
+
+  @Test
+  void aMemberCanSpeakForItselfAndForNobodyElse() {
+    try (TransportFixture cluster = new TransportFixture("postmarks", 3)) {
+      Seen seen = new Seen();
+      HazelcastTransport n0 = join(cluster, 0, seen);
+      join(cluster, 1, new Seen());
+      join(cluster, 2, new Seen());
+      await("all are up", () -> seen.up.size() == 2);
+      var topic = cluster.instance("n2", 2).<byte[]>getTopic(MemberConfig.LIVE_TOPIC);
+      topic.publish(of("n1"));
+      topic.publish(of("n2"));
+      await("one is taken", () -> n0.statistics().messagesReceived() > 0);
+      assertEquals(
+          List.of("n2"),
+          n0.drain(10, Long.MAX_VALUE).stream().map(one -> one.sender().node()).toList());
+      assertEquals(Map.of(DropReason.UNPROVED, 1L), n0.statistics().dropped());
+    }
+  }
+
+  /** Hazelcast sends one event of 100,000 that way, and this test every second one. */
+  @Test
+  void anEventThatTravelsAsAnOperationIsProvedToo() {
+    System.setProperty(SYNC_FREQUENCY, "2");
+    try (TransportFixture cluster = new TransportFixture("postmarks", 2)) {
+      Seen seen = new Seen();
+      HazelcastTransport n0 = join(cluster, 0, new Seen());
+      HazelcastTransport n1 = join(cluster, 1, seen);
+      await("both are up", () -> seen.up.size() == 1);
+      for (int i = 0; i < 10; i++) {
+        n1.send("n0", push("n1", 10));
+      }
+      await("all are taken", () -> n0.statistics().messagesReceived() == 10);
+    } finally {
+      System.clearProperty(SYNC_FREQUENCY);
+    }
+  }
+}
