@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # How long one of three nodes takes to restart with a thousand and a million entries of 100 B, and to fetch the million without its database.
+# The entries are appended one by one, and the files are compared with the fetched copy. Needs wrk.
 #
 #   bash src/jmh/million.sh
-source "$(dirname "$0")/nodes.sh"
+source "$(dirname "$0")/wrk.sh"
 first=http://127.0.0.1:18080/parley/api/v1
 third=http://127.0.0.1:18082/parley/api/v1
 
@@ -21,10 +22,14 @@ await() { # a command that is to succeed
   done
 }
 
-append() { # thousands of entries
-  for ((n = 0; n < $1; n++)); do
-    curl -sf -m 60 -o /dev/null -H 'Content-Type: application/x-ndjson' --data-binary "@$scratch/lines" "$first/log/entries"
-  done
+entries() { curl -sf -m 30 "$first/stats" | grep -o '"entries":"\?[0-9]*' | grep -o '[0-9]*$'; }
+file_bytes() { wc -c < "$cluster/$1/data/parley.mv.db"; }
+
+append_up_to() { # entries, connections
+  while (($(entries) < $1)); do measure "$2" 1 "$scratch/small.lua" "$append" > /dev/null; done
+  # The last requests may still be on their way.
+  sleep 1
+  echo "The log has $(entries) entries"
   wanted=$(digest "$first")
   await is_equal
 }
@@ -47,11 +52,16 @@ restart() { # what to call it, and a folder to delete meanwhile
 }
 
 restarts=0
-seq -f '"%098g"' 1000 > "$scratch/lines"
 start_nodes
+write_scripts
+sed 's/, 200)/, 100)/' "$scratch/append.lua" > "$scratch/small.lua"
 echo "$machine"
-append 1
+append_up_to 1000 16
 restart "A thousand entries"
-append 999
+append_up_to 1000000 64
 restart "A million entries"
 restart "No database" "$cluster/n3/data"
+# H2 writes its file up to ten seconds late.
+sleep 12
+echo "$(file_bytes n1) $(file_bytes n2) $(file_bytes n3)" |
+  awk '{ printf "Files: written %d MB, pushed %d MB, fetched %d MB; the larger one / fetched: %.2f\n", $1 / 1e6, $2 / 1e6, $3 / 1e6, ($1 > $2 ? $1 : $2) / $3 }'
