@@ -3,7 +3,6 @@ package io.parley.access;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,15 +57,7 @@ final class LoginCache {
     }
   }
 
-  private final Map<Key, Slot> slots =
-      new LinkedHashMap<>(64, 0.75f, true) {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Key, Slot> eldest) {
-          return size() > KEPT;
-        }
-      };
+  private final Map<Key, Slot> slots = new LruMap<>(KEPT);
 
   /** Compares credentials with those that this user has used from this network. */
   synchronized Match match(User user, ByteBuffer fingerprint, String network, long nanos) {

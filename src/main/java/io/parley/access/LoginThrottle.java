@@ -4,7 +4,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -45,15 +44,7 @@ final class LoginThrottle {
 
   private record Failures(int count, long last, long until) {}
 
-  private final Map<Key, Failures> failures =
-      new LinkedHashMap<>(64, 0.75f, true) {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Key, Failures> eldest) {
-          return size() > KEPT;
-        }
-      };
+  private final Map<Key, Failures> failures = new LruMap<>(KEPT);
 
   private static List<Key> keys(String name, String from) {
     String account = name.length() <= MAX_CHARS ? name : "";

@@ -29,7 +29,6 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Date;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,15 +67,7 @@ final class TokenLogin {
   private final DefaultJWTClaimsVerifier<SecurityContext> claims;
 
   /** Valid tokens, keyed by hash to save memory. */
-  private final Map<Hash, Good> good =
-      new LinkedHashMap<>(64, 0.75f, true) {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Hash, Good> eldest) {
-          return size() > MAX_REMEMBERED;
-        }
-      };
+  private final Map<Hash, Good> good = new LruMap<>(MAX_REMEMBERED);
 
   TokenLogin(TokenSettings settings, InstantSource clock) {
     this.settings = settings;
