@@ -20,7 +20,7 @@ final class Compaction {
   /** Chunks that use at most this share, in percent, are emptied. */
   private static final int SPARSE = 75;
 
-  /** What one step moves at most. Writes wait meanwhile. */
+  /** What one step moves at most, while writes wait. A chunk that holds more stays as it is. */
   private static final int MAX_BYTES = 2 << 20;
 
   private static volatile boolean unknown;
@@ -32,6 +32,8 @@ final class Compaction {
     if (unknown) {
       return;
     }
+    // The database may just have been reopened, and its threads would wait for the lock below.
+    SynchronousStores.require(connection);
     try {
       H2Internals h2 = H2Internals.of(connection);
       // The public method would also move full chunks, again and again.
