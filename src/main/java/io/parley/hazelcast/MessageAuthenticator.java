@@ -6,6 +6,7 @@ import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
+import io.parley.hazelcast.tls.Connections;
 import io.parley.hazelcast.tls.Postmark;
 import io.parley.hazelcast.tls.ReceivedKey;
 import io.parley.hazelcast.wire.Seal;
@@ -46,7 +47,7 @@ final class MessageAuthenticator {
 
   private static final Parser<Sealed> PARSER = DiscardUnknownFieldsParser.wrap(Sealed.parser());
 
-  /** The keys of a few current connections to a node. */
+  /** The keys of current connections to a node. */
   @FunctionalInterface
   interface Keys<K> {
     List<K> with(String node);
@@ -135,7 +136,7 @@ final class MessageAuthenticator {
     }
     boolean proved = false;
     boolean taken = true;
-    for (ReceivedKey key : keys) {
+    for (ReceivedKey key : Connections.few(keys)) {
       // Compute once per key, not per seal, so that thousands of seals cost only the sender.
       byte[] proof = proof(key.mac(), sender, self, envelope);
       if (number == 0) {

@@ -4,13 +4,23 @@ import static io.parley.hazelcast.TransportFixture.await;
 import static io.parley.hazelcast.TransportFixture.push;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.internal.cluster.impl.operations.OnJoinOp;
+import com.hazelcast.spi.impl.NodeEngineImpl;
+import com.hazelcast.spi.impl.eventservice.impl.EventEnvelope;
+import com.hazelcast.spi.impl.eventservice.impl.operations.SendEventOperation;
+import com.hazelcast.topic.impl.TopicService;
 import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.TransportFixture.Seen;
 import io.parley.identity.ClusterSecret;
 import io.parley.identity.MemberIdentity;
+import java.lang.reflect.Constructor;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** I12 on real members: a message counts only if it came by its sender's own connection. */
@@ -55,6 +65,57 @@ class PostmarksTest {
           n0.drain(10, Long.MAX_VALUE).stream().map(one -> one.sender().node()).toList());
       assertEquals(Map.of(DropReason.UNPROVED, 1L), n0.statistics().dropped());
     }
+  }
+
+  /**
+   * The master passes such operations on, so a postmark would let any member speak as the master.
+   */
+  @Test
+  void anEventWithinAnotherOperationProvesNothing() throws ReflectiveOperationException {
+    try (TransportFixture cluster = new TransportFixture("postmarks", 2)) {
+      Seen seen = new Seen();
+      HazelcastTransport n0 = join(cluster, 0, seen);
+      join(cluster, 1, new Seen());
+      await("both are up", () -> seen.up.size() == 1);
+      NodeEngineImpl sender = engine(cluster.instance("n1", 1));
+      NodeEngineImpl receiver = engine(cluster.instance("n0", 0));
+      UUID listener =
+          receiver
+              .getEventService()
+              .getRegistrations(TopicService.SERVICE_NAME, MemberConfig.NODE_TOPIC + "n0")
+              .iterator()
+              .next()
+              .getId();
+      Object event =
+          create(
+              Class.forName("com.hazelcast.topic.impl.TopicEvent"),
+              MemberConfig.NODE_TOPIC + "n0",
+              sender.toData(of("n1")),
+              sender.getThisAddress());
+      EventEnvelope envelope =
+          create(EventEnvelope.class, listener, TopicService.SERVICE_NAME, sender.toData(event));
+      OnJoinOp wrapped = new OnJoinOp(List.of(new SendEventOperation(envelope, 0)));
+      sender.getOperationService().invokeOnTarget(null, wrapped, receiver.getThisAddress()).join();
+      await(
+          "it has arrived",
+          () -> n0.statistics().messagesReceived() > 0 || !n0.statistics().dropped().isEmpty());
+      assertEquals(Map.of(DropReason.UNPROVED, 1L), n0.statistics().dropped());
+    }
+  }
+
+  private static NodeEngineImpl engine(HazelcastInstance member) {
+    return ((HazelcastInstanceProxy) member).getOriginal().node.getNodeEngine();
+  }
+
+  private static <T> T create(Class<T> type, Object... arguments)
+      throws ReflectiveOperationException {
+    Constructor<?> constructor =
+        Stream.of(type.getDeclaredConstructors())
+            .filter(one -> one.getParameterCount() == arguments.length)
+            .findFirst()
+            .orElseThrow();
+    constructor.setAccessible(true);
+    return type.cast(constructor.newInstance(arguments));
   }
 
   /** Hazelcast sends one event of 100,000 that way, and this test every second one. */

@@ -90,6 +90,7 @@ final class BoundedPacketDecoder extends PacketDecoder {
     }
   }
 
+  /** Only for events. The master passes other members' operations on, by its own connections. */
   private void stamp(byte[] packet, int end) {
     if (channel.attributeMap().get(TlsSession.class) instanceof TlsSession session) {
       session.receivedKey().postmark().stamp(packet, end);

@@ -265,7 +265,7 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
     return keysTo.getOrDefault(node, List.of());
   }
 
-  /** The keys that the other node sent on the same connections. */
+  /** The keys that the other node sent, on all its connections: it may send by any of them. */
   public List<ReceivedKey> keysFrom(String node) {
     return keysFrom.getOrDefault(node, List.of());
   }
@@ -275,9 +275,8 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
     if (now.isEmpty()) {
       proved.remove(node);
     }
-    List<TlsSession> few = few(now);
-    keysTo = with(keysTo, node, few.stream().map(TlsSession::sentKey).toList());
-    keysFrom = with(keysFrom, node, few.stream().map(TlsSession::receivedKey).toList());
+    keysTo = with(keysTo, node, few(now).stream().map(TlsSession::sentKey).toList());
+    keysFrom = with(keysFrom, node, now.stream().map(TlsSession::receivedKey).toList());
   }
 
   private static <K> Map<String, List<K>> with(
@@ -292,7 +291,7 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
   }
 
   /** The first one and the last ones, {@link #KEYS} at most. */
-  static <T> List<T> few(Collection<T> all) {
+  public static <T> List<T> few(Collection<T> all) {
     List<T> few = new ArrayList<>();
     int i = 0;
     for (T one : all) {

@@ -9,8 +9,9 @@ import java.util.Arrays;
  * Hazelcast passes on only what the message claims.
  *
  * <p>The sender ends its message with a {@link #blank}. The receiving connection writes its own
- * postmark there. A postmark is random and never leaves this process, so nobody can send one. A
- * blank at any other place stays blank, and proves nothing. Thread-safe.
+ * postmark there. A postmark is random. Only the connection's other end could learn it, from an
+ * error message, so nobody can send that of another node. A blank at any other place stays blank,
+ * and proves nothing. Thread-safe.
  */
 public final class Postmark {
   /**
