@@ -65,7 +65,9 @@ final class Ed25519 extends EdDSAProvider implements JWSVerifier {
       Signature verifier = Signature.getInstance("Ed25519");
       verifier.initVerify(key);
       verifier.update(signed);
-      return verifier.verify(signature.decode());
+      byte[] bytes = signature.decode();
+      // The JDK accepts a signature with a zero byte appended.
+      return bytes.length == 2 * KEY_BYTES && verifier.verify(bytes);
     } catch (SignatureException e) {
       return false; // malformed signature
     } catch (GeneralSecurityException e) {

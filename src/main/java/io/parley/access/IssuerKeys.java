@@ -9,7 +9,6 @@ import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.jwk.source.RateLimitReachedException;
 import com.nimbusds.jose.proc.SecurityContext;
-import com.nimbusds.jose.util.DefaultResourceRetriever;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * from a URL stay valid for an hour during an outage. Thread-safe.
  */
 final class IssuerKeys {
+  private static final System.Logger LOG = System.getLogger(IssuerKeys.class.getName());
+
   /** How long keys are cached here. The source caches them for the same time again. */
   static final Duration FRESH = Duration.ofSeconds(15);
 
@@ -30,7 +31,6 @@ final class IssuerKeys {
   private static final JWKSelector ALL = new JWKSelector(new JWKMatcher.Builder().build());
   private static final int MAX_LOOKUPS = 4;
   private static final Duration LOOKUP_PATIENCE = Duration.ofMillis(200);
-  private static final int MAX_BYTES = 1 << 20;
   private static final int TIMEOUT_MILLIS = 5_000;
 
   /**
@@ -63,8 +63,7 @@ final class IssuerKeys {
           .rateLimited(1_000)
           .build();
     }
-    return JWKSourceBuilder.<SecurityContext>create(
-            settings.url(), new DefaultResourceRetriever(TIMEOUT_MILLIS, TIMEOUT_MILLIS, MAX_BYTES))
+    return JWKSourceBuilder.create(new KeyUrl(settings.url(), Duration.ofMillis(TIMEOUT_MILLIS)))
         .refreshAheadCache(false)
         .cache(FRESH.toMillis(), 3L * TIMEOUT_MILLIS)
         .rateLimited(10_000)
@@ -133,6 +132,9 @@ final class IssuerKeys {
       // Failed attempts use up the limit too. They say nothing about which keys the issuer has.
       throw unreadable ? new KeySourceException("the last attempt to read the keys failed", e) : e;
     } catch (KeySourceException e) {
+      if (!unreadable) {
+        LOG.log(System.Logger.Level.WARNING, "Tokens may soon be refused: " + e.getMessage());
+      }
       unreadable = true;
       throw e;
     } finally {

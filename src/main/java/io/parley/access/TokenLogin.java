@@ -113,8 +113,12 @@ final class TokenLogin {
       }
       JWTClaimsSet claimed = signed.getJWTClaimsSet();
       claims.verify(claimed, null);
+      if (claimed.getSubject().isBlank()) {
+        return new Login.Refused("token: the subject is empty");
+      }
       return accept(hash, claimed, now);
-    } catch (ParseException | IllegalArgumentException e) {
+    } catch (ParseException | RuntimeException e) {
+      // The library's parser throws unchecked exceptions too, for example for the header "null".
       return new Login.Refused("token: no signed JWT");
     } catch (BadJWTException e) {
       return new Login.Refused("token: " + e.getMessage());

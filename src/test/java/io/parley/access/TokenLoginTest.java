@@ -3,15 +3,20 @@ package io.parley.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.sun.net.httpserver.HttpServer;
 import io.parley.it.Eventually;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +29,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
@@ -108,6 +115,7 @@ class TokenLoginTest {
             "not yet valid", c -> c.notBeforeTime(Date.from(now.plusSeconds(31))),
             "without expiry", c -> c.expirationTime(null),
             "without subject", c -> c.subject(null),
+            "empty subject", c -> c.subject(""),
             "wrong audience", c -> c.audience("other"),
             "without audience", c -> c.audience((String) null),
             "wrong issuer", c -> c.issuer("https://issuer/"),
@@ -120,6 +128,7 @@ class TokenLoginTest {
       bad.put("unknown key id" + algorithm, LATER.sign(algorithm, claims().build()));
       String good = KEYS.sign(algorithm, claims().build());
       bad.put("without signature" + algorithm, good.substring(0, good.lastIndexOf('.') + 1));
+      bad.put("with a longer signature" + algorithm, good + "A");
       bad.put("bent" + algorithm, TestKeys.bent(good));
       bad.put("with more than its characters" + algorithm, good + "=");
       bad.put(
@@ -135,6 +144,7 @@ class TokenLoginTest {
     bad.put("another algorithm", KEYS.sign(JWSAlgorithm.RS512, claims().build()));
     bad.put("empty", "");
     bad.put("no token", "a.b.c");
+    bad.put("a header that is null", "bnVsbA.e30.AA");
     bad.put("long", "a".repeat(20_000));
     bad.forEach(
         (what, token) -> {
@@ -252,6 +262,32 @@ class TokenLoginTest {
       strangers.shutdown();
       issuer.stop(0);
       ((ExecutorService) issuer.getExecutor()).shutdown();
+    }
+  }
+
+  @Test
+  void anAnswerOfTheIssuerThatNeverEndsIsGivenUp() throws Exception {
+    ScheduledExecutorService beat = Executors.newSingleThreadScheduledExecutor();
+    try (ServerSocket issuer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Callable<Void> drip =
+          () -> {
+            PrintStream out =
+                new PrintStream(issuer.accept().getOutputStream(), true, StandardCharsets.US_ASCII);
+            out.print("HTTP/1.0 200 OK\r\n\r\n");
+            var unused =
+                beat.scheduleAtFixedRate(() -> out.print(' '), 0, 10, TimeUnit.MILLISECONDS);
+            return null;
+          };
+      var unused = beat.submit(drip);
+      KeyUrl keys =
+          new KeyUrl(
+              URI.create("http://127.0.0.1:" + issuer.getLocalPort()).toURL(),
+              Duration.ofSeconds(2));
+      String why =
+          assertThrows(KeySourceException.class, () -> keys.getJWKSet(null, 0, null)).getMessage();
+      assertTrue(why.contains("and no end"), why);
+    } finally {
+      beat.shutdownNow();
     }
   }
 
