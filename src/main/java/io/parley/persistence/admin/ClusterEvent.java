@@ -59,8 +59,6 @@ public record ClusterEvent(long id, long micros, Kind kind, String node, String 
   public ClusterEvent {
     Objects.requireNonNull(kind, "kind");
     Objects.requireNonNull(node, "node");
-    // PostgreSQL cannot store NUL characters.
-    text = text.replace('\0', '\ufffd');
-    text = text.length() <= MAX_TEXT_CHARS ? text : text.substring(0, MAX_TEXT_CHARS - 1) + "…";
+    text = StoredEvent.cut(text, MAX_TEXT_CHARS);
   }
 }

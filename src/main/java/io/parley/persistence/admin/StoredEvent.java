@@ -39,10 +39,15 @@ public record StoredEvent(
     path = cut(path, MAX_PATH_CHARS);
   }
 
-  private static String cut(String text, int max) {
+  /** A text as every database can store it, in at most {@code max} chars. */
+  static String cut(String text, int max) {
     // PostgreSQL cannot store NUL characters.
     String kept = text.replace('\0', '\ufffd');
-    return kept.length() <= max ? kept : kept.substring(0, max - 1) + "…";
+    if (kept.length() <= max) {
+      return kept;
+    }
+    int end = Character.isLowSurrogate(kept.charAt(max - 1)) ? max - 2 : max - 1;
+    return kept.substring(0, end) + "…";
   }
 
   /** Whether the call was refused because of who made it, or how. */

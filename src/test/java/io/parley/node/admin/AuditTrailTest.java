@@ -106,6 +106,12 @@ class AuditTrailTest {
   }
 
   @Test
+  void aLongNameIsNotCutWithinACharacter() {
+    audit.refused("😀".repeat(200), "a", "GET", "/", 403);
+    assertEquals("😀".repeat(99) + "…", all().get(0).caller());
+  }
+
+  @Test
   void nobodyEndsALineOrABoundByHisName() {
     audit.refused("x\"}\n\u001b[2J\u2028" + "y".repeat(1000), "a", "M".repeat(99), "/\r\n", 401);
     StoredEvent event = all().get(0);
