@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.parley.identity.CertificateFiles;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -178,6 +181,36 @@ class InstallIT {
     return open;
   }
 
+  private void assertOnlyStrongTls() throws IOException {
+    handshake("TLSv1.3", "TLS_AES_128_GCM_SHA256").close();
+    assertThrows(
+        IOException.class, () -> handshake("TLSv1.2", "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA"));
+    try (SSLSocket socket = handshake("TLSv1.2", "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256")) {
+      assertThrows(
+          IOException.class,
+          () -> {
+            socket.startHandshake();
+            socket
+                .getOutputStream()
+                .write("GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            new DataInputStream(socket.getInputStream()).readByte();
+          },
+          "renegotiation");
+    }
+  }
+
+  private SSLSocket handshake(String protocol, String suite) throws IOException {
+    SSLSocket socket =
+        (SSLSocket)
+            AnyServer.trusted()
+                .getSocketFactory()
+                .createSocket(InetAddress.getLoopbackAddress(), https);
+    socket.setSoTimeout((int) Eventually.DEADLINE.toMillis());
+    socket.setSSLParameters(new SSLParameters(new String[] {suite}, new String[] {protocol}));
+    socket.startHandshake();
+    return socket;
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"wildfly", "payara"})
   void itAnswersByHttpsAndKnowsItsAdministrator(String product) throws Exception {
@@ -224,6 +257,7 @@ class InstallIT {
     assertEquals(Set.of(), open);
     assertEquals(401, status(url));
 
+    assertOnlyStrongTls();
     assertEquals(401, status("http://127.0.0.1:" + http));
     new Http2Calls(client, url, admin).check();
     new Http2Calls(client, "http://127.0.0.1:" + http, admin).check();
