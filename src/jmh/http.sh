@@ -30,7 +30,7 @@ cat "$scratch/append.lua" - > "$scratch/lines.lua" << 'END'
 wrk.body = string.rep('"' .. string.rep("x", 198) .. '"\n', 100)
 wrk.headers["Content-Type"] = "application/x-ndjson"
 END
-measure 8 "$seconds" "$scratch/lines.lua" "$append" > /dev/null
+measure 8 $((5 * seconds)) "$scratch/lines.lua" "$append" > /dev/null
 lines=$(measure 8 "$seconds" "$scratch/lines.lua" "$append")
 stop_all
 

@@ -11,7 +11,7 @@ start_nodes -Dparley.run.server="${1:-wildfly}" -Dparley.run.nodes=1 -Dparley.db
 append
 strace -f -y -s 16 -e trace=write,writev,fdatasync -o "$scratch/trace" -p "$(process_of n1)" 2> "$scratch/attached" &
 started+=($!)
-for ((i = 0; i < 100; i++)); do grep -q attached "$scratch/attached" || sleep 0.1; done
+for ((i = 0; i < 100; i++)); do grep -qs attached "$scratch/attached" || sleep 0.1; done
 append
 stop_all
 
