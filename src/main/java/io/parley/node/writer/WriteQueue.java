@@ -22,10 +22,13 @@ final class WriteQueue {
   private static final int SHARE = 3;
 
   /**
-   * If this many small writes queued up behind a large one, the next large one waits as long as
-   * that one took, even while the writer is idle. Their callers need the processors to send more.
+   * If this many small writes have waited together lately, large ones keep to their share even
+   * while the writer is idle. The callers need the processors to send more.
    */
   static final int CROWD = 32;
+
+  /** How long a crowd is remembered. Few of its writes arrive while large ones use the machine. */
+  static final long CROWD_MICROS = 2_000_000;
 
   /** The cap on the time that small writes get after a large write. */
   private static final long LONGEST_MICROS = 2_000_000;
@@ -63,6 +66,8 @@ final class WriteQueue {
   private long due;
   private boolean inWork;
 
+  private long crowdedUntil;
+
   /** No large write is taken before this time. */
   private volatile long restUntil;
 
@@ -74,6 +79,7 @@ final class WriteQueue {
     this.elapsed = elapsed;
     this.due = elapsed.getAsLong();
     this.restUntil = due;
+    this.crowdedUntil = due;
     this.small = new BoundedQueue<>(new QueueBounds(settings.queueCount(), settings.queueBytes()));
     this.large = new BoundedQueue<>(new QueueBounds(settings.queueCount(), largeBytes()));
   }
@@ -116,6 +122,7 @@ final class WriteQueue {
    */
   List<PendingWrite<?>> take() {
     long now = elapsed.getAsLong();
+    noteCrowd(now);
     if (hasLarge() && (small.size() == 0 || now - due >= 0)) {
       inWork = true;
       taken = now;
@@ -130,9 +137,16 @@ final class WriteQueue {
       inWork = false;
       long now = elapsed.getAsLong();
       due = now + Math.min(SHARE * (now - taken), LONGEST_MICROS);
-      if (small.size() >= CROWD) {
-        restUntil = now + Math.min(now - taken, LONGEST_MICROS);
+      noteCrowd(now);
+      if (now - crowdedUntil < 0) {
+        restUntil = due;
       }
+    }
+  }
+
+  private void noteCrowd(long now) {
+    if (small.size() >= CROWD) {
+      crowdedUntil = now + CROWD_MICROS;
     }
   }
 

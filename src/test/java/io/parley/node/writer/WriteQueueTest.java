@@ -37,11 +37,23 @@ class WriteQueueTest {
     largeBeside(WriteQueue.CROWD - 1);
     assertTrue(queue.hasDue());
     largeBeside(WriteQueue.CROWD);
-    micros.addAndGet(99);
+    micros.addAndGet(299);
     assertFalse(queue.hasDue());
     assertEquals(List.of(), queue.take());
     micros.incrementAndGet();
     assertTrue(queue.hasDue());
     assertEquals(1, queue.take().size());
+  }
+
+  @Test
+  void aCrowdIsRememberedWhileLargeWritesKeepItFromArriving() {
+    add(WriteQueue.CROWD, 200);
+    assertEquals(WriteQueue.CROWD, queue.take().size());
+    add(3, LARGE);
+    largeBeside(1);
+    assertFalse(queue.hasDue());
+    micros.addAndGet(WriteQueue.CROWD_MICROS);
+    largeBeside(1);
+    assertTrue(queue.hasDue());
   }
 }
