@@ -17,7 +17,7 @@ import javax.sql.DataSource;
 /**
  * Runs beside Parley on the same server and takes its database away: {@code POST /lock} locks the
  * rows that every write changes, {@code POST /exclusive} shuts all other connections out, {@code
- * DELETE} gives it back.
+ * DELETE} gives it back. {@code PUT} closes it without storing, as H2 does when it cannot write.
  */
 @WebServlet("/*")
 public class StoreBreaker extends HttpServlet {
@@ -46,6 +46,18 @@ public class StoreBreaker extends HttpServlet {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException(e);
+    }
+  }
+
+  @Override
+  protected void doPut(HttpServletRequest request, HttpServletResponse response)
+      throws IOException {
+    try (Connection connection = dataSource().getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute("SHUTDOWN IMMEDIATELY");
+    } catch (SQLException | NamingException e) {
+      // Giving the connection back may fail, because its database is closed.
+      log("While the database was closed", e);
     }
   }
 

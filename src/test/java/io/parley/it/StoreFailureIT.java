@@ -12,6 +12,7 @@ import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * An unwritable database only causes 503s for that node's writers. The node counts and gossips
@@ -72,6 +73,38 @@ class StoreFailureIT extends ClusterTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"wildfly", "payara"})
+  void aDatabaseThatHasClosedItselfIsOpenedAgainAndLosesNothing(String product) throws IOException {
+    Server server = cluster.on(product);
+    NodeClient node = server.client();
+    int logged = server.log().length();
+    deployBreaker(server);
+    int sequence = node.append("{\"id\":\"before closing\"}").getInt("sequence");
+    try {
+      node.call("PUT", server.url() + "/breaker/", null, null).expect(200);
+    } finally {
+      server.deployments().undeploy(BREAKER);
+    }
+    JsonObject next =
+        eventually("it takes writes again", () -> node.append("{\"id\":\"after\"}"), a -> true);
+    assertEquals(sequence + 1, next.getInt("sequence"), "the number of the next entry");
+    assertTrue(server.log().substring(logged).contains("closed"), "the log names the failure");
+    cluster.awaitEqual();
+    eventually(
+        "all that was answered can be read",
+        () -> assertEquals(cluster.client(0).entries(), node.entries()));
+    eventually(
+        "its database is whole",
+        () -> assertEquals(0, node.verify().getJsonArray("mismatches").size()));
+  }
+
+  private static void deployBreaker(Server server) {
+    server
+        .deployments()
+        .deploy(ShrinkWrap.create(WebArchive.class, BREAKER).addClass(StoreBreaker.class));
+  }
+
   /**
    * Does something while a server's database takes no writes.
    *
@@ -80,9 +113,7 @@ class StoreFailureIT extends ClusterTest {
   static void withoutStore(Server server, String way, Runnable meanwhile) {
     NodeClient node = server.client();
     String breaker = server.url() + "/breaker/";
-    server
-        .deployments()
-        .deploy(ShrinkWrap.create(WebArchive.class, BREAKER).addClass(StoreBreaker.class));
+    deployBreaker(server);
     try {
       node.call("POST", breaker + way, null, null).expect(200);
       try {
