@@ -59,7 +59,7 @@ public final class Frontier {
               .formatted(size, leafHashes.size(), Long.MAX_VALUE));
     }
     TreeHasher hasher = new TreeHasher();
-    Hash[] stack = Arrays.copyOf(roots, Long.SIZE);
+    Hash[] stack = Arrays.copyOf(roots, roots.length + Math.min(leafHashes.size(), Long.SIZE));
     long count = size;
     for (Hash leafHash : leafHashes) {
       // Like adding 1 to a binary number: each trailing 1 is a subtree that now gets its sibling.

@@ -217,11 +217,10 @@ final class CellMigration implements JavaMigration {
       List<Hash> hashes = open.get(level);
       hashes.add(hash);
       if (hashes.size() == TileRow.WIDTH) {
-        TileRow row = new TileRow(TileRow.id(number, level, index), hashes);
-        try (PreparedStatement insert =
-            connection.prepareStatement("insert into parley_tile (id, hashes) values (?, ?)")) {
-          insert.setLong(1, row.id);
-          insert.setBytes(2, row.hashes);
+        long id = TileRow.id(number, level, index);
+        try (PreparedStatement insert = connection.prepareStatement(TileRow.INSERT)) {
+          insert.setLong(1, id);
+          insert.setBytes(2, TileRow.encode(id, hashes));
           insert.executeUpdate();
         }
         addToTile(level + 1, index / TileRow.WIDTH, MerkleTree.root(hashes));

@@ -5,7 +5,6 @@ import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,6 +20,9 @@ import java.util.List;
 class TileRow {
   static final int WIDTH = 256;
 
+  /** Native, because an entity costs more than hashing the tile's entries. */
+  static final String INSERT = "insert into parley_tile (id, hashes) values (?, ?)";
+
   /** Bits of a tile's number within its level; enough for the longest log. */
   private static final int INDEX_BITS = 37;
 
@@ -31,15 +33,17 @@ class TileRow {
 
   protected TileRow() {}
 
-  TileRow(long id, List<Hash> hashes) {
+  /** The column {@code hashes} of the tile with this key. */
+  static byte[] encode(long id, List<Hash> hashes) {
     if (hashes.size() != WIDTH) {
       throw new IllegalStateException(
           "tile " + id + ": got " + hashes.size() + " hashes, want " + WIDTH);
     }
-    this.id = id;
-    ByteBuffer bytes = ByteBuffer.allocate(WIDTH * Hash.SIZE);
-    hashes.forEach(hash -> bytes.put(hash.bytes()));
-    this.hashes = bytes.array();
+    byte[] bytes = new byte[WIDTH * Hash.SIZE];
+    for (int i = 0; i < WIDTH; i++) {
+      hashes.get(i).writeTo(bytes, i * Hash.SIZE);
+    }
+    return bytes;
   }
 
   /**

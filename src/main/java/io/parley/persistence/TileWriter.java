@@ -48,13 +48,13 @@ final class TileWriter {
     }
     for (long tile = first / TileRow.WIDTH; tile < size / TileRow.WIDTH; tile++) {
       completed(tile);
-      em.flush();
       em.clear();
     }
   }
 
   private void write(int level, long index, List<Hash> hashes) {
-    em.persist(new TileRow(TileRow.id(originNo, level, index), hashes));
+    long id = TileRow.id(originNo, level, index);
+    Statements.update(em, TileRow.INSERT, id, TileRow.encode(id, hashes));
     if ((index + 1) % TileRow.WIDTH == 0) {
       write(level + 1, index / TileRow.WIDTH, roots(level, index + 1 - TileRow.WIDTH));
     }

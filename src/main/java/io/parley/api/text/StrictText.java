@@ -15,6 +15,11 @@ public final class StrictText {
   }
 
   public static Optional<String> decode(byte[] bytes, int from, int length, Charset charset) {
+    // This is many times faster than a decoder, and marks each malformed byte with U+FFFD.
+    String lenient = new String(bytes, from, length, charset);
+    if (lenient.indexOf(0xfffd) < 0) {
+      return Optional.of(lenient);
+    }
     try {
       return Optional.of(
           charset.newDecoder().decode(ByteBuffer.wrap(bytes, from, length)).toString());

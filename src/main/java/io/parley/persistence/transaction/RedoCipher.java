@@ -50,11 +50,13 @@ final class RedoCipher {
   }
 
   /**
+   * Writes the encrypted record into {@code target}, from {@code offset} on.
+   *
    * @param number no other record of this file has it
    */
-  byte[] encrypt(long number, byte[] record) {
+  void encrypt(long number, byte[] record, byte[] target, int offset) {
     try {
-      return run(Cipher.ENCRYPT_MODE, number, record);
+      begin(Cipher.ENCRYPT_MODE, number).doFinal(record, 0, record.length, target, offset);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("Cannot encrypt record " + number + ": " + e, e);
     }
@@ -63,7 +65,7 @@ final class RedoCipher {
   /** The record; empty if it is damaged, or was not encrypted with this number. */
   Optional<byte[]> decrypt(long number, byte[] encrypted) {
     try {
-      return Optional.of(run(Cipher.DECRYPT_MODE, number, encrypted));
+      return Optional.of(begin(Cipher.DECRYPT_MODE, number).doFinal(encrypted));
     } catch (AEADBadTagException e) {
       return Optional.empty();
     } catch (GeneralSecurityException e) {
@@ -71,9 +73,9 @@ final class RedoCipher {
     }
   }
 
-  private byte[] run(int mode, long number, byte[] bytes) throws GeneralSecurityException {
+  private Cipher begin(int mode, long number) throws GeneralSecurityException {
     byte[] nonce = ByteBuffer.allocate(NONCE_BYTES).putLong(Integer.BYTES, number).array();
     cipher.init(mode, key, new GCMParameterSpec(8 * TAG_BYTES, nonce));
-    return cipher.doFinal(bytes);
+    return cipher;
   }
 }

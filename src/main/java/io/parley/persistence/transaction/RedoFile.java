@@ -97,14 +97,10 @@ final class RedoFile implements AutoCloseable {
 
   /** After a failure the file may end with half a record; nothing more may be appended then. */
   void append(long number, byte[] record) throws IOException {
-    byte[] encrypted = cipher.encrypt(number, record);
-    ByteBuffer frame =
-        ByteBuffer.allocate(FRAME_BYTES + encrypted.length)
-            .putInt(encrypted.length)
-            .putLong(number)
-            .put(encrypted)
-            .flip();
-    write(channel, frame);
+    int length = record.length + RedoCipher.TAG_BYTES;
+    ByteBuffer frame = ByteBuffer.allocate(FRAME_BYTES + length).putInt(length).putLong(number);
+    cipher.encrypt(number, record, frame.array(), FRAME_BYTES);
+    write(channel, frame.rewind());
     bytes += frame.capacity();
   }
 
