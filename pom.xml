@@ -868,6 +868,8 @@
                     <exclude name="META-INF/services/com.hazelcast.shaded.*"/>
                     <exclude name="hazelcast-*.xsd"/>
                   </zipfileset>
+                  <!-- Without this class no failed operation is answered, and its caller waits for two minutes. -->
+                  <zipfileset src="${com.hazelcast:hazelcast:jar}" includes="com/hazelcast/jet/pipeline/test/AssertionCompletedException.class"/>
                 </zip>
                 <delete file="${indexed.directory}/bouncycastle-${bouncycastle.version}-indexed.jar"/>
                 <zip destfile="${indexed.directory}/bouncycastle-${bouncycastle.version}-indexed.jar" duplicate="preserve">

@@ -50,8 +50,20 @@ class WarIT {
   private static final Pattern UNUSED =
       Pattern.compile(
           "com/hazelcast/shaded/(com/fasterxml|com/zaxxer|org/everit|tools/jackson/databind)/.*"
-              + "|com/hazelcast/jet/(pipeline|aggregate|impl/connector|impl/pipeline)/.*"
+              + "|com/hazelcast/jet/(aggregate|impl/connector|impl/pipeline)/.*"
+              + "|com/hazelcast/jet/pipeline/(?!test/AssertionCompletedException).*class"
               + "|META-INF/maven/(com\\.fasterxml|com\\.zaxxer|com\\.github\\.erosb).*");
+
+  /** Classes for jobs, event journals and YAML files, and the libraries inside Hazelcast. */
+  private static final Pattern UNREACHED =
+      Pattern.compile(".*(JobBuilder|\\.journal\\.|YamlConfigSchema|\\.shaded\\.).*");
+
+  private static ZipEntry hazelcast(ZipFile war) {
+    return war.stream()
+        .filter(entry -> entry.getName().startsWith(LIB + "hazelcast-"))
+        .findFirst()
+        .orElseThrow();
+  }
 
   private static Set<String> libraries() throws IOException {
     try (ZipFile war = new ZipFile(WAR.toFile())) {
@@ -78,14 +90,9 @@ class WarIT {
   @Test
   void hazelcastCarriesNoLibraryThatNothingHereUses() throws IOException {
     try (ZipFile war = new ZipFile(WAR.toFile())) {
-      ZipEntry hazelcast =
-          war.stream()
-              .filter(entry -> entry.getName().startsWith(LIB + "hazelcast-"))
-              .findFirst()
-              .orElseThrow();
       Set<String> unused = new TreeSet<>();
       int entries = 0;
-      try (ZipInputStream jar = new ZipInputStream(war.getInputStream(hazelcast))) {
+      try (ZipInputStream jar = new ZipInputStream(war.getInputStream(hazelcast(war)))) {
         for (ZipEntry entry = jar.getNextEntry(); entry != null; entry = jar.getNextEntry()) {
           entries++;
           if (UNUSED.matcher(entry.getName()).matches()) {
@@ -96,6 +103,38 @@ class WarIT {
       assertTrue(entries > 5_000, "entries: " + entries);
       assertEquals(Set.of(), unused);
     }
+  }
+
+  /** Other tests of members have the whole of Hazelcast, and servers rarely meet its errors. */
+  @Test
+  void noClassOfHazelcastNeedsOneThatWasLeftOut(@TempDir Path folder) throws IOException {
+    Path file = folder.resolve("hazelcast.jar");
+    try (ZipFile war = new ZipFile(WAR.toFile())) {
+      Files.copy(war.getInputStream(hazelcast(war)), file);
+    }
+    Set<String> broken = new TreeSet<>();
+    try (ZipFile jar = new ZipFile(file.toFile());
+        URLClassLoader alone =
+            new URLClassLoader(
+                new URL[] {file.toUri().toURL()}, ClassLoader.getPlatformClassLoader())) {
+      jar.stream()
+          .map(entry -> entry.getName().replace('/', '.'))
+          .filter(name -> name.startsWith("com.") && name.endsWith(".class"))
+          .map(name -> name.substring(0, name.lastIndexOf('.')))
+          .filter(UNREACHED.asMatchPredicate().negate())
+          .forEach(
+              name -> {
+                try {
+                  Class.forName(name, true, alone);
+                } catch (LinkageError | ClassNotFoundException e) {
+                  // Other classes fail without optional libraries, such as JCache.
+                  if (String.valueOf(e.getMessage()).startsWith("com/hazelcast/")) {
+                    broken.add(name + " needs " + e.getMessage());
+                  }
+                }
+              });
+    }
+    assertEquals(Set.of(), broken);
   }
 
   /**
