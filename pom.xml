@@ -592,6 +592,8 @@
           <failIfNoTests>true</failIfNoTests>
           <!-- Some tests wait, so run more at once than there are processors. -->
           <forkCount>4</forkCount>
+          <!-- In this order the long tests begin early, and short ones fill the end. -->
+          <runOrder>reversealphabetical</runOrder>
           <argLine>@src/test/jvm.options</argLine>
           <systemPropertyVariables>
             <jqwik.database>${project.build.directory}/.jqwik-database-${surefire.forkNumber}</jqwik.database>

@@ -23,7 +23,7 @@ class SimulatorCanFailTest {
   @Test
   void aMergeThatIgnoresTiesIsNoticed() throws Exception {
     core.replace(RegisterCell.class, "replaces", Breakages.TiesIgnored.class);
-    assertNoticed("name written twice: Register");
+    assertNoticed("name written twice: Register", 7);
   }
 
   @Test
@@ -41,7 +41,7 @@ class SimulatorCanFailTest {
   @Test
   void aVersionThatIsIssuedAgainAfterAnAmbiguousCommitIsNoticed() throws Exception {
     core.replace(Committer.class, "abandon", Breakages.DoubtForgotten.class);
-    assertNoticed("I1");
+    assertNoticed("I1", 9);
   }
 
   @Test
@@ -65,7 +65,7 @@ class SimulatorCanFailTest {
   @Test
   void anOpeningThatIsTheFirstBecauseItArrivedFirstIsNoticed() throws Exception {
     core.replace(Checkpoint.class, "sorted", Breakages.OrderOfArrival.class);
-    assertNoticed("ms: (checkpoint|opening of) ");
+    assertNoticed("ms: (checkpoint|opening of) ", 6);
   }
 
   @Test
@@ -95,13 +95,13 @@ class SimulatorCanFailTest {
   @Test
   void checkpointsThatARestartForgetsAreNoticed() throws Exception {
     core.replace(Replica.class, "restored", Breakages.CheckpointsForgotten.class);
-    assertNoticed("I1");
+    assertNoticed("I1", 8);
   }
 
   @Test
   void aSubmissionBehindTheLastCompleteOneThatIsGrantedIsNoticed() throws Exception {
     core.returns(Checkpoints.class, "floor", 0L);
-    assertNoticed("want STALE");
+    assertNoticed("want STALE", 65);
   }
 
   private void assertNoticed(String violation) throws Exception {
