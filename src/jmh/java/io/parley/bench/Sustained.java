@@ -19,7 +19,13 @@ final class Sustained implements Measurement {
   private static final String ROWS = "rows";
   private static final Duration WARM_UP = Duration.ofSeconds(60);
   private static final Duration LOAD = Duration.ofSeconds(2);
-  private static final int ROUNDS = 24;
+
+  /** A round's ratio varies by a tenth, and TLS costs a few hundredths. */
+  private static final int ROUNDS = 72;
+
+  /** The map takes every third round only: its memory is limited. */
+  private static final int MAP_EVERY = 3;
+
   private static final int WARM_UP_TURNS = 9;
   private static final Duration WARM_UP_TURN = Duration.ofSeconds(10);
   private static final Duration CATCH_UP = Duration.ofSeconds(60);
@@ -39,7 +45,7 @@ final class Sustained implements Measurement {
       }
       double[] ours = new double[ROUNDS];
       double[] unproved = new double[ROUNDS];
-      double[] baseline = new double[ROUNDS];
+      double[] baseline = new double[ROUNDS / MAP_EVERY];
       // Short turns, because the machine's speed drifts. Their order favours neither side.
       for (int i = 0; i < ROUNDS; i++) {
         if (i % 2 == 0) {
@@ -49,26 +55,29 @@ final class Sustained implements Measurement {
           unproved[i] = clear.load(LOAD);
           ours[i] = parley.load(LOAD);
         }
-        baseline[i] = map.load(LOAD);
+        if (i % MAP_EVERY == 0) {
+          baseline[i / MAP_EVERY] = map.load(LOAD);
+        }
       }
       rows.load(WARM_UP.dividedBy(4));
       double alone = rows.load(WARM_UP.dividedBy(6));
       parley.check();
       map.check();
       clear.check();
+      double[] cost = ratios(ours, unproved);
       return List.of(
           Row.atLeast(
               "Events of 200 B written on three members, durable on all three, none lost"
                   + " / ReplicatedMap, in memory",
               text(ours),
               text(baseline),
-              ratio(ours, baseline),
+              Rounds.median(ratios(ours, baseline)),
               1.5),
           Row.atLeast(
-              "… with TLS and a proof for each message / in clear",
+              "… with TLS and a proof for each message / in clear (" + interval(cost) + ")",
               text(ours),
               text(unproved),
-              ratio(ours, unproved),
+              Rounds.median(cost),
               0.93),
           Row.toCompare(
               "… the rows of as many events on three members by plain JDBC, nothing sent"
@@ -79,10 +88,20 @@ final class Sustained implements Measurement {
     }
   }
 
-  /** The median of the rounds' ratios. */
-  private static double ratio(double[] ours, double[] theirs) {
-    return Rounds.median(
-        IntStream.range(0, ROUNDS).mapToDouble(i -> ours[i] / theirs[i]).toArray());
+  /** The ratios of the rounds that both sides took part in. */
+  private static double[] ratios(double[] ours, double[] theirs) {
+    int every = ours.length / theirs.length;
+    return IntStream.range(0, theirs.length)
+        .mapToDouble(i -> ours[i * every] / theirs[i])
+        .toArray();
+  }
+
+  /** The median's confidence interval: the ranks within √n of the middle. */
+  private static String interval(double[] ratios) {
+    double[] sorted = Arrays.stream(ratios).sorted().toArray();
+    int outside = (int) (sorted.length / 2.0 - Math.sqrt(sorted.length));
+    return "95 %% within %s to %s"
+        .formatted(Row.number(sorted[outside]), Row.number(sorted[sorted.length - 1 - outside]));
   }
 
   private static String text(double[] rates) {

@@ -41,7 +41,8 @@ class LargeClusterTest {
       cluster.rounds(1);
       long bytes = cluster.takeBytes() / (NODES - 1);
       System.out.printf(
-          "%d B missing: %d rounds, %d B for each node in all%n", missing, rounds, bytes);
+          "%d B missing: %d rounds, %d B for each node in all; equal nodes send %d B in that time%n",
+          missing, rounds, bytes, (rounds + 1) * idle);
       // Finding one small entry costs more than sending it.
       assertTrue(bytes <= (entries == 1 ? rounds * MAX_IDLE_BYTES : 1.2 * missing), bytes + " B");
     }
