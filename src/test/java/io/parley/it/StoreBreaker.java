@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import javax.naming.InitialContext;
@@ -52,13 +53,27 @@ public class StoreBreaker extends HttpServlet {
   @Override
   protected void doPut(HttpServletRequest request, HttpServletResponse response)
       throws IOException {
-    try (Connection connection = dataSource().getConnection();
-        Statement statement = connection.createStatement()) {
-      statement.execute("SHUTDOWN IMMEDIATELY");
-    } catch (SQLException | NamingException e) {
+    try (Connection connection = dataSource().getConnection()) {
+      // WildFly shows H2's connection here. Payara shows its wrapper again.
+      Object found = connection.getMetaData().getConnection();
+      if (!found.getClass().getName().startsWith("org.h2.")) {
+        found = call(connection, "getConnection");
+      }
+      // The statement "shutdown" would also end all connections, and a failure does not.
+      for (String method : List.of("getSession", "getDatabase", "getStore", "getMvStore")) {
+        found = call(found, method);
+      }
+      call(found, "closeImmediately");
+    } catch (ReflectiveOperationException | NamingException e) {
+      throw new IOException(e);
+    } catch (SQLException e) {
       // Giving the connection back may fail, because its database is closed.
       log("While the database was closed", e);
     }
+  }
+
+  private static Object call(Object on, String method) throws ReflectiveOperationException {
+    return on.getClass().getMethod(method).invoke(on);
   }
 
   @Override

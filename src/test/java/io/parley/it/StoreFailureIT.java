@@ -7,6 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Tag;
@@ -82,7 +89,10 @@ class StoreFailureIT extends ClusterTest {
     deployBreaker(server);
     int sequence = node.append("{\"id\":\"before closing\"}").getInt("sequence");
     try {
+      // The pool then has several connections, and some are used after the database has closed.
+      readAtOnce(node);
       node.call("PUT", server.url() + "/breaker/", null, null).expect(200);
+      readAtOnce(node);
     } finally {
       server.deployments().undeploy(BREAKER);
     }
@@ -90,6 +100,7 @@ class StoreFailureIT extends ClusterTest {
         eventually("it takes writes again", () -> node.append("{\"id\":\"after\"}"), a -> true);
     assertEquals(sequence + 1, next.getInt("sequence"), "the number of the next entry");
     assertTrue(server.log().substring(logged).contains("closed"), "the log names the failure");
+    eventually("it opens new connections", () -> readAtOnce(node), Set.of(200)::equals);
     cluster.awaitEqual();
     eventually(
         "all that was answered can be read",
@@ -97,6 +108,19 @@ class StoreFailureIT extends ClusterTest {
     eventually(
         "its database is whole",
         () -> assertEquals(0, node.verify().getJsonArray("mismatches").size()));
+  }
+
+  /** Has several callers read from the database at once, and returns the statuses they got. */
+  private static Set<Integer> readAtOnce(NodeClient node) {
+    ExecutorService callers = Executors.newFixedThreadPool(8);
+    try {
+      Supplier<Integer> read = () -> node.call("GET", "/log/entries?limit=10", null, null).status();
+      List<CompletableFuture<Integer>> statuses =
+          Stream.generate(() -> CompletableFuture.supplyAsync(read, callers)).limit(64).toList();
+      return statuses.stream().map(CompletableFuture::join).collect(Collectors.toSet());
+    } finally {
+      callers.shutdown();
+    }
   }
 
   private static void deployBreaker(Server server) {

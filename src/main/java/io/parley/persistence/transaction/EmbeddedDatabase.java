@@ -51,7 +51,7 @@ public record EmbeddedDatabase(Path file, boolean delayed, DataSource source) {
                 .map(name -> Path.of(name + ".mv.db"))
                 .filter(Files::exists)
                 .map(file -> new EmbeddedDatabase(file, delayed(delay), dataSource));
-        found.ifPresent(EmbeddedDatabase::endThreads);
+        found.ifPresent(EmbeddedDatabase::prepare);
         return found;
       }
     } catch (SQLException e) {
@@ -69,9 +69,13 @@ public record EmbeddedDatabase(Path file, boolean delayed, DataSource source) {
     return delay == NEVER;
   }
 
-  /** See {@link SynchronousStores}. */
-  void endThreads() {
-    ifDelayed(SynchronousStores::require);
+  /** Does what H2 needs each time it has opened: {@link SynchronousStores}, {@link H2Registry}. */
+  void prepare() {
+    ifDelayed(
+        connection -> {
+          SynchronousStores.require(connection);
+          H2Registry.restore(connection);
+        });
   }
 
   /** See {@link Compaction}. */

@@ -3,17 +3,17 @@ package io.parley.persistence.transaction;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The objects behind a connection to an embedded H2 database. The driver belongs to the server, so
  * they are reached by reflection.
  *
- * @param store H2's {@code MVStore}
+ * @param database H2's {@code Database}
+ * @param store its {@code MVStore}
  * @param file its {@code FileStore}
  */
-record H2Internals(Object store, Object file) {
+record H2Internals(Object database, Object store, Object file) {
 
   /**
    * @throws SQLException if the database is closing
@@ -24,10 +24,9 @@ record H2Internals(Object store, Object file) {
     if (found == null) {
       throw new SQLException("The pool's connection does not wrap an H2 connection");
     }
-    for (String next : List.of("getSession", "getDatabase", "getStore", "getMvStore")) {
-      found = required(found, next);
-    }
-    return new H2Internals(found, required(found, "getFileStore"));
+    Object database = required(required(found, "getSession"), "getDatabase");
+    Object store = required(required(database, "getStore"), "getMvStore");
+    return new H2Internals(database, store, required(store, "getFileStore"));
   }
 
   /** A method of {@code FileStore}, also one that is not public. */

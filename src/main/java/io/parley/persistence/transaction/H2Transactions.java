@@ -107,11 +107,11 @@ public final class H2Transactions implements Transactions {
   }
 
   /**
-   * Makes H2 store in the writing thread instead of its own threads. Call it again whenever the
+   * Makes H2 store in the writing thread and accept new connections. Call it again whenever the
    * database may have been reopened, outside any transaction.
    */
-  void storeInWriter() {
-    database.endThreads();
+  void prepare() {
+    database.prepare();
   }
 
   /**

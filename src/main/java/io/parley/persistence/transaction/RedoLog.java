@@ -107,7 +107,7 @@ public final class RedoLog {
   public void recover() {
     position = null;
     files.close();
-    database.storeInWriter();
+    database.prepare();
     recoveries.incrementAndGet();
     try {
       Position[] at = new Position[1];
@@ -220,7 +220,7 @@ public final class RedoLog {
    * @throws StoreException if something could not be written, or if the database lacks commits
    */
   public void relieve() {
-    database.storeInWriter();
+    database.prepare();
     boolean open = files.isOpen();
     if (open && files.isEmpty()) {
       return;

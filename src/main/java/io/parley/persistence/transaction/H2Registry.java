@@ -1,0 +1,69 @@
+package io.parley.persistence.transaction;
+
+import java.lang.System.Logger.Level;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+
+/**
+ * Keeps a reopened database in H2's list of open databases.
+ *
+ * <p>When H2 has closed a database by itself, each statement on an old connection removes the
+ * database's name from that list. The name may belong to the reopened database by then. H2 then
+ * tries to open the file a second time for each new connection, and fails: "The file is locked".
+ */
+final class H2Registry {
+  private static final System.Logger LOG = System.getLogger(H2Registry.class.getName());
+
+  private static volatile boolean unknown;
+
+  private H2Registry() {}
+
+  /** Puts a connection's database back into the list, if it is open and missing there. */
+  static void restore(Connection connection) throws SQLException {
+    if (unknown) {
+      return;
+    }
+    try {
+      restore(H2Internals.of(connection).database());
+    } catch (ReflectiveOperationException | RuntimeException e) {
+      unknown = true;
+      LOG.log(
+          Level.WARNING,
+          "This release of H2 is not known: after it has closed itself, the node may need a restart",
+          e);
+    }
+  }
+
+  private static void restore(Object database) throws ReflectiveOperationException {
+    Class<?> type = database.getClass();
+    Class<?> engine = Class.forName("org.h2.engine.Engine", false, type.getClassLoader());
+    Class<?> holder =
+        Class.forName(engine.getName() + "$DatabaseHolder", false, type.getClassLoader());
+    Field held = field(holder, "database");
+    @SuppressWarnings("unchecked") // H2 declares it as a map from names to holders.
+    Map<Object, Object> open = (Map<Object, Object>) field(engine, "DATABASES").get(null);
+    Object name = type.getMethod("getName").invoke(database);
+    // H2 marks a database as closing before it takes this lock to remove it.
+    synchronized (open) {
+      Object listed = open.get(name);
+      // A connection that failed leaves an empty holder.
+      boolean missing = listed == null || held.get(listed) == null;
+      if (missing && !(boolean) type.getMethod("isClosing").invoke(database)) {
+        Constructor<?> constructor = holder.getDeclaredConstructor();
+        constructor.setAccessible(true);
+        Object restored = constructor.newInstance();
+        held.set(restored, database);
+        open.put(name, restored);
+      }
+    }
+  }
+
+  private static Field field(Class<?> type, String name) throws NoSuchFieldException {
+    Field field = type.getDeclaredField(name);
+    field.setAccessible(true);
+    return field;
+  }
+}
