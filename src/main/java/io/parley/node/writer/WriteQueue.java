@@ -138,7 +138,8 @@ final class WriteQueue {
       long now = elapsed.getAsLong();
       due = now + Math.min(SHARE * (now - taken), LONGEST_MICROS);
       noteCrowd(now);
-      if (now - crowdedUntil < 0) {
+      // Small writes wake the writer when the rest is over. Without them only the next beat would.
+      if (now - crowdedUntil < 0 && small.size() > 0) {
         restUntil = due;
       }
     }

@@ -56,4 +56,15 @@ class WriteQueueTest {
     largeBeside(1);
     assertTrue(queue.hasDue());
   }
+
+  @Test
+  void largeWritesDoNotRestOnceTheCrowdHasLeft() {
+    add(WriteQueue.CROWD, 200);
+    assertEquals(WriteQueue.CROWD, queue.take().size());
+    add(2, LARGE);
+    assertEquals(1, queue.take().size());
+    micros.addAndGet(100);
+    queue.worked();
+    assertTrue(queue.hasDue());
+  }
 }
