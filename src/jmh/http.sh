@@ -14,6 +14,12 @@ compiled() {
     sed 's/.*) //' | awk -v ticks="$(getconf CLK_TCK)" '{ sum += $12 + $13 } END { printf "%d", sum / ticks }'
 }
 
+# Microseconds of processor time that the three nodes have used.
+used() {
+  for name in n1 n2 n3; do cat "/proc/$(process_of $name)/stat"; done |
+    sed 's/.*) //' | awk -v ticks="$(getconf CLK_TCK)" '{ sum += $12 + $13 } END { printf "%.0f", sum * 1e6 / ticks }'
+}
+
 echo "Starting three nodes" >&2
 start_nodes
 write_scripts
@@ -31,7 +37,9 @@ wrk.body = string.rep('"' .. string.rep("x", 198) .. '"\n', 100)
 wrk.headers["Content-Type"] = "application/x-ndjson"
 END
 measure 8 $((5 * seconds)) "$scratch/lines.lua" "$append" > /dev/null
+before=$(used)
 lines=$(measure 8 "$seconds" "$scratch/lines.lua" "$append")
+each=$((($(used) - before) / seconds / ${lines%%/*} / 100))
 stop_all
 
 theirs=()
@@ -74,6 +82,6 @@ for i in "${!connections[@]}"; do
     awk -F'|' '{ ratio = $3 == "" ? "" : sprintf("%.2f", $2 / $3); printf "| %s | %s | %s | %s |\n", $1, $2, $3, ratio }'
 done
 echo
-echo "Requests of 100 lines, 8 connections: $lines"
+echo "Requests of 100 lines, 8 connections: $lines; $each µs of the nodes' processor time for each line"
 echo "Appends a second while warming, for each $seconds s: ${rates[*]%%/*}"
 echo "Seconds that the compilers had used by then: ${compiling[*]}"

@@ -19,7 +19,14 @@ stop_all() {
   wait
   started=()
 }
-trap 'stop_all; rm -rf "$scratch"' EXIT
+
+# A virtual machine's host may give the processors to others, and the load does not show that.
+ticks() { awk 'NR == 1 { for (i = 2; i <= 9; i++) all += $i; print all, $9 }' /proc/stat 2> /dev/null || true; }
+ticks_before=$(ticks)
+say_stolen() {
+  echo "$ticks_before $(ticks)" | awk '$3 > $1 { printf "The host kept the processors for %.0f %% of the time.\n", 100 * ($4 - $2) / ($3 - $1) }'
+}
+trap 'stop_all; rm -rf "$scratch"; say_stolen' EXIT
 
 start_nodes() { # more options for the run command
   : > "$scratch/run.log"
