@@ -21,8 +21,7 @@ public final class MediaTypes {
 
   // Every quantifier is possessive, so that client input cannot cause backtracking.
   private static final String TOKEN = "[!#$%&'*+.^_`|~0-9A-Za-z-]++";
-  private static final String QUOTED =
-      "\"(?:[^\"\\\\\\x00-\\x1f\\x7f-\\uffff]|\\\\[\\x20-\\x7e])*+\"";
+  private static final String QUOTED = "\"(?:[ !#-\\[\\]-~]|\\\\[ -~])*+\"";
   private static final String PARAMETERS =
       "(?: *+; *+(?:%s=(?:%s|%s))?+)*+".formatted(TOKEN, TOKEN, QUOTED);
   private static final Pattern SYNTAX =

@@ -101,4 +101,13 @@ class MediaTypesTest {
   void jsonIsUtf8WhateverItsCharsetSays(String mediaType) {
     assertEquals(Optional.of(StandardCharsets.UTF_8), MediaTypes.textCharset(mediaType));
   }
+
+  /** A server sends each character of a header as its low byte, which may be a line feed. */
+  @Test
+  void aQuotedValueHoldsOnlyPrintableAscii() {
+    for (int c = 0; c <= Character.MAX_CODE_POINT; c++) {
+      boolean plain = c >= ' ' && c <= '~' && c != '"' && c != '\\';
+      assertEquals(plain, MediaTypes.valid("text/plain;x=\"" + Character.toString(c) + "\""));
+    }
+  }
 }
