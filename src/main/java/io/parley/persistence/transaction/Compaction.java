@@ -1,7 +1,5 @@
 package io.parley.persistence.transaction;
 
-import java.lang.System.Logger.Level;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -15,46 +13,38 @@ import java.sql.SQLException;
  * the thread that {@link SynchronousStores} ends.
  */
 final class Compaction {
-  private static final System.Logger LOG = System.getLogger(Compaction.class.getName());
-
   /** Chunks that use at most this share, in percent, are emptied. */
   private static final int SPARSE = 75;
 
   /** What one step moves at most, while writes wait. A chunk that holds more stays as it is. */
   private static final int MAX_BYTES = 2 << 20;
 
-  private static volatile boolean unknown;
+  private static final H2Workaround REWRITE =
+      new H2Workaround("its file is not compacted", Compaction::rewrite);
 
   private Compaction() {}
 
   /** Takes one step. Nobody may write meanwhile. */
   static void step(Connection connection) throws SQLException {
-    if (unknown) {
-      return;
-    }
     // The database may just have been reopened, and its threads would wait for the lock below.
     SynchronousStores.require(connection);
-    try {
-      H2Internals h2 = H2Internals.of(connection);
-      // The public method would also move full chunks, again and again.
-      Method rewrite = h2.ofFile("rewriteChunks", int.class, int.class);
-      Runnable rewriting =
-          () -> {
-            try {
-              rewrite.invoke(h2.file(), MAX_BYTES, SPARSE);
-            } catch (ReflectiveOperationException e) {
-              throw new IllegalStateException(e);
-            }
-          };
-      h2.store()
-          .getClass()
-          .getMethod("executeFilestoreOperation", Runnable.class)
-          .invoke(h2.store(), rewriting);
-    } catch (InvocationTargetException e) {
-      throw new SQLException("H2 cannot compact its file: " + e.getCause(), e);
-    } catch (ReflectiveOperationException | RuntimeException e) {
-      unknown = true;
-      LOG.log(Level.WARNING, "This release of H2 is not known: its file is not compacted", e);
-    }
+    REWRITE.apply(connection);
+  }
+
+  private static void rewrite(H2Internals h2) throws ReflectiveOperationException {
+    // The public method would also move full chunks, again and again.
+    Method rewrite = h2.ofFile("rewriteChunks", int.class, int.class);
+    Runnable rewriting =
+        () -> {
+          try {
+            rewrite.invoke(h2.file(), MAX_BYTES, SPARSE);
+          } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+          }
+        };
+    h2.store()
+        .getClass()
+        .getMethod("executeFilestoreOperation", Runnable.class)
+        .invoke(h2.store(), rewriting);
   }
 }

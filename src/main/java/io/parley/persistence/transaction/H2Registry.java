@@ -1,6 +1,5 @@
 package io.parley.persistence.transaction;
 
-import java.lang.System.Logger.Level;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.sql.Connection;
@@ -15,29 +14,18 @@ import java.util.Map;
  * tries to open the file a second time for each new connection, and fails: "The file is locked".
  */
 final class H2Registry {
-  private static final System.Logger LOG = System.getLogger(H2Registry.class.getName());
-
-  private static volatile boolean unknown;
+  private static final H2Workaround RESTORE =
+      new H2Workaround(
+          "after it has closed itself, the node may need a restart", h2 -> list(h2.database()));
 
   private H2Registry() {}
 
   /** Puts a connection's database back into the list, if it is open and missing there. */
   static void restore(Connection connection) throws SQLException {
-    if (unknown) {
-      return;
-    }
-    try {
-      restore(H2Internals.of(connection).database());
-    } catch (ReflectiveOperationException | RuntimeException e) {
-      unknown = true;
-      LOG.log(
-          Level.WARNING,
-          "This release of H2 is not known: after it has closed itself, the node may need a restart",
-          e);
-    }
+    RESTORE.apply(connection);
   }
 
-  private static void restore(Object database) throws ReflectiveOperationException {
+  private static void list(Object database) throws ReflectiveOperationException {
     Class<?> type = database.getClass();
     Class<?> engine = Class.forName("org.h2.engine.Engine", false, type.getClassLoader());
     Class<?> holder =

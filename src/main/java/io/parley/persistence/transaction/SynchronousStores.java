@@ -1,7 +1,5 @@
 package io.parley.persistence.transaction;
 
-import java.lang.System.Logger.Level;
-import java.lang.reflect.InvocationTargetException;
 import java.sql.Connection;
 import java.sql.SQLException;
 
@@ -14,31 +12,16 @@ import java.sql.SQLException;
  * makes H2 keep commits in memory without these threads, so they are ended here.
  */
 final class SynchronousStores {
-  private static final System.Logger LOG = System.getLogger(SynchronousStores.class.getName());
-
-  private static volatile boolean unknown;
+  private static final H2Workaround END_THREADS =
+      new H2Workaround(
+          "when the process is killed, the database may be damaged",
+          // Keep the delay: each new connection sets it, and a changed value restarts the threads.
+          h2 -> h2.ofFile("stopBackgroundThread", boolean.class).invoke(h2.file(), false));
 
   private SynchronousStores() {}
 
   /** Ends the threads of a connection's database, if it has any. */
   static void require(Connection connection) throws SQLException {
-    if (unknown) {
-      return;
-    }
-    try {
-      H2Internals h2 = H2Internals.of(connection);
-      // Keep the delay: each new connection sets it, and a changed value restarts the threads.
-      h2.ofFile("stopBackgroundThread", boolean.class).invoke(h2.file(), false);
-    } catch (InvocationTargetException e) {
-      // The database is closing. The next call gets a reopened one.
-      throw new SQLException("H2 does not say where it stores", e);
-    } catch (ReflectiveOperationException | RuntimeException e) {
-      unknown = true;
-      LOG.log(
-          Level.WARNING,
-          "This release of H2 is not known: when the process is killed, the database may be"
-              + " damaged",
-          e);
-    }
+    END_THREADS.apply(connection);
   }
 }
