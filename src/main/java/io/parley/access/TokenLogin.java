@@ -47,6 +47,9 @@ final class TokenLogin {
   /** The allowed clock skew between issuer and node. */
   private static final Duration SKEW = Duration.ofSeconds(30);
 
+  /** The end of the year 9999. */
+  private static final long LAST_SECOND = 253_402_300_799L;
+
   private static final int MAX_CHARS = 16_384;
   private static final int MIN_RSA_BITS = 2048;
 
@@ -112,6 +115,7 @@ final class TokenLogin {
         return new Login.Refused("token: not signed by any of the issuer's keys");
       }
       JWTClaimsSet claimed = signed.getJWTClaimsSet();
+      requireTimes(signed.getPayload().toJSONObject());
       claims.verify(claimed, null);
       if (claimed.getSubject().isBlank()) {
         return new Login.Refused("token: the subject is empty");
@@ -129,6 +133,16 @@ final class TokenLogin {
       return new Login.Busy("token: the issuer's keys cannot be read now");
     } catch (JOSEException e) {
       return new Login.Refused("token: not signed by any of the issuer's keys");
+    }
+  }
+
+  /** The library turns seconds into milliseconds, and a very large number overflows there. */
+  private static void requireTimes(Map<String, Object> claimed) throws BadJWTException {
+    for (String name : List.of("exp", "nbf")) {
+      if (claimed.get(name) instanceof Number time && Math.abs(time.doubleValue()) > LAST_SECOND) {
+        throw new BadJWTException(
+            "%s: got %s, want seconds since 1970, at most %d".formatted(name, time, LAST_SECOND));
+      }
     }
   }
 

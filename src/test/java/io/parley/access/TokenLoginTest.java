@@ -107,6 +107,18 @@ class TokenLoginTest {
   }
 
   @Test
+  void aTimeThatOverflowsInMillisecondsIsRefused() {
+    // In milliseconds the first is just before 1970, and the second is far in the future.
+    Map.of("nbf", Long.MAX_VALUE, "exp", -10_000_000_000_000_000L)
+        .forEach(
+            (name, seconds) -> {
+              String token = KEYS.sign(JWSAlgorithm.RS256, claims().claim(name, seconds).build());
+              String reason = assertInstanceOf(Login.Refused.class, login(token)).why();
+              assertTrue(reason.startsWith("token: " + name + ": got " + seconds), reason);
+            });
+  }
+
+  @Test
   void everythingElseIsRefused() {
     Map<String, String> bad = new LinkedHashMap<>();
     Map<String, UnaryOperator<JWTClaimsSet.Builder>> wrong =
