@@ -23,6 +23,7 @@ final class Commits {
   private final Transactions settled;
   private final Origins origins;
   private final @Nullable RedoLog redo;
+  private final Runnable upkeep;
   private final OpenTiles tiles = new OpenTiles();
   private CommittedState written = CommittedState.UNKNOWN;
 
@@ -32,6 +33,7 @@ final class Commits {
     this.settled = transactions;
     this.origins = origins;
     this.redo = null;
+    this.upkeep = () -> {};
   }
 
   /** Uses an embedded H2 database. */
@@ -40,6 +42,7 @@ final class Commits {
     this.settled = transactions::runInMemory;
     this.origins = origins;
     this.redo = transactions.isLogged() ? new RedoLog(transactions, this::redo) : null;
+    this.upkeep = redo == null ? transactions::prepare : redo::relieve;
   }
 
   /** The log of commits that the database's file may still lack; null if none is needed. */
@@ -106,16 +109,14 @@ final class Commits {
   }
 
   /**
-   * Keeps the redo log short, and fails if the database lacks a commit. Call it every second, from
-   * any thread.
+   * Prepares H2 again in case it was reopened, keeps the redo log short, and fails if the database
+   * lacks a commit. Call it every second, from any thread.
    */
   void relieve() {
-    if (redo != null) {
-      try {
-        redo.relieve();
-      } catch (RuntimeException e) {
-        throw StoreFailure.of("write the database's file", e);
-      }
+    try {
+      upkeep.run();
+    } catch (RuntimeException e) {
+      throw StoreFailure.of("write the database's file", e);
     }
   }
 

@@ -69,31 +69,48 @@ public record EmbeddedDatabase(Path file, boolean delayed, DataSource source) {
     return delay == NEVER;
   }
 
-  /** Does what H2 needs each time it has opened: {@link SynchronousStores}, {@link H2Registry}. */
+  /**
+   * Does what H2 needs each time it has opened: {@link SynchronousStores}, {@link H2Registry}, and
+   * no reuse of results.
+   */
   void prepare() {
-    ifDelayed(
+    withConnection(
         connection -> {
-          SynchronousStores.require(connection);
+          if (delayed) {
+            SynchronousStores.require(connection);
+          }
           H2Registry.restore(connection);
+          forbidReuseOfResults(connection);
         });
+  }
+
+  /**
+   * H2 2.2 keeps a query's result until the table is marked as changed, and sets that mark before
+   * the commit is visible. A query in between keeps the old rows until the next commit
+   * (h2database/h2database#3894). H2 does not store this setting.
+   */
+  private static void forbidReuseOfResults(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("set optimize_reuse_results 0");
+    }
   }
 
   /** See {@link Compaction}. */
   void compact() {
-    ifDelayed(Compaction::step);
+    if (delayed) {
+      withConnection(Compaction::step);
+    }
   }
 
   private interface Work {
     void on(Connection connection) throws SQLException;
   }
 
-  private void ifDelayed(Work work) {
-    if (delayed) {
-      try (Connection connection = source.getConnection()) {
-        work.on(connection);
-      } catch (SQLException e) {
-        throw new StoreException("The database does not answer: " + e.getMessage(), e);
-      }
+  private void withConnection(Work work) {
+    try (Connection connection = source.getConnection()) {
+      work.on(connection);
+    } catch (SQLException e) {
+      throw new StoreException("The database does not answer: " + e.getMessage(), e);
     }
   }
 

@@ -107,10 +107,10 @@ public final class H2Transactions implements Transactions {
   }
 
   /**
-   * Makes H2 store in the writing thread and accept new connections. Call it again whenever the
-   * database may have been reopened, outside any transaction.
+   * Makes H2 store in the writing thread, accept new connections and read no stale rows. Call it
+   * again whenever the database may have been reopened, outside any transaction.
    */
-  void prepare() {
+  public void prepare() {
     database.prepare();
   }
 

@@ -11,10 +11,18 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EmbeddedDatabaseTest {
   @Test
@@ -45,6 +53,48 @@ class EmbeddedDatabaseTest {
 
       reopened.prepare();
       connect(address).close();
+    }
+  }
+
+  /** H2 2.2 fails within a few commits if it may reuse the results of queries. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, Integer.MAX_VALUE})
+  void aQuerySeesEveryEarlierCommitAlsoAfterReopening(int delay, @TempDir Path folder)
+      throws Exception {
+    try (Database database = Database.at(Address.h2(folder, delay))) {
+      database.execute("create table counted as select 0 as n");
+      database.execute("checkpoint");
+      assertNoStaleRead(database);
+      database.crash();
+      database.store().relieve();
+      assertNoStaleRead(database);
+    }
+  }
+
+  /** Asks while each commit is under way, and once more after it. */
+  private static void assertNoStaleRead(Database database) throws Exception {
+    ExecutorService writer = Executors.newSingleThreadExecutor();
+    try (Connection connection = database.connection();
+        PreparedStatement select = connection.prepareStatement("select n from counted")) {
+      for (int n = 1; n <= 300; n++) {
+        String update = "update counted set n = " + n;
+        Future<?> commit = writer.submit(() -> database.execute(update));
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        while (!commit.isDone() && System.nanoTime() - deadline < 0) {
+          number(select);
+        }
+        commit.get(0, TimeUnit.SECONDS);
+        assertEquals(n, number(select));
+      }
+    } finally {
+      writer.shutdownNow();
+    }
+  }
+
+  private static int number(PreparedStatement select) throws SQLException {
+    try (ResultSet row = select.executeQuery()) {
+      row.next();
+      return row.getInt(1);
     }
   }
 
