@@ -1,11 +1,15 @@
 package io.parley.postgres;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.parley.it.Eventually;
 import io.zonky.test.db.postgres.embedded.DefaultPostgresBinaryResolver;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,12 +35,17 @@ record PostgresBinaries(Path home, List<String> prefix) {
    *
    * @throws TestAbortedException if they do not run on this machine, with the reason
    */
-  static PostgresBinaries in(Path folder) throws IOException {
+  static synchronized PostgresBinaries in(Path folder) throws IOException {
     PostgresBinaries binaries = new PostgresBinaries(folder.resolve("binaries"), notAsRoot());
-    if (Files.notExists(binaries.home)) {
-      Path unpacking = Files.createTempDirectory(Files.createDirectories(folder), "unpacking");
-      unpack(unpacking);
-      Files.move(unpacking, binaries.home, StandardCopyOption.ATOMIC_MOVE);
+    Path lock = Files.createDirectories(folder).resolve("lock");
+    try (FileChannel locked = FileChannel.open(lock, CREATE, WRITE)) {
+      // Tests run in several JVMs at once. Closing the channel releases the lock.
+      locked.lock();
+      if (Files.notExists(binaries.home)) {
+        Path unpacking = Files.createTempDirectory(folder, "unpacking");
+        unpack(unpacking);
+        Files.move(unpacking, binaries.home, StandardCopyOption.ATOMIC_MOVE);
+      }
     }
     try {
       binaries.run("postgres", "--version");
