@@ -204,7 +204,9 @@ final class PasswordLogin {
       ByteBuffer fingerprint, String name, Optional<User> user, String password, String address)
       throws InterruptedException {
     if (!hashing.tryAcquire(PATIENCE.toNanos(), TimeUnit.NANOSECONDS)) {
-      return busy();
+      return new Login.Busy(
+          "passwords: the check has waited %d s for a processor; try again in a moment"
+              .formatted(PATIENCE.toSeconds()));
     }
     boolean right;
     try {
