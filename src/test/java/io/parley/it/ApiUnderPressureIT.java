@@ -3,10 +3,10 @@ package io.parley.it;
 import static io.parley.it.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.Role;
-import jakarta.ws.rs.HEAD;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -208,15 +209,22 @@ class ApiUnderPressureIT extends ApiTest {
 
   /** Relies on the first test's entries, which overflow any connection's buffers. */
   @Test
+  @Order(2)
+  void aStreamThatNobodyReadsIsCutOffAndGivesItsPlaceBack() throws Exception {
+    try (OpenStreams streams = new OpenStreams(api)) {
+      streams.leaveOnePlace();
+      Socket silent = eventually("the last place", streams::openSilent, Optional::isPresent).get();
+      eventually("its place is free again", streams::openIdle, opened -> opened);
+      // Heartbeats would keep an open stream going for ever.
+      assertTimeoutPreemptively(Eventually.DEADLINE, () -> OpenStreams.readToEnd(silent));
+    }
+  }
+
+  /** Relies on the first test's entries, too. */
+  @Test
   @Order(3)
   void aStreamThatNobodyReadsKeepsNoApplicationFromEnding() throws Exception {
-    String request =
-        """
-        GET BASE/log/events HTTP/1.1
-        Host: x
-
-        """;
-    try (Socket silent = api.begin(request)) {
+    try (Socket silent = api.begin(OpenStreams.FROM_START)) {
       assertEquals('H', silent.getInputStream().read());
       CompletableFuture.runAsync(() -> server.deployments().undeploy("parley.war"))
           .get(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS);
