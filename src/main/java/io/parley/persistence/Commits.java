@@ -23,7 +23,10 @@ final class Commits {
   private final Transactions settled;
   private final Origins origins;
   private final @Nullable RedoLog redo;
-  private final Runnable upkeep;
+
+  /** What a database needs after it was reopened. The redo log does that by itself. */
+  private final Runnable prepare;
+
   private final OpenTiles tiles = new OpenTiles();
   private CommittedState written = CommittedState.UNKNOWN;
 
@@ -33,7 +36,7 @@ final class Commits {
     this.settled = transactions;
     this.origins = origins;
     this.redo = null;
-    this.upkeep = () -> {};
+    this.prepare = () -> {};
   }
 
   /** Uses an embedded H2 database. */
@@ -42,7 +45,7 @@ final class Commits {
     this.settled = transactions::runInMemory;
     this.origins = origins;
     this.redo = transactions.isLogged() ? new RedoLog(transactions, this::redo) : null;
-    this.upkeep = redo == null ? transactions::prepare : redo::relieve;
+    this.prepare = transactions::prepare;
   }
 
   /** The log of commits that the database's file may still lack; null if none is needed. */
@@ -53,7 +56,9 @@ final class Commits {
   /** Replays commits that were lost in a crash or when H2 closed itself. */
   void recover() {
     forget();
-    if (redo != null) {
+    if (redo == null) {
+      prepare.run();
+    } else {
       redo.recover();
     }
   }
@@ -114,7 +119,11 @@ final class Commits {
    */
   void relieve() {
     try {
-      upkeep.run();
+      if (redo == null) {
+        prepare.run();
+      } else {
+        redo.relieve();
+      }
     } catch (RuntimeException e) {
       throw StoreFailure.of("write the database's file", e);
     }

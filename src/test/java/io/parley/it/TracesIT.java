@@ -33,13 +33,19 @@ class TracesIT extends ApiTest {
   private static final String PASSWORD = "not-to-be-found-anywhere";
 
   @Test
-  void noSecretIsInALogACommandLineOrWhatOthersMayRead() throws IOException {
+  void noSecretIsInAnAnswerALogACommandLineOrWhatOthersMayRead() throws Exception {
     String user = "{\"password\":\"" + PASSWORD + "\",\"roles\":[\"parley-reader\"]}";
     api.call("PUT", "/users/traces", bytes(user), "Content-Type", JSON);
     api.get("/stats", Admin.HEADER, Admin.basic("traces", PASSWORD)).is(200);
-    api.get("/stats", Admin.HEADER, Admin.basic("traces", PASSWORD + "!")).is(401);
+    StringBuilder answers = new StringBuilder(api.openApi().toString());
+    answers.append(
+        api.get("/stats", Admin.HEADER, Admin.basic("traces", PASSWORD + "!")).is(401).text());
     String token = Tokens.good(Role.READER).replaceFirst("Bearer ", "");
     api.get("/stats", Admin.HEADER, "Bearer " + token).is(200);
+    answers.append(api.get("/stats", Admin.HEADER, "Bearer " + token + "A").is(401).text());
+    for (String path : List.of("/metrics", "/status", "/users", "/audit")) {
+      answers.append(api.get(path).is(200).text());
+    }
     api.call("DELETE", "/users/traces", null).is(204);
     List<String> secrets =
         List.of(PASSWORD, token, Admin.password(), Files.readString(Server.secret()).strip());
@@ -49,6 +55,7 @@ class TracesIT extends ApiTest {
     List<String> found = new ArrayList<>();
     for (String secret : secrets) {
       assertFalse(command.contains(secret), "a secret in the command line");
+      assertEquals(-1, answers.indexOf(secret), "a secret in an answer");
     }
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -97,7 +104,7 @@ class TracesIT extends ApiTest {
   @Test
   void h2StoresInNoThreadOfItsOwn() throws Exception {
     assertFalse(server.process().jcmd("Thread.print").contains("\"H2-"), "threads of H2");
-    assertFalse(server.log().contains("This release of H2 is not known"), "the server's log");
+    assertFalse(server.log().contains("A workaround for H2 has failed"), "the server's log");
   }
 
   @Test

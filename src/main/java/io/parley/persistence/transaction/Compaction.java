@@ -20,7 +20,7 @@ final class Compaction {
   private static final int MAX_BYTES = 2 << 20;
 
   private static final H2Workaround REWRITE =
-      new H2Workaround("its file is not compacted", Compaction::rewrite);
+      new H2Workaround("the database's file is not compacted", Compaction::rewrite);
 
   private Compaction() {}
 

@@ -16,7 +16,7 @@ import java.util.Map;
 final class H2Registry {
   private static final H2Workaround RESTORE =
       new H2Workaround(
-          "after it has closed itself, the node may need a restart", h2 -> list(h2.database()));
+          "the node may need a restart after H2 has closed itself", h2 -> list(h2.database()));
 
   private H2Registry() {}
 

@@ -42,7 +42,11 @@ final class H2Workaround {
       throw new SQLException("H2 has failed: " + e.getCause(), e);
     } catch (ReflectiveOperationException | RuntimeException e) {
       if (!warned.getAndSet(true)) {
-        LOG.log(Level.WARNING, "This release of H2 is not known: " + otherwise, e);
+        LOG.log(
+            Level.WARNING,
+            "A workaround for H2 has failed, perhaps for another release. If that lasts, "
+                + otherwise,
+            e);
       }
     }
   }

@@ -14,7 +14,7 @@ import java.sql.SQLException;
 final class SynchronousStores {
   private static final H2Workaround END_THREADS =
       new H2Workaround(
-          "when the process is killed, the database may be damaged",
+          "a kill of the process may damage the database",
           // Keep the delay: each new connection sets it, and a changed value restarts the threads.
           h2 -> h2.ofFile("stopBackgroundThread", boolean.class).invoke(h2.file(), false));
 

@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,24 @@ class EmbeddedDatabaseTest {
     }
   }
 
+  @Test
+  void aWorkaroundThatHasFailedOnceIsTriedAgain(@TempDir Path folder) throws Exception {
+    AtomicInteger tries = new AtomicInteger();
+    H2Workaround workaround =
+        new H2Workaround(
+            "nothing happens",
+            h2 -> {
+              if (tries.incrementAndGet() == 1) {
+                throw new IllegalStateException("passing");
+              }
+            });
+    try (Connection connection = connect(Address.h2(folder))) {
+      workaround.apply(connection);
+      workaround.apply(connection);
+    }
+    assertEquals(2, tries.get());
+  }
+
   /** H2 2.2 fails within a few commits if it may reuse the results of queries. */
   @ParameterizedTest
   @ValueSource(ints = {0, Integer.MAX_VALUE})
@@ -67,6 +86,9 @@ class EmbeddedDatabaseTest {
       assertNoStaleRead(database);
       database.crash();
       database.store().relieve();
+      assertNoStaleRead(database);
+      database.crash();
+      database.store().load();
       assertNoStaleRead(database);
     }
   }
