@@ -58,6 +58,9 @@ public class EventStreams {
   /** How many calls may wait for a slot at once. Each holds a server thread. */
   private static final int MAX_WAITING = 8;
 
+  /** Two clients that stop reading delay the other streams by this time at most. */
+  private static final Duration REPLACE_EVERY = Duration.ofMillis(100);
+
   private static final System.Logger LOG = System.getLogger(EventStreams.class.getName());
 
   @Inject private Node node;
@@ -176,12 +179,14 @@ public class EventStreams {
         Future<?> beats = scheduler.every(KEEP_ALIVE, this::beatAll);
         Future<?> checks = scheduler.every(CHECK_EVERY, this::endOutdated);
         Future<?> looks = scheduler.every(CALM, this::wakeCalm);
+        Future<?> threads = scheduler.every(REPLACE_EVERY, readers::replaceWaiting);
         alarms =
             List.of(
                 node.onCommit(this::committed),
                 () -> beats.cancel(false),
                 () -> checks.cancel(false),
-                () -> looks.cancel(false));
+                () -> looks.cancel(false),
+                () -> threads.cancel(false));
       }
     }
     stream.beat();

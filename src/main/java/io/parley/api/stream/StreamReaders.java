@@ -5,14 +5,18 @@ import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
  * A pool of two threads that reads for all event streams. A heavy watcher delays only other
- * watchers, not the node's own work. Thread-safe.
+ * watchers, not the node's own work. On Payara a thread waits for a client that does not read, and
+ * {@link #replaceWaiting} adds another for that time. Thread-safe.
  */
 @ApplicationScoped
 public class StreamReaders implements Executor {
@@ -21,18 +25,19 @@ public class StreamReaders implements Executor {
 
   @Resource private ManagedThreadFactory threads;
 
+  private final Set<Thread> busy = ConcurrentHashMap.newKeySet();
+
   private ThreadPoolExecutor executor;
 
   @PostConstruct
   void start() {
+    start(this::thread);
+  }
+
+  void start(ThreadFactory factory) {
     executor =
         new ThreadPoolExecutor(
-            THREADS,
-            THREADS,
-            IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            this::thread);
+            THREADS, THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory);
     executor.allowCoreThreadTimeOut(true);
   }
 
@@ -44,7 +49,36 @@ public class StreamReaders implements Executor {
 
   @Override
   public void execute(Runnable task) {
-    executor.execute(task);
+    executor.execute(
+        () -> {
+          busy.add(Thread.currentThread());
+          try {
+            task.run();
+          } finally {
+            busy.remove(Thread.currentThread());
+          }
+        });
+  }
+
+  /**
+   * Makes the pool larger by the threads that wait within a task now. A stream has one task at a
+   * time, which bounds their number. Call it several times a second.
+   */
+  synchronized void replaceWaiting() {
+    int size = THREADS + (int) busy.stream().filter(StreamReaders::waits).count();
+    // The pool refuses a core size above its maximum.
+    if (size > executor.getMaximumPoolSize()) {
+      executor.setMaximumPoolSize(size);
+      executor.setCorePoolSize(size);
+    } else if (size < executor.getMaximumPoolSize()) {
+      executor.setCorePoolSize(size);
+      executor.setMaximumPoolSize(size);
+    }
+  }
+
+  private static boolean waits(Thread thread) {
+    Thread.State state = thread.getState();
+    return state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
   }
 
   /** Stops without interrupting, because an interrupted database closes its files. */
