@@ -1,6 +1,5 @@
 package io.parley.api;
 
-import io.parley.api.guard.AccessControl;
 import io.parley.api.stream.EventStreamAdmission;
 import io.parley.api.stream.EventStreams;
 import io.parley.api.stream.FeedResource;
@@ -59,7 +58,7 @@ public class WatchResource {
             new WatchFilter(new WatchedCounters(node), asked.counter(), asked.counters()),
             new WatchFilter(new WatchedRegisters(node), asked.register(), asked.registers())),
         seen.equals(VersionVector.EMPTY) ? Optional.empty() : Optional.of(seen),
-        AccessControl.callerOf(request));
+        request);
   }
 
   /** Returns the headers of a GET without opening a stream. */

@@ -40,6 +40,7 @@ public class PendingResponses extends HttpFilter {
       chain.doFilter(request, answer);
     } finally {
       pages.answered(request);
+      AfterCall.run(request);
     }
     PendingResponse.send(request, answer, scheduler);
   }

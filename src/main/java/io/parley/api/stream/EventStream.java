@@ -33,6 +33,7 @@ final class EventStream {
   private final Sse sse;
   private final EventSource source;
   private final Caller caller;
+  private final StreamReaders readers;
   private final SerialTask task;
   private final Executor ends;
   private final Consumer<EventStream> onClose;
@@ -45,10 +46,11 @@ final class EventStream {
 
   private final AtomicInteger beats = new AtomicInteger();
   private final boolean calm;
+  private volatile boolean started;
 
   /**
    * @param calm whether the stream is woken periodically instead of after each commit
-   * @param executor reads and sends pages
+   * @param readers reads and sends pages
    * @param ends closes the connection, which may block until the client has read everything
    */
   EventStream(
@@ -57,7 +59,7 @@ final class EventStream {
       EventSource source,
       boolean calm,
       Caller caller,
-      Executor executor,
+      StreamReaders readers,
       Executor ends,
       Consumer<EventStream> onClose) {
     this.sink = sink;
@@ -65,7 +67,8 @@ final class EventStream {
     this.source = source;
     this.calm = calm;
     this.caller = caller;
-    this.task = new SerialTask(executor, this::sendPage, failure -> close());
+    this.readers = readers;
+    this.task = new SerialTask(readers, this::sendPage, failure -> close());
     this.ends = ends;
     this.onClose = onClose;
   }
@@ -77,6 +80,15 @@ final class EventStream {
 
   boolean isCalm() {
     return calm;
+  }
+
+  /**
+   * Lets the stream send. Call it when the server has taken over the sink. Until then Jersey queues
+   * events without a bound, and says that they were sent.
+   */
+  void start() {
+    started = true;
+    beat();
   }
 
   /** Signals that there may be new events to send. */
@@ -128,7 +140,7 @@ final class EventStream {
   }
 
   private void sendPage() {
-    if (sendingSince != 0 || !pageDue.getAndSet(false)) {
+    if (!started || sendingSince != 0 || !pageDue.getAndSet(false)) {
       return;
     }
     if (closed.get() || sink.isClosed() || !caller.isCurrent()) {
@@ -167,7 +179,7 @@ final class EventStream {
   }
 
   private CompletionStage<?> send(OutboundSseEvent event) {
-    return ServerCalls.call(() -> sink.send(event));
+    return readers.sending(() -> ServerCalls.call(() -> sink.send(event)));
   }
 
   private OutboundSseEvent event(EventSource.Event event) {

@@ -1,6 +1,8 @@
 package io.parley.api.stream;
 
 import io.parley.access.Caller;
+import io.parley.api.guard.AccessControl;
+import io.parley.api.guard.AfterCall;
 import io.parley.api.guard.Scheduler;
 import io.parley.api.guard.StreamEnds;
 import io.parley.crdt.VersionVector;
@@ -11,6 +13,7 @@ import io.parley.node.writer.Bulkhead;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.sse.Sse;
 import jakarta.ws.rs.sse.SseEventSink;
 import java.time.Duration;
@@ -58,7 +61,7 @@ public class EventStreams {
   /** How many calls may wait for a slot at once. Each holds a server thread. */
   private static final int MAX_WAITING = 8;
 
-  /** Two clients that stop reading delay the other streams by this time at most. */
+  /** Each pair of clients that stop reading delays the other streams once by this time. */
   private static final Duration REPLACE_EVERY = Duration.ofMillis(100);
 
   private static final System.Logger LOG = System.getLogger(EventStreams.class.getName());
@@ -143,8 +146,8 @@ public class EventStreams {
   }
 
   /** Opens a stream of entries that lasts while the caller's login is valid. */
-  void openLog(SseEventSink sink, Sse sse, VersionVector after, Caller caller) {
-    open(sink, sse, new LogEvents(node.log(), after), false, caller);
+  void openLog(SseEventSink sink, Sse sse, VersionVector after, HttpServletRequest request) {
+    open(sink, sse, new LogEvents(node.log(), after), false, request);
   }
 
   /**
@@ -157,16 +160,18 @@ public class EventStreams {
       Sse sse,
       List<WatchFilter> watched,
       Optional<VersionVector> after,
-      Caller caller) {
+      HttpServletRequest request) {
     open(
         sink,
         sse,
         new CellEvents(watched, after, node::state, node.cells(), () -> changed.set(true)),
         true,
-        caller);
+        request);
   }
 
-  private void open(SseEventSink sink, Sse sse, EventSource source, boolean calm, Caller caller) {
+  private void open(
+      SseEventSink sink, Sse sse, EventSource source, boolean calm, HttpServletRequest request) {
+    Caller caller = AccessControl.callerOf(request);
     EventStream stream =
         new EventStream(sink, sse, source, calm, caller, readers, ends, this::remove);
     synchronized (this) {
@@ -189,7 +194,7 @@ public class EventStreams {
                 () -> threads.cancel(false));
       }
     }
-    stream.beat();
+    AfterCall.set(request, stream::start);
   }
 
   private synchronized List<EventStream> all() {

@@ -1,6 +1,5 @@
 package io.parley.api.stream;
 
-import io.parley.api.guard.AccessControl;
 import io.parley.api.guard.PageBudget;
 import io.parley.api.http.Paging;
 import io.parley.api.http.RequestBody;
@@ -135,7 +134,7 @@ public class FeedResource {
       @Context SseEventSink sink,
       @Context Sse sse,
       @Context HttpServletRequest request) {
-    streams.openLog(sink, sse, position(after, lastEventId), AccessControl.callerOf(request));
+    streams.openLog(sink, sse, position(after, lastEventId), request);
   }
 
   /** Returns the headers of a GET without opening a stream. */

@@ -12,6 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * A pool of two threads that reads for all event streams. A heavy watcher delays only other
@@ -25,7 +26,7 @@ public class StreamReaders implements Executor {
 
   @Resource private ManagedThreadFactory threads;
 
-  private final Set<Thread> busy = ConcurrentHashMap.newKeySet();
+  private final Set<Thread> senders = ConcurrentHashMap.newKeySet();
 
   private ThreadPoolExecutor executor;
 
@@ -49,23 +50,25 @@ public class StreamReaders implements Executor {
 
   @Override
   public void execute(Runnable task) {
-    executor.execute(
-        () -> {
-          busy.add(Thread.currentThread());
-          try {
-            task.run();
-          } finally {
-            busy.remove(Thread.currentThread());
-          }
-        });
+    executor.execute(task);
+  }
+
+  /** Runs a call that may wait for a client. */
+  <T> T sending(Supplier<T> send) {
+    senders.add(Thread.currentThread());
+    try {
+      return send.get();
+    } finally {
+      senders.remove(Thread.currentThread());
+    }
   }
 
   /**
-   * Makes the pool larger by the threads that wait within a task now. A stream has one task at a
-   * time, which bounds their number. Call it several times a second.
+   * Makes the pool larger by the threads that wait in {@link #sending} now. A stream sends one
+   * event at a time. Call it several times a second.
    */
   synchronized void replaceWaiting() {
-    int size = THREADS + (int) busy.stream().filter(StreamReaders::waits).count();
+    int size = THREADS + (int) senders.stream().filter(StreamReaders::waits).count();
     // The pool refuses a core size above its maximum.
     if (size > executor.getMaximumPoolSize()) {
       executor.setMaximumPoolSize(size);

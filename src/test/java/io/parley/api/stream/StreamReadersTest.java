@@ -14,7 +14,7 @@ class StreamReadersTest {
     CompletableFuture<Void> clientsRead = new CompletableFuture<>();
     try {
       for (int i = 0; i < 7; i++) {
-        readers.execute(clientsRead::join);
+        readers.execute(() -> readers.sending(clientsRead::join));
       }
       CompletableFuture<Void> other = CompletableFuture.runAsync(() -> {}, readers);
       eventually(
