@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -24,7 +23,7 @@ public class StreamReaders implements Executor {
   private static final int THREADS = 2;
   private static final int IDLE_SECONDS = 10;
 
-  @Resource private ManagedThreadFactory threads;
+  @Resource ManagedThreadFactory threads;
 
   private final Set<Thread> senders = ConcurrentHashMap.newKeySet();
 
@@ -32,13 +31,14 @@ public class StreamReaders implements Executor {
 
   @PostConstruct
   void start() {
-    start(this::thread);
-  }
-
-  void start(ThreadFactory factory) {
     executor =
         new ThreadPoolExecutor(
-            THREADS, THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory);
+            THREADS,
+            THREADS,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            this::thread);
     executor.allowCoreThreadTimeOut(true);
   }
 

@@ -2,15 +2,30 @@ package io.parley.api.stream;
 
 import static io.parley.it.Eventually.eventually;
 
+import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
 import org.junit.jupiter.api.Test;
 
 class StreamReadersTest {
+  private static final class PlainThreads implements ManagedThreadFactory {
+    @Override
+    public Thread newThread(Runnable work) {
+      return new Thread(work);
+    }
+
+    @Override
+    public ForkJoinWorkerThread newThread(ForkJoinPool pool) {
+      return ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(pool);
+    }
+  }
+
   @Test
   void streamsThatWaitForTheirClientsHoldUpNoOther() {
     StreamReaders readers = new StreamReaders();
-    readers.start(Executors.defaultThreadFactory());
+    readers.threads = new PlainThreads();
+    readers.start();
     CompletableFuture<Void> clientsRead = new CompletableFuture<>();
     try {
       for (int i = 0; i < 7; i++) {
