@@ -24,8 +24,10 @@ final class Commits {
   private final Origins origins;
   private final @Nullable RedoLog redo;
 
-  /** What a database needs after it was reopened. The redo log does that by itself. */
-  private final Runnable prepare;
+  /** What the database needs after a failure, and what it needs every second. */
+  private record Upkeep(Runnable recover, Runnable relieve) {}
+
+  private final Upkeep upkeep;
 
   private final OpenTiles tiles = new OpenTiles();
   private CommittedState written = CommittedState.UNKNOWN;
@@ -36,7 +38,7 @@ final class Commits {
     this.settled = transactions;
     this.origins = origins;
     this.redo = null;
-    this.prepare = () -> {};
+    this.upkeep = new Upkeep(() -> {}, () -> {});
   }
 
   /** Uses an embedded H2 database. */
@@ -45,7 +47,10 @@ final class Commits {
     this.settled = transactions::runInMemory;
     this.origins = origins;
     this.redo = transactions.isLogged() ? new RedoLog(transactions, this::redo) : null;
-    this.prepare = transactions::prepare;
+    this.upkeep =
+        redo == null
+            ? new Upkeep(transactions::prepare, transactions::prepare)
+            : new Upkeep(redo::recover, redo::relieve);
   }
 
   /** The log of commits that the database's file may still lack; null if none is needed. */
@@ -56,11 +61,7 @@ final class Commits {
   /** Replays commits that were lost in a crash or when H2 closed itself. */
   void recover() {
     forget();
-    if (redo == null) {
-      prepare.run();
-    } else {
-      redo.recover();
-    }
+    upkeep.recover().run();
   }
 
   /** Reads in one transaction, after all writes in progress. */
@@ -119,11 +120,7 @@ final class Commits {
    */
   void relieve() {
     try {
-      if (redo == null) {
-        prepare.run();
-      } else {
-        redo.relieve();
-      }
+      upkeep.relieve().run();
     } catch (RuntimeException e) {
       throw StoreFailure.of("write the database's file", e);
     }
