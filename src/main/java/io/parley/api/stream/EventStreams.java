@@ -41,8 +41,11 @@ public class EventStreams {
   /** How long a stream may outlive its caller's login. */
   private static final Duration CHECK_EVERY = Duration.ofSeconds(1);
 
-  /** How often watches check for changes while there are commits. */
-  private static final Duration CALM = Duration.ofMillis(100);
+  /**
+   * How often watches check for changes while there are commits. Each pair of clients that stop
+   * reading also delays the other streams once by this time.
+   */
+  private static final Duration TICK = Duration.ofMillis(100);
 
   /** Headroom for streams that were admitted concurrently and can no longer be refused. */
   private static final int AT_ONCE = 64;
@@ -60,9 +63,6 @@ public class EventStreams {
 
   /** How many calls may wait for a slot at once. Each holds a server thread. */
   private static final int MAX_WAITING = 8;
-
-  /** Each pair of clients that stop reading delays the other streams once by this time. */
-  private static final Duration REPLACE_EVERY = Duration.ofMillis(100);
 
   private static final System.Logger LOG = System.getLogger(EventStreams.class.getName());
 
@@ -183,15 +183,13 @@ public class EventStreams {
       if (streams.size() == 1) {
         Future<?> beats = scheduler.every(KEEP_ALIVE, this::beatAll);
         Future<?> checks = scheduler.every(CHECK_EVERY, this::endOutdated);
-        Future<?> looks = scheduler.every(CALM, this::wakeCalm);
-        Future<?> threads = scheduler.every(REPLACE_EVERY, readers::replaceWaiting);
+        Future<?> ticks = scheduler.every(TICK, this::tick);
         alarms =
             List.of(
                 node.onCommit(this::committed),
                 () -> beats.cancel(false),
                 () -> checks.cancel(false),
-                () -> looks.cancel(false),
-                () -> threads.cancel(false));
+                () -> ticks.cancel(false));
       }
     }
     AfterCall.set(request, stream::start);
@@ -206,7 +204,8 @@ public class EventStreams {
     all().stream().filter(stream -> !stream.isCalm()).forEach(EventStream::wake);
   }
 
-  private void wakeCalm() {
+  private void tick() {
+    readers.replaceWaiting();
     if (changed.getAndSet(false)) {
       all().stream().filter(EventStream::isCalm).forEach(EventStream::wake);
     }
