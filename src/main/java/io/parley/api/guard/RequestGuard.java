@@ -49,6 +49,8 @@ public class RequestGuard extends HttpFilter {
 
   @Inject private transient SlowReaders readers;
 
+  @Inject private transient PayaraConnections connections;
+
   @Inject private transient AccessControl access;
 
   @Inject private transient BodyBuffers bodies;
@@ -57,6 +59,7 @@ public class RequestGuard extends HttpFilter {
   protected void doFilter(
       HttpServletRequest request, HttpServletResponse response, FilterChain chain)
       throws IOException, ServletException {
+    connections.called(request);
     List<String> playground = access.playground();
     SecurityHeaders.set(response, request, playground);
     if (Framing.isLast(request)) {

@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class SlowReaders {
-  private static final Duration BEFORE_THE_START = Duration.ofSeconds(20);
+  /** The patience with a client until the settings are read. */
+  static final Duration BEFORE_THE_START = Duration.ofSeconds(20);
+
   private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
   /**

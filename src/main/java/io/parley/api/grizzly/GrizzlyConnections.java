@@ -1,0 +1,103 @@
+package io.parley.api.grizzly;
+
+import static java.util.function.Predicate.not;
+
+import java.io.IOException;
+import java.net.StandardSocketOptions;
+import java.nio.channels.NetworkChannel;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.glassfish.grizzly.nio.NIOConnection;
+import org.glassfish.grizzly.nio.NIOTransport;
+
+/**
+ * The connections that this application looks after. Without a limit these are the ones that have
+ * called it. With a limit they are all connections of the ports on which it was called.
+ * Thread-safe.
+ */
+public final class GrizzlyConnections {
+  private static final System.Logger LOG = System.getLogger(GrizzlyConnections.class.getName());
+
+  private final Executor ends;
+  private final Set<NIOConnection> callers = ConcurrentHashMap.newKeySet();
+  private final Set<NIOTransport> ports = ConcurrentHashMap.newKeySet();
+  private final Map<NIOTransport, Listener> listeners = new HashMap<>();
+  private final Stalls stalls = new Stalls();
+  private boolean released;
+
+  /**
+   * @param ends closes connections, which runs the listeners of the server and its applications
+   */
+  public GrizzlyConnections(Executor ends) {
+    this.ends = ends;
+  }
+
+  /**
+   * Notes that a call has arrived.
+   *
+   * @param connection one of Grizzly's connections
+   */
+  public void called(Object connection) {
+    NIOConnection caller = (NIOConnection) connection;
+    if (callers.add(caller)) {
+      ports.add((NIOTransport) caller.getTransport());
+    }
+  }
+
+  /**
+   * Closes stalled connections, and limits ports that are new. Call it about once a second.
+   *
+   * @param maxConnections the limit for each new port; 0 for none
+   * @param patience how long a client may read nothing
+   * @param now a monotonic clock's time, in ns
+   * @throws ReflectiveOperationException if this release of Grizzly does not list its connections;
+   *     stalled callers are still closed
+   */
+  public synchronized void look(int maxConnections, Duration patience, long now)
+      throws ReflectiveOperationException {
+    callers.removeIf(caller -> !caller.isOpen());
+    ports.removeIf(NIOTransport::isStopped);
+    listeners.keySet().retainAll(ports);
+    if (released) {
+      return;
+    }
+    Stream<NIOConnection> others = listeners.values().stream().flatMap(Listener::connections);
+    close(stalls.look(Stream.concat(callers.stream(), others), patience, now));
+    for (NIOTransport port : ports) {
+      if (maxConnections > 0 && !listeners.containsKey(port)) {
+        Listener listener = new Listener(port, maxConnections);
+        listeners.put(port, listener);
+        close(listener.connections().filter(not(callers::contains)).skip(maxConnections).toList());
+      }
+    }
+  }
+
+  private void close(List<NIOConnection> connections) {
+    if (!connections.isEmpty()) {
+      ends.execute(() -> connections.forEach(GrizzlyConnections::reset));
+    }
+  }
+
+  /** Without a reset, the system would keep the socket and go on offering its bytes. */
+  private static void reset(NIOConnection connection) {
+    try {
+      ((NetworkChannel) connection.getChannel()).setOption(StandardSocketOptions.SO_LINGER, 0);
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.DEBUG, "A connection has ended by itself", e);
+    }
+    connection.terminateSilently();
+  }
+
+  /** Leaves all connections to the server again. */
+  public synchronized void release() {
+    released = true;
+    stalls.release();
+    listeners.values().forEach(Listener::release);
+  }
+}

@@ -1,0 +1,84 @@
+package io.parley.api.grizzly;
+
+import java.lang.reflect.Method;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.glassfish.grizzly.Connection;
+import org.glassfish.grizzly.ConnectionProbe;
+import org.glassfish.grizzly.nio.NIOConnection;
+import org.glassfish.grizzly.nio.NIOTransport;
+import org.glassfish.grizzly.nio.SelectorRunner;
+import org.glassfish.grizzly.nio.transport.TCPNIOServerConnection;
+
+/** One port of the server. Closes each new connection that exceeds a limit. Thread-safe. */
+final class Listener {
+  private final List<SelectorRunner> runners;
+  private final List<NIOConnection> ports;
+  private final ConnectionProbe limit;
+
+  /** Applies the limit until {@link #release}. */
+  Listener(NIOTransport transport, int maxConnections) throws ReflectiveOperationException {
+    Method selectorRunners = NIOTransport.class.getDeclaredMethod("getSelectorRunners");
+    selectorRunners.setAccessible(true);
+    this.runners = Arrays.asList((SelectorRunner[]) selectorRunners.invoke(transport));
+    this.ports = registered().filter(Listener::listens).toList();
+    this.limit =
+        new ConnectionProbe.Adapter() {
+          @Override
+          @SuppressWarnings("rawtypes")
+          public void onAcceptEvent(Connection port, Connection accepted) {
+            if (count() >= maxConnections) {
+              accepted.terminateSilently();
+            }
+          }
+        };
+    ports.forEach(port -> port.getMonitoringConfig().addProbes(limit));
+  }
+
+  /** All connections, including those that have sent no request. */
+  Stream<NIOConnection> connections() {
+    return registered().filter(connection -> !listens(connection));
+  }
+
+  /** Removes the limit, so that the server no longer refers to this application. */
+  void release() {
+    ports.forEach(port -> port.getMonitoringConfig().removeProbes(limit));
+  }
+
+  private int count() {
+    return keys().mapToInt(Set::size).sum() - ports.size();
+  }
+
+  /** Grizzly treats a listening socket as a connection, too. */
+  private static boolean listens(NIOConnection connection) {
+    return connection instanceof TCPNIOServerConnection;
+  }
+
+  private Stream<NIOConnection> registered() {
+    return keys()
+        .flatMap(Set::stream)
+        .map(SelectionKey::attachment)
+        .filter(NIOConnection.class::isInstance)
+        .map(NIOConnection.class::cast);
+  }
+
+  private Stream<Set<SelectionKey>> keys() {
+    return runners.stream().filter(Objects::nonNull).map(Listener::keys);
+  }
+
+  private static Set<SelectionKey> keys(SelectorRunner runner) {
+    Selector selector = runner.getSelector();
+    try {
+      return selector == null ? Set.of() : selector.keys();
+    } catch (ClosedSelectorException e) {
+      // The server is replacing the selector, or stopping.
+      return Set.of();
+    }
+  }
+}
