@@ -96,6 +96,8 @@ run asadmin start-domain --timeout 180 --domaindir "$base" server.new
 pool=resources.jdbc-connection-pool.parley.property
 {
     cat "$here"/needed/*.asadmin "$here"/dedicated/*.asadmin
+    # Payara makes the description anew for each request, so a stranger could keep all its threads busy.
+    [ "$(setting PAYARA_OPENAPI)" = true ] || echo "set-openapi-configuration --enabled=false"
     # A server looks at the database when it is given the WAR, so it is shown an empty one. Disabled: it is loaded when the server
     # starts the next time, and then has its settings; a start that fails is therefore retried at the next start.
     echo "set $pool.URL=jdbc:h2:mem:install"
