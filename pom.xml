@@ -154,7 +154,7 @@
     <!-- Payara alone has it. -->
     <dependency>
       <groupId>org.glassfish.grizzly</groupId>
-      <artifactId>grizzly-framework</artifactId>
+      <artifactId>grizzly-http</artifactId>
       <version>4.0.2</version>
       <scope>provided</scope>
     </dependency>

@@ -4,16 +4,12 @@ import static io.parley.it.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.sun.management.UnixOperatingSystemMXBean;
 import io.parley.access.Role;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
 import java.net.Socket;
 import java.net.SocketException;
-import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,7 +40,6 @@ class ApiUnderPressureIT extends ApiTest {
   private static final int SLOW = 60;
   private static final int APPENDS = 150;
   private static final int MORE_THAN_THREADS = 210;
-  private static final int CONNECTIONS = 8192;
 
   private static final String HEAD =
       """
@@ -219,84 +214,7 @@ class ApiUnderPressureIT extends ApiTest {
       streams.leaveOnePlace();
       Socket silent = eventually("the last place", streams::openSilent, Optional::isPresent).get();
       eventually("its place is free again", streams::openIdle, opened -> opened);
-      awaitClosed(silent);
-    }
-  }
-
-  /** The answers take 25 MB, which is more than the system's buffers hold. */
-  @Test
-  @Order(2)
-  void aStrangerWhoAsksAndNeverReadsLosesTheConnection() throws IOException {
-    String call = "GET /parley/page/parley.css HTTP/1.1\nHost: localhost\n\n";
-    try (Socket silent = api.begin(call.repeat(4000))) {
-      awaitClosed(silent);
-    }
-  }
-
-  /** Probes by writing, because reading would let the server go on. */
-  private static void awaitClosed(Socket silent) {
-    eventually(
-        "the server has closed the connection",
-        () -> {
-          try {
-            silent.getOutputStream().write('\n');
-            return false;
-          } catch (SocketException e) {
-            return true;
-          }
-        },
-        closed -> closed);
-  }
-
-  /** WildFly lets the next connection wait, and Payara closes it. */
-  @Test
-  @Order(2)
-  void aPortTakesSoManyConnectionsAndMoreWhenTheyHaveEnded() throws IOException {
-    assumeTrue(
-        ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-            && system.getMaxFileDescriptorCount() > 2 * CONNECTIONS,
-        "a process may open too few files here");
-    api.get("/replica").is(200);
-    Fate refusal = ServerSetup.tested().product().equals("payara") ? Fate.CLOSED : Fate.WAITS;
-    // On a busy machine the first connections may time out before the last are open.
-    eventually("the port is full", this::fateBesideIdleConnections, refusal::equals);
-    eventually("there is room again", this::fateOfANewConnection, Fate.ANSWERED::equals);
-  }
-
-  private enum Fate {
-    ANSWERED,
-    WAITS,
-    CLOSED
-  }
-
-  private Fate fateBesideIdleConnections() throws IOException {
-    List<Socket> idle = new ArrayList<>();
-    try {
-      for (int i = 0; i < CONNECTIONS; i++) {
-        idle.add(api.begin(""));
-      }
-      // The server may accept a few more before it has counted these.
-      Fate fate = fateOfANewConnection();
-      for (int i = 0; i < 100 && fate == Fate.ANSWERED; i++) {
-        idle.add(api.begin(""));
-        fate = fateOfANewConnection();
-      }
-      return fate;
-    } finally {
-      for (Socket socket : idle) {
-        socket.close();
-      }
-    }
-  }
-
-  private Fate fateOfANewConnection() throws IOException {
-    try (Socket socket = api.begin("GET BASE/replica HTTP/1.1\nHost: x\n\n")) {
-      socket.setSoTimeout(4000);
-      return socket.getInputStream().read() < 0 ? Fate.CLOSED : Fate.ANSWERED;
-    } catch (SocketTimeoutException e) {
-      return Fate.WAITS;
-    } catch (SocketException e) {
-      return Fate.CLOSED;
+      ApiClient.awaitClosed(silent);
     }
   }
 

@@ -1,7 +1,5 @@
 package io.parley.api.grizzly;
 
-import static java.util.function.Predicate.not;
-
 import java.io.IOException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.NetworkChannel;
@@ -29,6 +27,7 @@ public final class GrizzlyConnections {
   private final Set<NIOTransport> ports = ConcurrentHashMap.newKeySet();
   private final Map<NIOTransport, Listener> listeners = new HashMap<>();
   private final Stalls stalls = new Stalls();
+  private final Strangers strangers = new Strangers();
   private boolean released;
 
   /**
@@ -42,16 +41,21 @@ public final class GrizzlyConnections {
    * Notes that a call has arrived.
    *
    * @param connection one of Grizzly's connections
+   * @param loggedIn whether the call has valid credentials
    */
-  public void called(Object connection) {
+  public void called(Object connection, boolean loggedIn) {
     NIOConnection caller = (NIOConnection) connection;
+    if (loggedIn) {
+      strangers.loggedIn(caller);
+    }
     if (callers.add(caller)) {
       ports.add((NIOTransport) caller.getTransport());
     }
   }
 
   /**
-   * Closes stalled connections, and limits ports that are new. Call it about once a second.
+   * Closes stalled connections and surplus strangers, and limits ports that are new. Call it about
+   * once a second.
    *
    * @param maxConnections the limit for each new port; 0 for none
    * @param patience how long a client may read nothing
@@ -62,20 +66,23 @@ public final class GrizzlyConnections {
   public synchronized void look(int maxConnections, Duration patience, long now)
       throws ReflectiveOperationException {
     callers.removeIf(caller -> !caller.isOpen());
+    strangers.forgetClosed();
     ports.removeIf(NIOTransport::isStopped);
     listeners.keySet().retainAll(ports);
     if (released) {
       return;
     }
-    Stream<NIOConnection> others = listeners.values().stream().flatMap(Listener::connections);
-    close(stalls.look(Stream.concat(callers.stream(), others), patience, now));
+    close(stalls.look(Stream.concat(callers.stream(), ofLimitedPorts()), patience, now));
     for (NIOTransport port : ports) {
       if (maxConnections > 0 && !listeners.containsKey(port)) {
-        Listener listener = new Listener(port, maxConnections);
-        listeners.put(port, listener);
-        close(listener.connections().filter(not(callers::contains)).skip(maxConnections).toList());
+        listeners.put(port, new Listener(port, maxConnections, new RequestHeads(strangers)));
       }
     }
+    close(strangers.look(ofLimitedPorts(), now));
+  }
+
+  private Stream<NIOConnection> ofLimitedPorts() {
+    return listeners.values().stream().flatMap(Listener::connections);
   }
 
   private void close(List<NIOConnection> connections) {

@@ -11,6 +11,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.ConnectionProbe;
+import org.glassfish.grizzly.filterchain.FilterChain;
+import org.glassfish.grizzly.http.HttpCodecFilter;
+import org.glassfish.grizzly.http.HttpProbe;
 import org.glassfish.grizzly.nio.NIOConnection;
 import org.glassfish.grizzly.nio.NIOTransport;
 import org.glassfish.grizzly.nio.SelectorRunner;
@@ -21,9 +24,12 @@ final class Listener {
   private final List<SelectorRunner> runners;
   private final List<NIOConnection> ports;
   private final ConnectionProbe limit;
+  private final List<HttpCodecFilter> parsers;
+  private final HttpProbe heads;
 
-  /** Applies the limit until {@link #release}. */
-  Listener(NIOTransport transport, int maxConnections) throws ReflectiveOperationException {
+  /** Applies the limit, and shows each request to {@code heads}, until {@link #release}. */
+  Listener(NIOTransport transport, int maxConnections, HttpProbe heads)
+      throws ReflectiveOperationException {
     Method selectorRunners = NIOTransport.class.getDeclaredMethod("getSelectorRunners");
     selectorRunners.setAccessible(true);
     this.runners = Arrays.asList((SelectorRunner[]) selectorRunners.invoke(transport));
@@ -38,7 +44,15 @@ final class Listener {
             }
           }
         };
+    this.heads = heads;
+    this.parsers =
+        ((FilterChain) transport.getProcessor())
+            .stream()
+                .filter(HttpCodecFilter.class::isInstance)
+                .map(HttpCodecFilter.class::cast)
+                .toList();
     ports.forEach(port -> port.getMonitoringConfig().addProbes(limit));
+    parsers.forEach(parser -> parser.getMonitoringConfig().addProbes(heads));
   }
 
   /** All connections, including those that have sent no request. */
@@ -46,9 +60,10 @@ final class Listener {
     return registered().filter(connection -> !listens(connection));
   }
 
-  /** Removes the limit, so that the server no longer refers to this application. */
+  /** Removes all probes, so that the server no longer refers to this application. */
   void release() {
     ports.forEach(port -> port.getMonitoringConfig().removeProbes(limit));
+    parsers.forEach(parser -> parser.getMonitoringConfig().removeProbes(heads));
   }
 
   private int count() {

@@ -1,9 +1,7 @@
 package io.parley.api.grizzly;
 
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,41 +53,21 @@ final class Stalls {
    */
   List<NIOConnection> look(Stream<NIOConnection> connections, Duration patience, long now) {
     connections.filter(Stalls::hasBacklog).forEach(connection -> watch(connection, now));
-    List<Backlog> ended = new ArrayList<>();
-    List<Backlog> stalled = new ArrayList<>();
+    List<NIOConnection> ended = new ArrayList<>();
+    Map<NIOConnection, Long> stalled = new HashMap<>();
     for (Backlog backlog : List.copyOf(backlogs.values())) {
       if (!hasBacklog(backlog.connection)) {
         forget(backlog);
       } else if (backlog.written.getAndSet(false)) {
         backlog.since = now;
       } else if (now - backlog.since >= patience.toNanos()) {
-        ended.add(backlog);
+        ended.add(backlog.connection);
       } else if (now - backlog.since >= STALLED.toNanos()) {
-        stalled.add(backlog);
+        stalled.put(backlog.connection, now - backlog.since);
       }
     }
-    ended.addAll(excess(stalled, now));
-    ended.forEach(this::forget);
-    return ended.stream().map(backlog -> backlog.connection).toList();
-  }
-
-  /** The hosts with the most stalled connections lose those that have waited longest. */
-  private static List<Backlog> excess(List<Backlog> stalled, long now) {
-    record Ranked(Backlog backlog, int inItsHost) {}
-    Map<String, Integer> hosts = new HashMap<>();
-    List<Ranked> ranked = new ArrayList<>();
-    stalled.sort(Comparator.comparingLong(backlog -> now - backlog.since));
-    for (Backlog backlog : stalled) {
-      ranked.add(new Ranked(backlog, hosts.merge(host(backlog.connection), 1, Integer::sum)));
-    }
-    ranked.sort(Comparator.comparingInt(Ranked::inItsHost));
-    return ranked.stream().skip(MAX_STALLED).map(Ranked::backlog).toList();
-  }
-
-  private static String host(NIOConnection connection) {
-    return connection.getPeerAddress() instanceof InetSocketAddress peer
-        ? peer.getAddress().getHostAddress()
-        : "";
+    ended.addAll(Crowd.excess(stalled, MAX_STALLED));
+    return ended;
   }
 
   /** Removes all probes, so that the server no longer refers to this application. */

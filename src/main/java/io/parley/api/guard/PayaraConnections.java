@@ -45,8 +45,12 @@ public class PayaraConnections {
   private final AtomicBoolean warned = new AtomicBoolean();
   private volatile @Nullable Watch watch;
 
-  /** Looks after the request's connection from now on. Call it on the request's first thread. */
-  void called(ServletRequest request) {
+  /**
+   * Looks after the request's connection from now on. Call it on the request's first thread.
+   *
+   * @param loggedIn whether the request is known to have valid credentials
+   */
+  void called(ServletRequest request, boolean loggedIn) {
     ServletRequest own = request;
     while (own instanceof ServletRequestWrapper wrapper) {
       own = wrapper.getRequest();
@@ -61,7 +65,7 @@ public class PayaraConnections {
       for (Method getter : current.getters()) {
         reached = getter.invoke(reached);
       }
-      current.connections().called(reached);
+      current.connections().called(reached, loggedIn);
     } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
       warn(e);
     }

@@ -132,13 +132,19 @@ class GrizzlyConnectionsTest {
   }
 
   @Test
-  void connectionsThatCameBeforeTheLimitAreCutDownToIt() throws Exception {
-    List<Client> early = List.of(client(), client(), client());
+  void tooManyStrangersLoseTheirOldestConnectionAndThoseWhoLoggedInLoseNone() throws Exception {
+    max = 2 * Strangers.MAX;
     Client caller = caller();
-    max = 2;
+    Client oldest = client();
     lookAfter(Duration.ZERO);
-    assertEquals(1, early.stream().filter(Client::isCutOff).count());
+    List<Client> later = new ArrayList<>();
+    for (int i = 0; i < Strangers.MAX; i++) {
+      later.add(client());
+    }
+    lookAfter(Duration.ofSeconds(1));
+    assertTrue(oldest.isCutOff());
     assertFalse(caller.isCutOff());
+    assertTrue(later.stream().noneMatch(Client::isCutOff));
   }
 
   @Test
@@ -176,7 +182,7 @@ class GrizzlyConnectionsTest {
 
   private Client caller() throws Exception {
     Client client = client();
-    connections.called(client.connection());
+    connections.called(client.connection(), true);
     return client;
   }
 

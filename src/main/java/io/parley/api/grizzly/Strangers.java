@@ -1,0 +1,59 @@
+package io.parley.api.grizzly;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.glassfish.grizzly.Connection;
+import org.glassfish.grizzly.nio.NIOConnection;
+
+/**
+ * Bounds the connections on which nobody has logged in. An unfinished request keeps about 90 KiB of
+ * Grizzly's heap, and pipelined requests keep a thread until all are answered. Thread-safe.
+ */
+final class Strangers {
+  /** The limit on such connections. They take about 90 MiB at most. */
+  static final int MAX = 1024;
+
+  /** The limit on the requests of one. A client needs two to answer a challenge. */
+  static final int MAX_REQUESTS = 4;
+
+  private final Set<Connection<?>> known = ConcurrentHashMap.newKeySet();
+  private final Map<Connection<?>, Integer> requests = new ConcurrentHashMap<>();
+  private Map<NIOConnection, Long> since = Map.of();
+
+  void loggedIn(Connection<?> connection) {
+    known.add(connection);
+  }
+
+  /** Counts a request. Returns how many more the connection may make; negative if not this one. */
+  int requestsLeft(Connection<?> connection) {
+    return known.contains(connection)
+        ? Integer.MAX_VALUE
+        : MAX_REQUESTS - requests.merge(connection, 1, Integer::sum);
+  }
+
+  /** Drops what is known about closed connections. */
+  void forgetClosed() {
+    known.removeIf(connection -> !connection.isOpen());
+    requests.keySet().removeIf(connection -> !connection.isOpen());
+  }
+
+  /**
+   * Returns the connections beyond {@link #MAX}. Call it about once a second.
+   *
+   * @param now a monotonic clock's time, in ns
+   */
+  synchronized List<NIOConnection> look(Stream<NIOConnection> connections, long now) {
+    Map<NIOConnection, Long> seen = new HashMap<>();
+    connections
+        .filter(connection -> connection.isOpen() && !known.contains(connection))
+        .forEach(connection -> seen.put(connection, since.getOrDefault(connection, now)));
+    since = seen;
+    Map<NIOConnection, Long> ages = new HashMap<>();
+    seen.forEach((connection, first) -> ages.put(connection, now - first));
+    return Crowd.excess(ages, MAX);
+  }
+}
