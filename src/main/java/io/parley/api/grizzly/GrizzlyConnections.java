@@ -75,7 +75,7 @@ public final class GrizzlyConnections {
     close(stalls.look(Stream.concat(callers.stream(), ofLimitedPorts()), patience, now));
     for (NIOTransport port : ports) {
       if (maxConnections > 0 && !listeners.containsKey(port)) {
-        listeners.put(port, new Listener(port, maxConnections, new RequestHeads(strangers)));
+        listeners.put(port, new Listener(port, maxConnections, strangers));
       }
     }
     close(strangers.look(ofLimitedPorts(), now));

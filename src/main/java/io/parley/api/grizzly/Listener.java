@@ -14,6 +14,7 @@ import org.glassfish.grizzly.ConnectionProbe;
 import org.glassfish.grizzly.filterchain.FilterChain;
 import org.glassfish.grizzly.http.HttpCodecFilter;
 import org.glassfish.grizzly.http.HttpProbe;
+import org.glassfish.grizzly.memory.HeapMemoryManager;
 import org.glassfish.grizzly.nio.NIOConnection;
 import org.glassfish.grizzly.nio.NIOTransport;
 import org.glassfish.grizzly.nio.SelectorRunner;
@@ -26,9 +27,10 @@ final class Listener {
   private final ConnectionProbe limit;
   private final List<HttpCodecFilter> parsers;
   private final HttpProbe heads;
+  private final ConnectionProbe strangers;
 
-  /** Applies the limit, and shows each request to {@code heads}, until {@link #release}. */
-  Listener(NIOTransport transport, int maxConnections, HttpProbe heads)
+  /** Applies the limit and those of {@code strangers} until {@link #release}. */
+  Listener(NIOTransport transport, int maxConnections, Strangers strangers)
       throws ReflectiveOperationException {
     Method selectorRunners = NIOTransport.class.getDeclaredMethod("getSelectorRunners");
     selectorRunners.setAccessible(true);
@@ -41,10 +43,13 @@ final class Listener {
           public void onAcceptEvent(Connection port, Connection accepted) {
             if (count() >= maxConnections) {
               accepted.terminateSilently();
+            } else {
+              ((Connection<?>) accepted).getMonitoringConfig().addProbes(strangers);
             }
           }
         };
-    this.heads = heads;
+    this.strangers = strangers;
+    this.heads = new RequestHeads(strangers);
     this.parsers =
         ((FilterChain) transport.getProcessor())
             .stream()
@@ -53,6 +58,9 @@ final class Listener {
                 .toList();
     ports.forEach(port -> port.getMonitoringConfig().addProbes(limit));
     parsers.forEach(parser -> parser.getMonitoringConfig().addProbes(heads));
+    connections().forEach(connection -> connection.getMonitoringConfig().addProbes(strangers));
+    // By default each read is a slice of a shared 64 KiB array, so one byte can keep all of it.
+    transport.setMemoryManager(new HeapMemoryManager(0));
   }
 
   /** All connections, including those that have sent no request. */
@@ -64,6 +72,7 @@ final class Listener {
   void release() {
     ports.forEach(port -> port.getMonitoringConfig().removeProbes(limit));
     parsers.forEach(parser -> parser.getMonitoringConfig().removeProbes(heads));
+    connections().forEach(connection -> connection.getMonitoringConfig().removeProbes(strangers));
   }
 
   private int count() {

@@ -6,20 +6,26 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.Connection;
+import org.glassfish.grizzly.ConnectionProbe;
 import org.glassfish.grizzly.nio.NIOConnection;
 
 /**
  * Bounds the connections on which nobody has logged in. An unfinished request keeps about 90 KiB of
  * Grizzly's heap, and pipelined requests keep a thread until all are answered. Thread-safe.
  */
-final class Strangers {
+final class Strangers extends ConnectionProbe.Adapter {
   /** The limit on such connections. They take about 90 MiB at most. */
   static final int MAX = 1024;
 
   /** The limit on the requests of one. A client needs two to answer a challenge. */
   static final int MAX_REQUESTS = 4;
 
+  /** The limit on the pieces in which one sends. Grizzly keeps each until a head is complete. */
+  static final int MAX_READS = 256;
+
+  private final Map<Connection<?>, Integer> reads = new ConcurrentHashMap<>();
   private final Set<Connection<?>> known = ConcurrentHashMap.newKeySet();
   private final Map<Connection<?>, Integer> requests = new ConcurrentHashMap<>();
   private Map<NIOConnection, Long> since = Map.of();
@@ -35,9 +41,20 @@ final class Strangers {
         : MAX_REQUESTS - requests.merge(connection, 1, Integer::sum);
   }
 
+  @Override
+  @SuppressWarnings("rawtypes")
+  public void onReadEvent(Connection connection, Buffer bytes, int count) {
+    if (count > 0
+        && !known.contains(connection)
+        && reads.merge(connection, 1, Integer::sum) > MAX_READS) {
+      connection.terminateSilently();
+    }
+  }
+
   /** Drops what is known about closed connections. */
   void forgetClosed() {
     known.removeIf(connection -> !connection.isOpen());
+    reads.keySet().removeIf(connection -> !connection.isOpen());
     requests.keySet().removeIf(connection -> !connection.isOpen());
   }
 

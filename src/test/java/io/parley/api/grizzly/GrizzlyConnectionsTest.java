@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.filterchain.BaseFilter;
 import org.glassfish.grizzly.filterchain.FilterChainBuilder;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
@@ -48,6 +49,10 @@ class GrizzlyConnectionsTest {
   private final GrizzlyConnections connections = new GrizzlyConnections(Runnable::run);
   private final TCPNIOTransport transport = TCPNIOTransportBuilder.newInstance().build();
   private final BlockingQueue<NIOConnection> accepted = new LinkedBlockingQueue<>();
+
+  /** For each read, the size of the array that it keeps. */
+  private final BlockingQueue<Integer> pieces = new LinkedBlockingQueue<>();
+
   private final List<Socket> sockets = new ArrayList<>();
   private SocketAddress address;
   private InetAddress from = InetAddress.getLoopbackAddress();
@@ -61,6 +66,12 @@ class GrizzlyConnectionsTest {
           @Override
           public NextAction handleAccept(FilterChainContext context) {
             accepted.add((NIOConnection) context.getConnection());
+            return context.getStopAction();
+          }
+
+          @Override
+          public NextAction handleRead(FilterChainContext context) {
+            pieces.add(context.<Buffer>getMessage().array().length);
             return context.getStopAction();
           }
         };
@@ -145,6 +156,28 @@ class GrizzlyConnectionsTest {
     assertTrue(oldest.isCutOff());
     assertFalse(caller.isCutOff());
     assertTrue(later.stream().noneMatch(Client::isCutOff));
+  }
+
+  @Test
+  void aDrippedByteKeepsOneByteAndOnlyAStrangerIsClosedForIt() throws Exception {
+    max = 10;
+    Client caller = caller();
+    lookAfter(Duration.ZERO);
+    Client stranger = client();
+    for (int i = 0; i < Strangers.MAX_READS; i++) {
+      assertEquals(1, drip(caller));
+      assertEquals(1, drip(stranger));
+    }
+    assertEquals(1, drip(caller));
+    assertFalse(stranger.isCutOff());
+    stranger.socket().getOutputStream().write('x');
+    eventually("the stranger is closed", stranger::isCutOff, is -> is);
+    assertFalse(caller.isCutOff());
+  }
+
+  private int drip(Client client) throws Exception {
+    client.socket().getOutputStream().write('x');
+    return Objects.requireNonNull(pieces.poll(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS));
   }
 
   @Test
