@@ -104,19 +104,6 @@ public final class AccessSettings {
             return pages;
           });
 
-  /** The limit on the connections to a port of Payara. */
-  public static final Setting<Integer> MAX_CONNECTIONS =
-      Setting.number(
-          "parley.http.max-connections",
-          0,
-          0,
-          1_000_000,
-          "connections",
-          "For Payara, which has no such setting: connections to each port on which Parley is"
-              + " called, those of other applications included. Further ones are closed, and so is"
-              + " any whose client stops reading. 0 sets no limit. The dedicated configuration"
-              + " sets 8,192.");
-
   /** The limit on one user's concurrent calls. */
   public static final Setting<Integer> USER_CALLS =
       Setting.number(
@@ -159,7 +146,6 @@ public final class AccessSettings {
           HOSTS,
           PROXIES,
           PLAYGROUND,
-          MAX_CONNECTIONS,
           USER_CALLS,
           USER_RATE,
           USER_BURST);
