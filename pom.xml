@@ -151,6 +151,13 @@
       <version>${hibernate.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- Payara alone has it. -->
+    <dependency>
+      <groupId>org.glassfish.grizzly</groupId>
+      <artifactId>grizzly-http</artifactId>
+      <version>4.0.2</version>
+      <scope>provided</scope>
+    </dependency>
 
     <!-- What the WAR brings. -->
     <dependency>

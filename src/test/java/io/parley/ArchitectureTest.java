@@ -64,7 +64,7 @@ class ArchitectureTest {
       List.of(
           List.of("api.stream"),
           List.of("api.guard"),
-          List.of("api.session"),
+          List.of("api.session", "api.grizzly"),
           List.of("api.http"),
           List.of("api.problem"),
           List.of("api.text"));
@@ -185,13 +185,15 @@ class ArchitectureTest {
 
   /**
    * The WAR uses only Jakarta EE and MicroProfile APIs, so it runs on any server. Three classes are
-   * specific to Hibernate, which every server has.
+   * specific to Hibernate, which every server has. One package is loaded on Payara alone.
    */
   @ArchTest
   static final ArchRule theWarKnowsNoServerProviderOrDriver =
       noClasses()
           .that()
           .haveNameNotMatching(String.join("|", FOR_HIBERNATE))
+          .and()
+          .resideOutsideOfPackage(packageOf("api.grizzly"))
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(

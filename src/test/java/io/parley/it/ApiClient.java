@@ -203,6 +203,21 @@ final class ApiClient {
     return socket;
   }
 
+  /** Waits until the server has closed a connection. Reading would let the server go on. */
+  static void awaitClosed(Socket socket) {
+    Eventually.eventually("the connection is closed", () -> isClosed(socket), closed -> closed);
+  }
+
+  /** Probes by writing an empty line. Only the second probe after a close may notice it. */
+  private static boolean isClosed(Socket socket) {
+    try {
+      socket.getOutputStream().write('\n');
+      return false;
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
   /** Returns the part of the response head that arrives within a second. It may be empty. */
   static String head(Socket socket) throws IOException {
     socket.setSoTimeout(1000);

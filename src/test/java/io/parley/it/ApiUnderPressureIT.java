@@ -3,7 +3,6 @@ package io.parley.it;
 import static io.parley.it.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.Role;
@@ -215,8 +214,7 @@ class ApiUnderPressureIT extends ApiTest {
       streams.leaveOnePlace();
       Socket silent = eventually("the last place", streams::openSilent, Optional::isPresent).get();
       eventually("its place is free again", streams::openIdle, opened -> opened);
-      // Heartbeats would keep an open stream going for ever.
-      assertTimeoutPreemptively(Eventually.DEADLINE, () -> OpenStreams.readToEnd(silent));
+      ApiClient.awaitClosed(silent);
     }
   }
 

@@ -181,6 +181,16 @@ class InstallIT {
     return open;
   }
 
+  private boolean refusesABadEscape() throws IOException {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), http)) {
+      socket.setSoTimeout((int) Eventually.DEADLINE.toMillis());
+      String request = "GET /parley/%zz HTTP/1.1\r\nHost: localhost\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+      return new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII)
+          .equals("HTTP/1.1 400");
+    }
+  }
+
   private void assertOnlyStrongTls() throws IOException {
     handshake("TLSv1.3", "TLS_AES_128_GCM_SHA256").close();
     assertThrows(
@@ -258,6 +268,10 @@ class InstallIT {
     assertEquals(401, status(url));
 
     assertOnlyStrongTls();
+    assertTrue(refusesABadEscape(), "the limits hold on a port on which nobody has called yet");
+    if (product.equals("payara")) {
+      assertTrue(statusOf("GET", url + "/openapi") >= 400, "the costly description is off");
+    }
     assertEquals(401, status("http://127.0.0.1:" + http));
     new Http2Calls(client, url, admin).check();
     new Http2Calls(client, "http://127.0.0.1:" + http, admin).check();

@@ -6,9 +6,7 @@ import jakarta.json.JsonObject;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.Socket;
-import java.net.SocketException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -56,15 +54,6 @@ final class OpenStreams implements Closeable {
     open.add(socket);
     String status = new String(socket.getInputStream().readNBytes(12), StandardCharsets.UTF_8);
     return status.endsWith("200") ? Optional.of(socket) : Optional.empty();
-  }
-
-  /** Returns when the server has closed the connection. */
-  static void readToEnd(Socket socket) throws IOException {
-    try {
-      socket.getInputStream().transferTo(OutputStream.nullOutputStream());
-    } catch (SocketException e) {
-      // A reset ends it, too.
-    }
   }
 
   @Override

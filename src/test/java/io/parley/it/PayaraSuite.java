@@ -18,7 +18,7 @@ import org.junit.platform.suite.api.Suite;
 class PayaraSuite {
   /**
    * Tags tests that fill the node with a thousand items. Their results do not depend on the server,
-   * so they run only on WildFly.
+   * so they run only on WildFly. So does a test whose situation Payara does not get into.
    */
   static final String WILDFLY_ALONE = "wildfly-alone";
 

@@ -4,6 +4,7 @@ import static io.parley.it.Eventually.eventually;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.util.Map;
@@ -45,6 +46,11 @@ class RedeploymentIT extends ClusterTest {
     awaitClassLoadersGone(server);
     server.deploy();
     cluster.awaitEqual();
+    // Limits that an earlier deployment left on the port would take this client for a stranger.
+    for (int i = 0; i < 20; i++) {
+      server.client().replica();
+    }
+    assertFalse(server.log().contains("WELD-000019"), "a bean failed while it was destroyed");
   }
 
   /** Idle threads hold references until the server ends them after a minute. */

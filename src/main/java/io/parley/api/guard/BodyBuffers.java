@@ -1,6 +1,7 @@
 package io.parley.api.guard;
 
 import io.parley.api.http.Framing;
+import io.parley.api.http.Payara;
 import io.parley.api.http.RequestBody;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
@@ -47,8 +48,7 @@ public class BodyBuffers {
    * Under load, Payara sometimes answers a redispatched call with an empty 200. So on Payara the
    * request thread reads the body, and slow clients hold some of the 200 threads.
    */
-  private static final boolean DISPATCHED_WELL =
-      System.getProperty("com.sun.aas.instanceRoot") == null;
+  private static final boolean DISPATCHED_WELL = !Payara.IS_SERVER;
 
   @Inject private Node node;
 

@@ -49,14 +49,27 @@ public class RequestGuard extends HttpFilter {
 
   @Inject private transient SlowReaders readers;
 
+  @Inject private transient PayaraConnections connections;
+
   @Inject private transient AccessControl access;
 
   @Inject private transient BodyBuffers bodies;
 
   @Override
+  public void init() {
+    connections.start();
+  }
+
+  @Override
+  public void destroy() {
+    connections.stop();
+  }
+
+  @Override
   protected void doFilter(
       HttpServletRequest request, HttpServletResponse response, FilterChain chain)
       throws IOException, ServletException {
+    connections.called(request, false);
     List<String> playground = access.playground();
     SecurityHeaders.set(response, request, playground);
     if (Framing.isLast(request)) {
@@ -81,7 +94,7 @@ public class RequestGuard extends HttpFilter {
     answered.keep(request);
     try {
       if (problem.isEmpty()) {
-        problem = bodies.crowd(request);
+        problem = bodies.crowd(request).or(() -> readers.crowd(request));
       }
       if (problem.isPresent()) {
         access.refused(request, problem.get());
@@ -109,6 +122,7 @@ public class RequestGuard extends HttpFilter {
       AnsweredListener answered)
       throws IOException, ServletException {
     Caller caller = AccessControl.callerOf(request);
+    connections.called(request, !caller.name().isEmpty());
     // EventStreams closes a stream cleanly when its login is no longer valid.
     boolean isStream = STREAMS.stream().anyMatch(request.getRequestURI()::endsWith);
     BooleanSupplier welcome = isStream ? () -> true : caller::isCurrent;

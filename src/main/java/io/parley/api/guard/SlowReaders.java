@@ -1,6 +1,8 @@
 package io.parley.api.guard;
 
 import io.parley.api.http.Pace;
+import io.parley.api.problem.Problem;
+import io.parley.api.problem.ProblemKind;
 import io.parley.node.Node;
 import io.parley.node.config.LimitSettings;
 import jakarta.annotation.PostConstruct;
@@ -8,10 +10,13 @@ import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.ServletOutputStream;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpServletResponseWrapper;
+import jakarta.ws.rs.core.HttpHeaders;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -25,7 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class SlowReaders {
-  private static final Duration BEFORE_THE_START = Duration.ofSeconds(20);
+  /** The patience with a client until the settings are read. */
+  static final Duration BEFORE_THE_START = Duration.ofSeconds(20);
+
   private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
   /**
@@ -37,6 +44,12 @@ public class SlowReaders {
    * The limit on slow responses per caller: half of a server's minimum of 16 threads per processor.
    */
   private static final int MAX_SLOW = 8 * Runtime.getRuntime().availableProcessors();
+
+  /** A stranger's response that has waited this long counts against {@link #MAX_WAITING}. */
+  private static final long WAITING_NANOS = Duration.ofMillis(100).toNanos();
+
+  /** How many threads may wait for strangers before the page's files are refused. */
+  private static final int MAX_WAITING = Math.min(MAX_SLOW, 64);
 
   @Inject private Node node;
 
@@ -64,6 +77,28 @@ public class SlowReaders {
    */
   private static int share(String caller) {
     return caller.isEmpty() ? MAX_SLOW / 8 : MAX_SLOW;
+  }
+
+  /**
+   * Refuses a file of the page while many strangers do not take theirs. Cutting them off takes
+   * seconds, in which new ones would take all threads.
+   */
+  Optional<Problem> crowd(HttpServletRequest request) {
+    if (writing.size() < MAX_WAITING || !PageFiles.isOne(request)) {
+      return Optional.empty();
+    }
+    long waiting =
+        writing.stream()
+            .filter(output -> output.caller().isEmpty() && output.waited() > WAITING_NANOS)
+            .count();
+    return waiting < MAX_WAITING
+        ? Optional.empty()
+        : Optional.of(
+            Problem.of(
+                    ProblemKind.TOO_MANY_REQUESTS,
+                    "files of the page: %d clients are slow to take theirs, want fewer than %d; try again later"
+                        .formatted(waiting, MAX_WAITING))
+                .with(HttpHeaders.RETRY_AFTER, "1"));
   }
 
   @PreDestroy

@@ -21,8 +21,6 @@ public final class Framing {
   private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
   private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
-  private static final boolean PAYARA = System.getProperty("com.sun.aas.instanceRoot") != null;
-
   private Framing() {}
 
   /**
@@ -31,7 +29,7 @@ public final class Framing {
    * own client offers HTTP/2 on each new connection.
    */
   public static boolean isEndless(HttpServletRequest request) {
-    return PAYARA && request.getHeader(UPGRADE) != null;
+    return Payara.IS_SERVER && request.getHeader(UPGRADE) != null;
   }
 
   /**

@@ -104,6 +104,19 @@ public final class AccessSettings {
             return pages;
           });
 
+  /** The limit on the connections to a port of Payara. */
+  public static final Setting<Integer> MAX_CONNECTIONS =
+      Setting.number(
+          "parley.http.max-connections",
+          0,
+          0,
+          1_000_000,
+          "connections",
+          "For Payara, which has no such setting: connections to each HTTP port but the"
+              + " administration's, those of other applications included. Further ones are closed."
+              + " It also turns on the bounds for strangers in security.md. 0 sets no limit. The"
+              + " dedicated configuration sets 8,192.");
+
   /** The limit on one user's concurrent calls. */
   public static final Setting<Integer> USER_CALLS =
       Setting.number(
@@ -146,6 +159,7 @@ public final class AccessSettings {
           HOSTS,
           PROXIES,
           PLAYGROUND,
+          MAX_CONNECTIONS,
           USER_CALLS,
           USER_RATE,
           USER_BURST);

@@ -1,0 +1,59 @@
+package io.parley.api.grizzly;
+
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.glassfish.grizzly.nio.NIOConnection;
+
+/**
+ * A changing group of connections. Chooses those that must go when there are too many, fairly among
+ * hosts. Not thread-safe.
+ */
+final class Crowd {
+  private record Ranked(NIOConnection connection, int inItsHost) {}
+
+  private Map<NIOConnection, Long> since = Map.of();
+
+  /** Takes the present members. Returns how long each has been one without a break. */
+  Map<NIOConnection, Long> ages(Stream<NIOConnection> members, long now) {
+    Map<NIOConnection, Long> seen = new HashMap<>();
+    members.forEach(member -> seen.put(member, since.getOrDefault(member, now)));
+    since = seen;
+    Map<NIOConnection, Long> ages = new HashMap<>();
+    seen.forEach((member, first) -> ages.put(member, now - first));
+    return ages;
+  }
+
+  /**
+   * Returns all but {@code keep} connections. The hosts with the most lose their oldest.
+   *
+   * @param ages the age of each connection, in any unit
+   */
+  static List<NIOConnection> excess(Map<NIOConnection, Long> ages, int keep) {
+    if (ages.size() <= keep) {
+      return List.of();
+    }
+    List<NIOConnection> newestFirst =
+        ages.entrySet().stream()
+            .sorted(Map.Entry.comparingByValue())
+            .map(Map.Entry::getKey)
+            .toList();
+    Map<String, Integer> hosts = new HashMap<>();
+    List<Ranked> ranked = new ArrayList<>();
+    for (NIOConnection connection : newestFirst) {
+      ranked.add(new Ranked(connection, hosts.merge(host(connection), 1, Integer::sum)));
+    }
+    ranked.sort(Comparator.comparingInt(Ranked::inItsHost));
+    return ranked.stream().skip(keep).map(Ranked::connection).toList();
+  }
+
+  private static String host(NIOConnection connection) {
+    return connection.getPeerAddress() instanceof InetSocketAddress peer
+        ? peer.getAddress().getHostAddress()
+        : "";
+  }
+}

@@ -1,0 +1,119 @@
+package io.parley.api.grizzly;
+
+import java.io.IOException;
+import java.net.StandardSocketOptions;
+import java.nio.channels.NetworkChannel;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.glassfish.grizzly.Transport;
+import org.glassfish.grizzly.nio.NIOConnection;
+import org.glassfish.grizzly.nio.NIOTransport;
+
+/**
+ * The connections that this application looks after. Without a limit these are the ones that have
+ * called it. With a limit they are all connections of the ports for applications. Thread-safe.
+ */
+public final class GrizzlyConnections {
+  private static final System.Logger LOG = System.getLogger(GrizzlyConnections.class.getName());
+
+  private final Ports ports;
+  private final Executor ends;
+  private final Set<NIOConnection> callers = ConcurrentHashMap.newKeySet();
+  private final Map<NIOTransport, Listener> listeners = new HashMap<>();
+  private final Stalls stalls = new Stalls();
+  private final Strangers strangers = new Strangers();
+  private final UnfinishedHeads heads = new UnfinishedHeads();
+  private boolean released;
+
+  /**
+   * Looks after the connections of the Payara in which this runs.
+   *
+   * @param ends closes connections, which runs the listeners of the server and its applications
+   */
+  public GrizzlyConnections(Executor ends) {
+    this(new PayaraPorts(), ends);
+  }
+
+  GrizzlyConnections(Ports ports, Executor ends) {
+    this.ports = ports;
+    this.ends = ends;
+  }
+
+  /**
+   * Notes that a call has arrived.
+   *
+   * @param connection one of Grizzly's connections
+   * @param loggedIn whether the call has valid credentials
+   */
+  public void called(Object connection, boolean loggedIn) {
+    NIOConnection caller = (NIOConnection) connection;
+    if (loggedIn) {
+      strangers.loggedIn(caller);
+    }
+    callers.add(caller);
+  }
+
+  /**
+   * Closes stalled connections, unfinished heads and surplus strangers, and limits ports that are
+   * new. Call it about once a second.
+   *
+   * @param maxConnections the limit for each new port; 0 for none
+   * @param patience how long a client may read nothing, or take for a head
+   * @param now a monotonic clock's time, in ns
+   * @throws ReflectiveOperationException if this release of Payara does not list its connections;
+   *     stalled callers are still closed
+   */
+  public synchronized void look(int maxConnections, Duration patience, long now)
+      throws ReflectiveOperationException {
+    callers.removeIf(caller -> !caller.isOpen());
+    strangers.forgetClosed();
+    listeners.keySet().removeIf(NIOTransport::isStopped);
+    if (released) {
+      return;
+    }
+    close(stalls.look(Stream.concat(callers.stream(), ofLimitedPorts()), patience, now));
+    if (maxConnections > 0) {
+      for (NIOTransport port : ports.list()) {
+        if (port.getState().getState() == Transport.State.STARTED && !listeners.containsKey(port)) {
+          listeners.put(port, new Listener(port, maxConnections, strangers));
+        }
+      }
+    }
+    close(strangers.look(ofLimitedPorts(), now));
+    close(heads.look(ofLimitedPorts(), patience, now));
+  }
+
+  private Stream<NIOConnection> ofLimitedPorts() {
+    return listeners.values().stream().flatMap(Listener::connections);
+  }
+
+  private void close(List<NIOConnection> connections) {
+    if (!connections.isEmpty()) {
+      ends.execute(() -> connections.forEach(GrizzlyConnections::reset));
+    }
+  }
+
+  /** Without a reset, the system would keep the socket and go on offering its bytes. */
+  private static void reset(NIOConnection connection) {
+    try {
+      ((NetworkChannel) connection.getChannel()).setOption(StandardSocketOptions.SO_LINGER, 0);
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.DEBUG, "A connection has ended by itself", e);
+    }
+    connection.terminateSilently();
+  }
+
+  /** Leaves all connections to the server again. */
+  public synchronized void release() {
+    released = true;
+    strangers.release();
+    stalls.release();
+    listeners.values().forEach(Listener::release);
+  }
+}

@@ -1,0 +1,108 @@
+package io.parley.api.grizzly;
+
+import java.lang.reflect.Method;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.glassfish.grizzly.Connection;
+import org.glassfish.grizzly.ConnectionProbe;
+import org.glassfish.grizzly.filterchain.FilterChain;
+import org.glassfish.grizzly.http.HttpCodecFilter;
+import org.glassfish.grizzly.http.HttpProbe;
+import org.glassfish.grizzly.memory.HeapMemoryManager;
+import org.glassfish.grizzly.nio.NIOConnection;
+import org.glassfish.grizzly.nio.NIOTransport;
+import org.glassfish.grizzly.nio.SelectorRunner;
+import org.glassfish.grizzly.nio.transport.TCPNIOServerConnection;
+
+/** One port of the server. Closes each new connection that exceeds a limit. Thread-safe. */
+final class Listener {
+  private final List<SelectorRunner> runners;
+  private final List<NIOConnection> ports;
+  private final ConnectionProbe limit;
+  private final List<HttpCodecFilter> parsers;
+  private final HttpProbe heads;
+  private final ConnectionProbe strangers;
+
+  /** Applies the limit and those of {@code strangers} until {@link #release}. */
+  Listener(NIOTransport transport, int maxConnections, Strangers strangers)
+      throws ReflectiveOperationException {
+    Method selectorRunners = NIOTransport.class.getDeclaredMethod("getSelectorRunners");
+    selectorRunners.setAccessible(true);
+    this.runners = Arrays.asList((SelectorRunner[]) selectorRunners.invoke(transport));
+    this.ports = registered().filter(Listener::listens).toList();
+    this.limit =
+        new ConnectionProbe.Adapter() {
+          @Override
+          @SuppressWarnings("rawtypes")
+          public void onAcceptEvent(Connection port, Connection accepted) {
+            if (count() >= maxConnections) {
+              accepted.terminateSilently();
+            } else {
+              ((Connection<?>) accepted).getMonitoringConfig().addProbes(strangers);
+            }
+          }
+        };
+    this.strangers = strangers;
+    this.heads = new RequestHeads(strangers);
+    this.parsers =
+        ((FilterChain) transport.getProcessor())
+            .stream()
+                .filter(HttpCodecFilter.class::isInstance)
+                .map(HttpCodecFilter.class::cast)
+                .toList();
+    ports.forEach(port -> port.getMonitoringConfig().addProbes(limit));
+    parsers.forEach(parser -> parser.getMonitoringConfig().addProbes(heads));
+    connections().forEach(connection -> connection.getMonitoringConfig().addProbes(strangers));
+    // By default each read is a slice of a shared 64 KiB array, so one byte can keep all of it.
+    transport.setMemoryManager(new HeapMemoryManager(0));
+  }
+
+  /** All connections, including those that have sent no request. */
+  Stream<NIOConnection> connections() {
+    return registered().filter(connection -> !listens(connection));
+  }
+
+  /** Removes all probes, so that the server no longer refers to this application. */
+  void release() {
+    ports.forEach(port -> port.getMonitoringConfig().removeProbes(limit));
+    parsers.forEach(parser -> parser.getMonitoringConfig().removeProbes(heads));
+    connections().forEach(connection -> connection.getMonitoringConfig().removeProbes(strangers));
+  }
+
+  private int count() {
+    return keys().mapToInt(Set::size).sum() - ports.size();
+  }
+
+  /** Grizzly treats a listening socket as a connection, too. */
+  private static boolean listens(NIOConnection connection) {
+    return connection instanceof TCPNIOServerConnection;
+  }
+
+  private Stream<NIOConnection> registered() {
+    return keys()
+        .flatMap(Set::stream)
+        .map(SelectionKey::attachment)
+        .filter(NIOConnection.class::isInstance)
+        .map(NIOConnection.class::cast);
+  }
+
+  private Stream<Set<SelectionKey>> keys() {
+    return runners.stream().filter(Objects::nonNull).map(Listener::keys);
+  }
+
+  private static Set<SelectionKey> keys(SelectorRunner runner) {
+    Selector selector = runner.getSelector();
+    try {
+      return selector == null ? Set.of() : selector.keys();
+    } catch (ClosedSelectorException e) {
+      // The server is replacing the selector, or stopping.
+      return Set.of();
+    }
+  }
+}

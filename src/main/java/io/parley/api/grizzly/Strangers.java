@@ -1,0 +1,77 @@
+package io.parley.api.grizzly;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.glassfish.grizzly.Buffer;
+import org.glassfish.grizzly.Connection;
+import org.glassfish.grizzly.ConnectionProbe;
+import org.glassfish.grizzly.nio.NIOConnection;
+
+/**
+ * Bounds the connections on which nobody has logged in. Each can keep about 90 KiB of Grizzly's
+ * heap, and pipelined requests keep a thread until all are answered. Thread-safe.
+ */
+final class Strangers extends ConnectionProbe.Adapter {
+  /** The limit on such connections. They take about 90 MiB at most. */
+  static final int MAX = 1024;
+
+  /** The limit on the requests of one. A client needs two to answer a challenge. */
+  static final int MAX_REQUESTS = 4;
+
+  /** The limit on the pieces in which one sends. Grizzly keeps each until a head is complete. */
+  static final int MAX_READS = 256;
+
+  private final Map<Connection<?>, Integer> reads = new ConcurrentHashMap<>();
+  private final Set<Connection<?>> known = ConcurrentHashMap.newKeySet();
+  private final Map<Connection<?>, Integer> requests = new ConcurrentHashMap<>();
+  private final Crowd crowd = new Crowd();
+  private volatile boolean released;
+
+  void loggedIn(Connection<?> connection) {
+    known.add(connection);
+  }
+
+  /** Counts a request. Returns how many more the connection may make; negative if not this one. */
+  int requestsLeft(Connection<?> connection) {
+    return released || known.contains(connection)
+        ? Integer.MAX_VALUE
+        : MAX_REQUESTS - requests.merge(connection, 1, Integer::sum);
+  }
+
+  @Override
+  @SuppressWarnings("rawtypes")
+  public void onReadEvent(Connection connection, Buffer bytes, int count) {
+    if (count > 0
+        && !released
+        && !known.contains(connection)
+        && reads.merge(connection, 1, Integer::sum) > MAX_READS) {
+      connection.terminateSilently();
+    }
+  }
+
+  /** Drops what is known about closed connections. */
+  void forgetClosed() {
+    known.removeIf(connection -> !connection.isOpen());
+    reads.keySet().removeIf(connection -> !connection.isOpen());
+    requests.keySet().removeIf(connection -> !connection.isOpen());
+  }
+
+  /**
+   * Returns the connections beyond {@link #MAX}. Call it about once a second.
+   *
+   * @param now a monotonic clock's time, in ns
+   */
+  synchronized List<NIOConnection> look(Stream<NIOConnection> connections, long now) {
+    Stream<NIOConnection> strangers =
+        connections.filter(connection -> connection.isOpen() && !known.contains(connection));
+    return Crowd.excess(crowd.ages(strangers, now), MAX);
+  }
+
+  /** Ends the bounds, also for a connection that is being accepted and so keeps this probe. */
+  void release() {
+    released = true;
+  }
+}

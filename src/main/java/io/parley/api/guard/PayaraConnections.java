@@ -1,0 +1,126 @@
+package io.parley.api.guard;
+
+import io.parley.api.grizzly.GrizzlyConnections;
+import io.parley.api.http.Payara;
+import io.parley.node.Node;
+import io.parley.node.config.AccessSettings;
+import io.parley.node.config.LimitSettings;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletRequestWrapper;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Bounds Payara's connections, and closes those whose clients have stopped reading. The servlet API
+ * can do neither. Does nothing on other servers. If a release of Payara hides its connections, the
+ * log says so once and calls go on. Thread-safe.
+ */
+@ApplicationScoped
+public class PayaraConnections {
+  private static final System.Logger LOG = System.getLogger(PayaraConnections.class.getName());
+
+  private static final String REQUEST = "org.apache.catalina.connector.RequestFacade";
+
+  /** The getters that lead from Payara's request to Grizzly's connection. */
+  private static final List<String> TO_CONNECTION =
+      List.of("getUnwrappedCoyoteRequest", "getCoyoteRequest", "getContext", "getConnection");
+
+  private static final Duration LOOK_EVERY = Duration.ofMillis(500);
+
+  private record Watch(List<Method> getters, GrizzlyConnections connections, Future<?> looks) {}
+
+  @Inject private Node node;
+
+  @Inject private Scheduler scheduler;
+
+  @Inject private StreamEnds ends;
+
+  private final AtomicBoolean warned = new AtomicBoolean();
+  private volatile @Nullable Watch watch;
+
+  /** Begins to look after the ports, before anybody has called. */
+  void start() {
+    if (!Payara.IS_SERVER) {
+      return;
+    }
+    try {
+      List<Method> getters = new ArrayList<>();
+      Class<?> type = Class.forName(REQUEST);
+      for (String name : TO_CONNECTION) {
+        Method getter = type.getMethod(name);
+        getters.add(getter);
+        type = getter.getReturnType();
+      }
+      GrizzlyConnections connections = new GrizzlyConnections(ends);
+      watch = new Watch(getters, connections, scheduler.every(LOOK_EVERY, () -> look(connections)));
+      look(connections);
+    } catch (ReflectiveOperationException | LinkageError e) {
+      warn(e);
+    }
+  }
+
+  /**
+   * Looks after the request's connection from now on. Call it on the request's first thread.
+   *
+   * @param loggedIn whether the request is known to have valid credentials
+   */
+  void called(ServletRequest request, boolean loggedIn) {
+    Watch current = watch;
+    if (current == null) {
+      return;
+    }
+    Object reached = request;
+    while (reached instanceof ServletRequestWrapper wrapper) {
+      reached = wrapper.getRequest();
+    }
+    try {
+      for (Method getter : current.getters()) {
+        reached = getter.invoke(reached);
+      }
+      current.connections().called(reached, loggedIn);
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+      warn(e);
+    }
+  }
+
+  private void look(GrizzlyConnections connections) {
+    boolean started = node.started();
+    try {
+      connections.look(
+          started ? node.settings().get(AccessSettings.MAX_CONNECTIONS) : 0,
+          started ? node.settings().get(LimitSettings.READ_PATIENCE) : SlowReaders.BEFORE_THE_START,
+          System.nanoTime());
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+      warn(e);
+    }
+  }
+
+  private void warn(Throwable cause) {
+    if (!warned.getAndSet(true)) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "Payara's connections could not be reached, perhaps for another release. If that lasts,"
+              + " they are not bounded, and stalled ones stay open: let a proxy do both",
+          cause);
+    }
+  }
+
+  /**
+   * Leaves the ports to the server again. This is no {@code PreDestroy} method, because Payara
+   * destroys beans after the application's class loader has stopped.
+   */
+  void stop() {
+    Watch started = watch;
+    if (started != null) {
+      started.looks().cancel(false);
+      started.connections().release();
+    }
+  }
+}
