@@ -5,10 +5,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
+import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
 /**
@@ -33,8 +35,10 @@ class CheckReports {
           Element test = (Element) cases.item(i);
           String name = test.getAttribute("classname") + "." + test.getAttribute("name");
           tests++;
-          if (has(test, "failure") || has(test, "error")) {
-            faults.add(name + " failed");
+          for (String kind : List.of("failure", "error")) {
+            if (has(test, kind)) {
+              faults.add(name + " failed: " + summary(test.getElementsByTagName(kind).item(0)));
+            }
           }
           if (has(test, "skipped")) {
             skipped++;
@@ -55,6 +59,15 @@ class CheckReports {
     }
     faults.forEach(System.err::println);
     System.exit(faults.isEmpty() ? 0 : 1);
+  }
+
+  /** The beginning of the message, and where the project's own code was. */
+  private static String summary(Node failure) {
+    String trace = failure.getTextContent().strip();
+    String message = trace.substring(0, Math.min(trace.length(), 400)).split("\n\\s+at ")[0];
+    return Stream.concat(
+            Stream.of(message), trace.lines().filter(line -> line.contains("at io.parley.")).limit(3))
+        .collect(Collectors.joining("\n"));
   }
 
   private static List<Path> reports(Path directory) throws IOException {
