@@ -227,7 +227,12 @@ class AccessIT extends ApiTest {
     as(Admin.basic("eve", PASSWORD), "GET", "/stats");
     as(Tokens.good(Role.READER), "POST", "/gossip/rounds").is(403);
     api.call("POST", "/gossip/rounds", null).is(200);
-    String audit = api.get("/audit?limit=1000").is(200).text();
+    // A call is audited with its status, so that may happen just after its answer.
+    String audit =
+        eventually(
+            "the last call is audited",
+            () -> api.get("/audit?limit=1000").is(200).text(),
+            text -> text.contains("/gossip/rounds\",\"status\":200"));
     for (String part :
         List.of(
             "\"method\":\"PUT\",\"path\":\"/parley/api/v1/users/eve\",\"status\":201",
@@ -271,7 +276,7 @@ class AccessIT extends ApiTest {
   void aStreamEndsWithTheTokenThatOpenedIt() throws Exception {
     // The server tolerates 30 seconds of clock skew.
     HttpResponse<InputStream> stream =
-        api.stream("/log/events", Admin.HEADER, Tokens.ending(Role.READER, -25));
+        api.stream("/log/events", Admin.HEADER, Tokens.ending(Role.READER, -20));
     assertEquals(200, stream.statusCode());
     CompletableFuture.supplyAsync(() -> readToTheEnd(stream.body()))
         .get(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS);

@@ -146,8 +146,14 @@ public final class AuditTrail {
     return !done.isEmpty() || !refused.isEmpty();
   }
 
-  /** Writes the buffered events. */
+  /** Writes the buffered events. Waits for those that another thread is writing. */
   public void flush() {
+    synchronized (stored) {
+      flushAlone();
+    }
+  }
+
+  private void flushAlone() {
     List<StoredEvent> events;
     List<StoredEvent> refusals;
     synchronized (this) {
@@ -167,9 +173,7 @@ public final class AuditTrail {
 
   private void write(List<StoredEvent> events) {
     try {
-      synchronized (stored) {
-        stored.add(events, KEPT);
-      }
+      stored.add(events, KEPT);
     } catch (StoreException e) {
       LOG.log(Level.WARNING, "The audit of {0} calls is only in the log: {1}", events.size(), e);
     }

@@ -1,9 +1,11 @@
 package io.parley.node.admin;
 
+import static io.parley.it.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.it.Eventually;
 import io.parley.persistence.Database;
 import io.parley.persistence.LocalTransactions;
 import io.parley.persistence.admin.StoredAudit;
@@ -12,6 +14,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,6 +59,24 @@ class AuditTrailTest {
         log.get(0));
     List<StoredEvent> older = audit.before(all().get(0).id(), 10);
     assertEquals(List.of("PUT"), older.stream().map(StoredEvent::method).toList());
+  }
+
+  @Test
+  void aListingWaitsForEventsThatAnotherThreadIsWriting() throws Exception {
+    FutureTask<List<StoredEvent>> listing = new FutureTask<>(this::all);
+    Thread reader = new Thread(listing);
+    Consumer<String> whileWriting =
+        line -> {
+          reader.start();
+          eventually(
+              "the reader waits or is done",
+              reader::getState,
+              Set.of(Thread.State.BLOCKED, Thread.State.TERMINATED)::contains);
+        };
+    audit = new AuditTrail(stored, () -> 7, whileWriting);
+    audit.refused("", "10.0.0.1", "GET", "/a", 401);
+    audit.flush();
+    assertEquals(1, listing.get(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS).size());
   }
 
   @Test
