@@ -73,7 +73,9 @@ class IntruderIT extends ClusterTest {
       int answer = socket.getInputStream().readAllBytes().length;
       assertTrue(answer < 100, "bytes: got " + answer + " before the end");
     } catch (IOException e) {
-      assertEquals("Connection reset", e.getMessage());
+      // Which of them it is depends on whether the server closes before the last write.
+      assertTrue(
+          String.valueOf(e.getMessage()).matches("Connection reset.*|Broken pipe"), e::toString);
     }
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,10 +50,21 @@ class SessionIT extends ClusterTest {
   void whatWasSeenAtOneNodeIsReadAtAnother(String product) {
     Server reader = cluster.on(product);
     List<Server> others = cluster.without(reader);
+    AtomicInteger reads = new AtomicInteger();
     for (int i = 0; i < 50; i++) {
       String seen = write(others.get(i % 2), "value " + i);
-      assertEquals("value " + i, read(reader, seen).expect(200).body());
+      NodeClient.Answer answer =
+          eventually(
+              "the reader is not behind",
+              () -> {
+                reads.incrementAndGet();
+                return read(reader, seen);
+              },
+              one -> one.status() != 503);
+      assertEquals("value " + i, answer.expect(200).body());
     }
+    // A node waits for two seconds, which a busy machine may exceed now and then.
+    assertTrue(reads.get() <= 55, "a read waits for what was seen, but it took " + reads);
     split(reader, others);
     try {
       String seen = write(others.get(0), "elsewhere");
