@@ -18,6 +18,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A stranger's connections cannot take down a 512 MiB node. */
 class ApiConnectionsIT extends ApiTest {
@@ -32,10 +34,11 @@ class ApiConnectionsIT extends ApiTest {
     }
   }
 
-  @Test
-  void aWriteToAPathWithABadEscapeIsRefused() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"\nx", "Expect: 100-continue\n\n"})
+  void aWriteToAPathWithABadEscapeIsRefused(String rest) throws IOException {
     try (Socket write =
-        api.begin("PUT BASE/registers/50%zz HTTP/1.1\nHost: x\nContent-Length: 1\n\nx")) {
+        api.begin("PUT BASE/registers/50%zz HTTP/1.1\nHost: x\nContent-Length: 1\n" + rest)) {
       assertEquals("HTTP/1.1 400", status(write));
     }
   }

@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -51,9 +52,12 @@ final class Crowd {
     return ranked.stream().skip(keep).map(Ranked::connection).toList();
   }
 
+  /** One client controls a whole IPv6 /64 network, so only the first eight bytes count. */
   private static String host(NIOConnection connection) {
-    return connection.getPeerAddress() instanceof InetSocketAddress peer
-        ? peer.getAddress().getHostAddress()
-        : "";
+    byte[] address =
+        connection.getPeerAddress() instanceof InetSocketAddress peer
+            ? peer.getAddress().getAddress()
+            : new byte[0];
+    return HexFormat.of().formatHex(address, 0, Math.min(address.length, 8));
   }
 }

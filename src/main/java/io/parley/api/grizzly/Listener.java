@@ -14,7 +14,7 @@ import org.glassfish.grizzly.ConnectionProbe;
 import org.glassfish.grizzly.filterchain.FilterChain;
 import org.glassfish.grizzly.http.HttpCodecFilter;
 import org.glassfish.grizzly.http.HttpProbe;
-import org.glassfish.grizzly.memory.HeapMemoryManager;
+import org.glassfish.grizzly.memory.MemoryManager;
 import org.glassfish.grizzly.nio.NIOConnection;
 import org.glassfish.grizzly.nio.NIOTransport;
 import org.glassfish.grizzly.nio.SelectorRunner;
@@ -22,6 +22,8 @@ import org.glassfish.grizzly.nio.transport.TCPNIOServerConnection;
 
 /** One port of the server. Closes each new connection that exceeds a limit. Thread-safe. */
 final class Listener {
+  private final NIOTransport transport;
+  private final MemoryManager<?> ownBuffers;
   private final List<SelectorRunner> runners;
   private final List<NIOConnection> ports;
   private final ConnectionProbe limit;
@@ -41,7 +43,8 @@ final class Listener {
           @Override
           @SuppressWarnings("rawtypes")
           public void onAcceptEvent(Connection port, Connection accepted) {
-            if (count() >= maxConnections) {
+            int open = count();
+            if (open >= maxConnections || strangers.areTooMany(open)) {
               accepted.terminateSilently();
             } else {
               ((Connection<?>) accepted).getMonitoringConfig().addProbes(strangers);
@@ -59,8 +62,9 @@ final class Listener {
     ports.forEach(port -> port.getMonitoringConfig().addProbes(limit));
     parsers.forEach(parser -> parser.getMonitoringConfig().addProbes(heads));
     connections().forEach(connection -> connection.getMonitoringConfig().addProbes(strangers));
-    // By default each read is a slice of a shared 64 KiB array, so one byte can keep all of it.
-    transport.setMemoryManager(new HeapMemoryManager(0));
+    this.transport = transport;
+    this.ownBuffers = transport.getMemoryManager();
+    transport.setMemoryManager(new TightBuffers());
   }
 
   /** All connections, including those that have sent no request. */
@@ -68,8 +72,9 @@ final class Listener {
     return registered().filter(connection -> !listens(connection));
   }
 
-  /** Removes all probes, so that the server no longer refers to this application. */
+  /** Undoes all changes, so that the server no longer refers to this application. */
   void release() {
+    transport.setMemoryManager(ownBuffers);
     ports.forEach(port -> port.getMonitoringConfig().removeProbes(limit));
     parsers.forEach(parser -> parser.getMonitoringConfig().removeProbes(heads));
     connections().forEach(connection -> connection.getMonitoringConfig().removeProbes(strangers));

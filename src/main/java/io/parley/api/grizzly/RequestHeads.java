@@ -6,7 +6,10 @@ import org.glassfish.grizzly.http.HttpHeader;
 import org.glassfish.grizzly.http.HttpProbe;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 
-/** Sees each request of a port before Payara does, and prepares its answer. Thread-safe. */
+/**
+ * Sees each request of a port before Payara does. If it throws, Grizzly answers 400 and closes the
+ * connection. Thread-safe.
+ */
 final class RequestHeads extends HttpProbe.Adapter {
   private static final Pattern BAD_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
 
@@ -28,9 +31,9 @@ final class RequestHeads extends HttpProbe.Adapter {
       if (left == 0) {
         request.getResponse().setHeader("Connection", "close");
       }
-      // Payara drops such a request without setting a status, so a write would seem to succeed.
       if (BAD_ESCAPE.matcher(request.getRequestURIRef().getRequestURIBC().toString()).find()) {
-        request.getResponse().setStatus(400);
+        // Payara drops such a request with an empty 200, so a write would seem to succeed.
+        throw new IllegalArgumentException("A path has a bad escape");
       }
     }
   }

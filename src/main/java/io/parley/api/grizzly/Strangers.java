@@ -15,8 +15,11 @@ import org.glassfish.grizzly.nio.NIOConnection;
  * heap, and pipelined requests keep a thread until all are answered. Thread-safe.
  */
 final class Strangers extends ConnectionProbe.Adapter {
-  /** The limit on such connections. They take about 90 MiB at most. */
+  /** How many such connections each look leaves open. They take about 90 MiB at most. */
   static final int MAX = 1024;
+
+  /** The limit between two looks. New connections beyond it are refused. */
+  static final int MAX_AT_ONCE = 2 * MAX;
 
   /** The limit on the requests of one. A client needs two to answer a challenge. */
   static final int MAX_REQUESTS = 4;
@@ -32,6 +35,11 @@ final class Strangers extends ConnectionProbe.Adapter {
 
   void loggedIn(Connection<?> connection) {
     known.add(connection);
+  }
+
+  /** Whether a port with so many connections must refuse another one. */
+  boolean areTooMany(int open) {
+    return open - known.size() >= MAX_AT_ONCE;
   }
 
   /** Counts a request. Returns how many more the connection may make; negative if not this one. */

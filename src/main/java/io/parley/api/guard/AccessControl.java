@@ -74,6 +74,11 @@ public class AccessControl {
     return (Caller) request.getAttribute(CALLER);
   }
 
+  /** Whether the call has valid credentials, even if it is refused. */
+  static boolean isLoggedIn(HttpServletRequest request) {
+    return request.getAttribute(CALLER) instanceof Caller caller && !caller.name().isEmpty();
+  }
+
   private Optional<Problem> host(HttpServletRequest request) {
     String host = request.getHeader(HttpHeaders.HOST);
     return Hosts.serves(host, node.settings().get(AccessSettings.HOSTS))

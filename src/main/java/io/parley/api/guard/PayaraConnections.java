@@ -7,8 +7,8 @@ import io.parley.node.config.AccessSettings;
 import io.parley.node.config.LimitSettings;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletRequestWrapper;
+import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,10 +44,14 @@ public class PayaraConnections {
 
   private final AtomicBoolean warned = new AtomicBoolean();
   private volatile @Nullable Watch watch;
+  private int filters;
 
-  /** Begins to look after the ports, before anybody has called. */
-  void start() {
-    if (!Payara.IS_SERVER) {
+  /**
+   * Begins to look after the ports, before anybody has called. Payara has a filter for each virtual
+   * server, and each must call this and {@link #stop} once.
+   */
+  synchronized void start() {
+    if (filters++ > 0 || !Payara.IS_SERVER) {
       return;
     }
     try {
@@ -67,11 +71,10 @@ public class PayaraConnections {
   }
 
   /**
-   * Looks after the request's connection from now on. Call it on the request's first thread.
-   *
-   * @param loggedIn whether the request is known to have valid credentials
+   * Looks after the request's connection from now on. Call it on the request's first thread, after
+   * {@link AccessControl} has seen it.
    */
-  void called(ServletRequest request, boolean loggedIn) {
+  void called(HttpServletRequest request) {
     Watch current = watch;
     if (current == null) {
       return;
@@ -84,7 +87,7 @@ public class PayaraConnections {
       for (Method getter : current.getters()) {
         reached = getter.invoke(reached);
       }
-      current.connections().called(reached, loggedIn);
+      current.connections().called(reached, AccessControl.isLoggedIn(request));
     } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
       warn(e);
     }
@@ -116,9 +119,10 @@ public class PayaraConnections {
    * Leaves the ports to the server again. This is no {@code PreDestroy} method, because Payara
    * destroys beans after the application's class loader has stopped.
    */
-  void stop() {
+  synchronized void stop() {
     Watch started = watch;
-    if (started != null) {
+    if (--filters == 0 && started != null) {
+      watch = null;
       started.looks().cancel(false);
       started.connections().release();
     }

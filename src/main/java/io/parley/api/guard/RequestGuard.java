@@ -69,7 +69,6 @@ public class RequestGuard extends HttpFilter {
   protected void doFilter(
       HttpServletRequest request, HttpServletResponse response, FilterChain chain)
       throws IOException, ServletException {
-    connections.called(request, false);
     List<String> playground = access.playground();
     SecurityHeaders.set(response, request, playground);
     if (Framing.isLast(request)) {
@@ -83,6 +82,7 @@ public class RequestGuard extends HttpFilter {
     }
     Optional<Problem> stranger =
         Framing.problem(request).or(() -> target(request)).or(() -> access.problem(request));
+    connections.called(request);
     Optional<AcceptHeader> accept =
         stranger.isPresent() ? Optional.empty() : AcceptHeader.parse(all(request, ACCEPT));
     Optional<Problem> problem =
@@ -122,7 +122,6 @@ public class RequestGuard extends HttpFilter {
       AnsweredListener answered)
       throws IOException, ServletException {
     Caller caller = AccessControl.callerOf(request);
-    connections.called(request, !caller.name().isEmpty());
     // EventStreams closes a stream cleanly when its login is no longer valid.
     boolean isStream = STREAMS.stream().anyMatch(request.getRequestURI()::endsWith);
     BooleanSupplier welcome = isStream ? () -> true : caller::isCurrent;

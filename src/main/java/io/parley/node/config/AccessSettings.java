@@ -113,9 +113,9 @@ public final class AccessSettings {
           1_000_000,
           "connections",
           "For Payara, which has no such setting: connections to each HTTP port but the"
-              + " administration's, those of other applications included. Further ones are closed."
-              + " It also turns on the bounds for strangers in security.md. 0 sets no limit. The"
-              + " dedicated configuration sets 8,192.");
+              + " administration's. Further ones are closed. Clients that have not logged in to"
+              + " Parley get the tight bounds of security.md, so do not set it beside other"
+              + " applications. 0 sets no limit. The dedicated configuration sets 8,192.");
 
   /** The limit on one user's concurrent calls. */
   public static final Setting<Integer> USER_CALLS =

@@ -1,8 +1,10 @@
 package io.parley.api.grizzly;
 
 import static io.parley.it.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -12,6 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +30,7 @@ import org.glassfish.grizzly.filterchain.NextAction;
 import org.glassfish.grizzly.filterchain.TransportFilter;
 import org.glassfish.grizzly.http.HttpServerFilter;
 import org.glassfish.grizzly.memory.Buffers;
+import org.glassfish.grizzly.memory.MemoryManager;
 import org.glassfish.grizzly.nio.NIOConnection;
 import org.glassfish.grizzly.nio.transport.TCPNIOTransport;
 import org.glassfish.grizzly.nio.transport.TCPNIOTransportBuilder;
@@ -183,6 +187,31 @@ class GrizzlyConnectionsTest {
     stranger.socket().getOutputStream().write('x');
     eventually("the stranger is closed", stranger::isCutOff, is -> is);
     assertFalse(caller.isCutOff());
+  }
+
+  @Test
+  void aTrimmedBufferKeepsOnlyItsBytesUntilTheApplicationEnds() throws Exception {
+    MemoryManager<?> own = transport.getMemoryManager();
+    max = 10;
+    lookAfter(Duration.ZERO);
+    Buffer record = transport.getMemoryManager().allocate(25_000);
+    record.toByteBuffer().put(new byte[] {7, 8});
+    record.position(2).trim();
+    assertArrayEquals(new byte[] {7, 8}, record.array());
+    assertEquals(ByteBuffer.wrap(new byte[] {7, 8}), record.toByteBuffer());
+    connections.release();
+    assertSame(own, transport.getMemoryManager());
+  }
+
+  @Test
+  void strangersAreBoundedBetweenTwoLooksToo() throws Exception {
+    max = 2 * Strangers.MAX_AT_ONCE;
+    lookAfter(Duration.ZERO);
+    caller();
+    for (int i = 0; i < Strangers.MAX_AT_ONCE; i++) {
+      client();
+    }
+    assertEquals(-1, connect().getInputStream().read());
   }
 
   @Test
