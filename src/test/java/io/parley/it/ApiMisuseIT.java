@@ -318,9 +318,8 @@ class ApiMisuseIT extends ApiTest {
     assertNull(fault(refused, 413, "too-large"));
     api.hangUp("POST BASE/log/entries HTTP/1.1\nHost: x\nContent-Length: 1000\n\npart");
     api.hangUp("POST BASE/log/entries HTTP/1.1\nHost: x\nTransfer-Encoding: chunked\n\n5\npart");
-    int malformed = OwnAnswers.tested().malformedPath();
-    assertEquals(malformed, statusOf("/counters/%zz"));
-    assertEquals(malformed, statusOf("/counters/a%2"));
+    assertEquals(400, statusOf("/counters/%zz"));
+    assertEquals(400, statusOf("/counters/a%2"));
     assertEquals(400, statusOf("/counters?prefix=%zz"));
     assertEquals(before, entries());
   }

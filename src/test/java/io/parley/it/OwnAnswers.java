@@ -4,23 +4,20 @@ import java.util.regex.Pattern;
 
 /** Responses that a server sends without calling Parley. Parley cannot change them. */
 enum OwnAnswers {
-  WILDFLY(400, "(?!)", 404),
+  WILDFLY("(?!)", 404),
 
   /**
-   * Payara refuses a zero byte in a path with an empty 400. For a malformed escape, it logs an
-   * exception and sends an empty 200. It sends 100 Continue before asking whether the application
-   * wants the body.
+   * Payara refuses a zero byte in a path with an empty 400. It sends 100 Continue before asking
+   * whether the application wants the body.
    */
-  PAYARA(200, ".*%00.*", 100);
+  PAYARA(".*%00.*", 100);
 
   private static final Pattern ERROR = Pattern.compile(" ERROR |\\[SEVERE]");
 
-  private final int malformedPath;
   private final String refusedPath;
   private final int firstToExpect;
 
-  OwnAnswers(int malformedPath, String refusedPath, int firstToExpect) {
-    this.malformedPath = malformedPath;
+  OwnAnswers(String refusedPath, int firstToExpect) {
     this.refusedPath = refusedPath;
     this.firstToExpect = firstToExpect;
   }
@@ -28,11 +25,6 @@ enum OwnAnswers {
   /** Returns the answers of the product under test. */
   static OwnAnswers tested() {
     return ServerSetup.tested().isPayara() ? PAYARA : WILDFLY;
-  }
-
-  /** The status for a path with a malformed percent-encoding. */
-  int malformedPath() {
-    return malformedPath;
   }
 
   /** Whether a path, without its query, is answered by an empty 400. */
