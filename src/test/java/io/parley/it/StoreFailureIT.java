@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.json.JsonObject;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -85,6 +86,7 @@ class StoreFailureIT extends ClusterTest {
   void aDatabaseThatHasClosedItselfIsOpenedAgainAndLosesNothing(String product) throws IOException {
     Server server = cluster.on(product);
     NodeClient node = server.client();
+    server.clock().ifPresent(clock -> useThePoolAndSetBack(clock, server));
     int logged = server.log().length();
     deployBreaker(server);
     int sequence = node.append("{\"id\":\"before closing\"}").getInt("sequence");
@@ -101,6 +103,9 @@ class StoreFailureIT extends ClusterTest {
     assertEquals(sequence + 1, next.getInt("sequence"), "the number of the next entry");
     assertTrue(server.log().substring(logged).contains("closed"), "the log names the failure");
     eventually("it opens new connections", () -> readAtOnce(node), Set.of(200)::equals);
+    for (int i = 0; i < 5; i++) {
+      assertEquals(Set.of(200), readAtOnce(node), "no dead connection is left");
+    }
     cluster.awaitEqual();
     eventually(
         "all that was answered can be read",
@@ -108,6 +113,18 @@ class StoreFailureIT extends ClusterTest {
     eventually(
         "its database is whole",
         () -> assertEquals(0, node.verify().getJsonArray("mismatches").size()));
+  }
+
+  /** The pool then believes that it has checked its connections two hours from now. */
+  private static void useThePoolAndSetBack(ShiftedClock clock, Server server) {
+    clock.by(Duration.ofHours(2));
+    try {
+      readAtOnce(server.client());
+      eventually("it notices", server.client()::problems, said -> said.contains("clock: "));
+    } finally {
+      clock.by(Duration.ZERO);
+    }
+    server.awaitReady();
   }
 
   /** Has several callers read from the database at once, and returns the statuses they got. */
