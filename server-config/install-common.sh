@@ -114,7 +114,7 @@ encrypted() { # address, HTTPS port, proxies
 
 # The processes of servers on a folder: it is among their arguments. Other users may write there what they like.
 servers_on() {
-    for process in $(find /proc -maxdepth 1 -name '[0-9]*' \( -user "$user" -o -user root \)); do
+    for process in $(find /proc -maxdepth 1 -name '[0-9]*' \( -user "$user" -o -user root \) 2> /dev/null); do
         if tr '\0' '\n' 2> /dev/null < "$process/cmdline" |
             grep -qE "^-D(jboss.server.base.dir|com.sun.aas.instanceRoot)=$1/?\$"; then
             echo "${process#/proc/}"
