@@ -2,6 +2,7 @@ package io.parley.it;
 
 import static io.parley.it.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -103,10 +104,7 @@ class ApiConnectionsIT extends ApiTest {
   /** On Payara each of these keeps 90 KiB of heap while its connection is open. */
   @Test
   void thousandsOfUnfinishedRequestsDoNotFillTheHeap() throws IOException {
-    assumeTrue(
-        ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-            && system.getMaxFileDescriptorCount() > 2 * STRANGERS,
-        "a process may open too few files here");
+    assumeEnoughFiles();
     String oneAndAHalf =
         "POST /x HTTP/1.1\nHost: localhost\nContent-Length: 60000\n\n%sGET /x HTTP/1.1\nX: "
             .formatted("a".repeat(60_000));
@@ -118,6 +116,35 @@ class ApiConnectionsIT extends ApiTest {
     }
     api.get("/replica").is(200);
     assertTrue(server.isAlive());
+  }
+
+  /** On Payara each keeps 60 KiB of heap while it waits for its body, and after its close. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void thousandsOfAnsweredRequestsWithoutTheirBodiesDoNotFillTheHeap(boolean logsInAndStays)
+      throws IOException {
+    assumeEnoughFiles();
+    String login = logsInAndStays ? "HEAD BASE/replica HTTP/1.1\nHost: x\n\n" : "";
+    String request =
+        "GET /health HTTP/1.1\nHost: localhost\n%sContent-Length: 60000\n\na"
+            .formatted(("X: " + "a".repeat(70) + "\n").repeat(90));
+    for (int i = 0; i < STRANGERS; i++) {
+      Socket socket = api.begin(login + request);
+      open.add(socket);
+      assertEquals('H', socket.getInputStream().read());
+      if (!logsInAndStays) {
+        socket.close();
+      }
+    }
+    api.get("/replica").is(200);
+    assertFalse(server.log().contains("java.lang.OutOfMemoryError"), "the server's log");
+  }
+
+  private static void assumeEnoughFiles() {
+    assumeTrue(
+        ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+            && system.getMaxFileDescriptorCount() > 2 * STRANGERS,
+        "a process may open too few files here");
   }
 
   private static String status(Socket socket) throws IOException {

@@ -28,7 +28,7 @@ public final class GrizzlyConnections {
   private final Map<NIOTransport, Listener> listeners = new HashMap<>();
   private final Stalls stalls = new Stalls();
   private final Strangers strangers = new Strangers();
-  private final UnfinishedHeads heads = new UnfinishedHeads();
+  private final UnfinishedRequests unfinished = new UnfinishedRequests();
   private boolean released;
 
   /**
@@ -60,11 +60,11 @@ public final class GrizzlyConnections {
   }
 
   /**
-   * Closes stalled connections, unfinished heads and surplus strangers, and limits ports that are
-   * new. Call it about once a second.
+   * Closes stalled connections, unfinished requests and surplus strangers, and limits ports that
+   * are new. Call it about once a second.
    *
    * @param maxConnections the limit for each new port; 0 for none
-   * @param patience how long a client may read nothing, or take for a head
+   * @param patience how long a client may read nothing, or leave a request unfinished
    * @param now a monotonic clock's time, in ns
    * @throws ReflectiveOperationException if this release of Payara does not list its connections;
    *     stalled callers are still closed
@@ -86,7 +86,7 @@ public final class GrizzlyConnections {
       }
     }
     close(strangers.look(ofLimitedPorts(), now));
-    close(heads.look(ofLimitedPorts(), patience, now));
+    close(unfinished.look(ofLimitedPorts(), patience, now));
   }
 
   private Stream<NIOConnection> ofLimitedPorts() {

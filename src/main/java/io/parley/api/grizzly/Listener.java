@@ -29,7 +29,7 @@ final class Listener {
   private final ConnectionProbe limit;
   private final List<HttpCodecFilter> parsers;
   private final HttpProbe heads;
-  private final ConnectionProbe strangers;
+  private final ConnectionProbe[] probes;
 
   /** Applies the limit and those of {@code strangers} until {@link #release}. */
   Listener(NIOTransport transport, int maxConnections, Strangers strangers)
@@ -38,6 +38,7 @@ final class Listener {
     selectorRunners.setAccessible(true);
     this.runners = Arrays.asList((SelectorRunner[]) selectorRunners.invoke(transport));
     this.ports = registered().filter(Listener::listens).toList();
+    this.probes = new ConnectionProbe[] {strangers, new IdleTimers()};
     this.limit =
         new ConnectionProbe.Adapter() {
           @Override
@@ -47,11 +48,10 @@ final class Listener {
             if (open >= maxConnections || strangers.areTooMany(open)) {
               accepted.terminateSilently();
             } else {
-              ((Connection<?>) accepted).getMonitoringConfig().addProbes(strangers);
+              ((Connection<?>) accepted).getMonitoringConfig().addProbes(probes);
             }
           }
         };
-    this.strangers = strangers;
     this.heads = new RequestHeads(strangers);
     this.parsers =
         ((FilterChain) transport.getProcessor())
@@ -61,7 +61,7 @@ final class Listener {
                 .toList();
     ports.forEach(port -> port.getMonitoringConfig().addProbes(limit));
     parsers.forEach(parser -> parser.getMonitoringConfig().addProbes(heads));
-    connections().forEach(connection -> connection.getMonitoringConfig().addProbes(strangers));
+    connections().forEach(connection -> connection.getMonitoringConfig().addProbes(probes));
     this.transport = transport;
     this.ownBuffers = transport.getMemoryManager();
     transport.setMemoryManager(new TightBuffers());
@@ -77,7 +77,7 @@ final class Listener {
     transport.setMemoryManager(ownBuffers);
     ports.forEach(port -> port.getMonitoringConfig().removeProbes(limit));
     parsers.forEach(parser -> parser.getMonitoringConfig().removeProbes(heads));
-    connections().forEach(connection -> connection.getMonitoringConfig().removeProbes(strangers));
+    connections().forEach(connection -> connection.getMonitoringConfig().removeProbes(probes));
   }
 
   private int count() {

@@ -216,12 +216,12 @@ class GrizzlyConnectionsTest {
 
   @Test
   void headsThatStayUnfinishedAreBoundedInNumberAndTimeDespiteALogin() throws Exception {
-    max = 2 * UnfinishedHeads.MAX;
+    max = 2 * UnfinishedRequests.MAX;
     Client idle = caller();
     Client oldest = unfinished(caller());
     lookAfter(Duration.ZERO);
     List<Client> later = new ArrayList<>();
-    for (int i = 0; i < UnfinishedHeads.MAX; i++) {
+    for (int i = 0; i < UnfinishedRequests.MAX; i++) {
       later.add(unfinished(caller()));
     }
     lookAfter(Duration.ofSeconds(1));

@@ -7,16 +7,18 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.glassfish.grizzly.Grizzly;
 import org.glassfish.grizzly.attributes.Attribute;
+import org.glassfish.grizzly.http.HttpHeader;
 import org.glassfish.grizzly.http.HttpPacketParsing;
 import org.glassfish.grizzly.http.HttpServerFilter;
 import org.glassfish.grizzly.nio.NIOConnection;
 
 /**
- * Finds connections that are in the middle of a request's head. Grizzly sets them no deadline, and
- * each keeps up to 90 KiB of heap. A login makes no difference. Not thread-safe.
+ * Finds connections with an unfinished request that no application reads: its head is incomplete,
+ * or it was answered before its body came. Grizzly sets them no deadline, and each keeps up to 90
+ * KiB of heap. A login makes no difference. Not thread-safe.
  */
-final class UnfinishedHeads {
-  /** The limit on such connections. An honest client sends a head in one piece. */
+final class UnfinishedRequests {
+  /** The limit on such connections. An honest client is one only for a moment. */
   static final int MAX = 512;
 
   private static final Attribute<Object> REQUEST =
@@ -32,7 +34,7 @@ final class UnfinishedHeads {
    * @param now a monotonic clock's time, in ns
    */
   List<NIOConnection> look(Stream<NIOConnection> connections, Duration patience, long now) {
-    Map<NIOConnection, Long> ages = crowd.ages(connections.filter(UnfinishedHeads::isOne), now);
+    Map<NIOConnection, Long> ages = crowd.ages(connections.filter(UnfinishedRequests::isOne), now);
     List<NIOConnection> ended = new ArrayList<>(Crowd.excess(ages, MAX));
     ages.forEach(
         (connection, age) -> {
@@ -45,7 +47,8 @@ final class UnfinishedHeads {
 
   private static boolean isOne(NIOConnection connection) {
     return connection.isOpen()
-        && REQUEST.get(connection) instanceof HttpPacketParsing request
-        && !request.isHeaderParsed();
+        && REQUEST.get(connection) instanceof HttpHeader request
+        && (request.isSkipRemainder()
+            || (request instanceof HttpPacketParsing parsing && !parsing.isHeaderParsed()));
   }
 }
