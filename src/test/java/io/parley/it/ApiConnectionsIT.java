@@ -67,6 +67,7 @@ class ApiConnectionsIT extends ApiTest {
   @Test
   @Tag(PayaraSuite.WILDFLY_ALONE)
   void whileManyStrangersDoNotTakeThePagesFilesFurtherOnesAreRefused() throws IOException {
+    assumeTrue(!ServerSetup.tested().isPayara(), "no stranger keeps Payara waiting on loopback");
     String call = "GET /parley/page/uplot/uPlot.esm.js HTTP/1.1\nHost: localhost\n\n";
     eventually(
         "a file is refused",
