@@ -45,7 +45,7 @@ final class Listener {
           @SuppressWarnings("rawtypes")
           public void onAcceptEvent(Connection port, Connection accepted) {
             int open = count();
-            if (open >= maxConnections || strangers.areTooMany(open)) {
+            if (open >= maxConnections || strangers.areTooMany(transport, open)) {
               accepted.terminateSilently();
             } else {
               ((Connection<?>) accepted).getMonitoringConfig().addProbes(probes);

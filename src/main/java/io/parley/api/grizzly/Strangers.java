@@ -1,5 +1,6 @@
 package io.parley.api.grizzly;
 
+import org.glassfish.grizzly.Transport;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,23 +29,31 @@ final class Strangers extends ConnectionProbe.Adapter {
   static final int MAX_READS = 256;
 
   private final Map<Connection<?>, Integer> reads = new ConcurrentHashMap<>();
-  private final Set<Connection<?>> known = ConcurrentHashMap.newKeySet();
+  private final Map<Transport, Set<Connection<?>>> known = new ConcurrentHashMap<>();
   private final Map<Connection<?>, Integer> requests = new ConcurrentHashMap<>();
   private final Crowd crowd = new Crowd();
   private volatile boolean released;
 
   void loggedIn(Connection<?> connection) {
-    known.add(connection);
+    knownOn(connection.getTransport()).add(connection);
   }
 
   /** Whether a port with so many connections must refuse another one. */
-  boolean areTooMany(int open) {
-    return open - known.size() >= MAX_AT_ONCE;
+  boolean areTooMany(Transport port, int open) {
+    return open - knownOn(port).size() >= MAX_AT_ONCE;
+  }
+
+  private boolean isKnown(Connection<?> connection) {
+    return knownOn(connection.getTransport()).contains(connection);
+  }
+
+  private Set<Connection<?>> knownOn(Transport port) {
+    return known.computeIfAbsent(port, first -> ConcurrentHashMap.newKeySet());
   }
 
   /** Counts a request. Returns how many more the connection may make; negative if not this one. */
   int requestsLeft(Connection<?> connection) {
-    return released || known.contains(connection)
+    return released || isKnown(connection)
         ? Integer.MAX_VALUE
         : MAX_REQUESTS - requests.merge(connection, 1, Integer::sum);
   }
@@ -54,7 +63,7 @@ final class Strangers extends ConnectionProbe.Adapter {
   public void onReadEvent(Connection connection, Buffer bytes, int count) {
     if (count > 0
         && !released
-        && !known.contains(connection)
+        && !isKnown(connection)
         && reads.merge(connection, 1, Integer::sum) > MAX_READS) {
       connection.terminateSilently();
     }
@@ -62,7 +71,8 @@ final class Strangers extends ConnectionProbe.Adapter {
 
   /** Drops what is known about closed connections. */
   void forgetClosed() {
-    known.removeIf(connection -> !connection.isOpen());
+    known.keySet().removeIf(Transport::isStopped);
+    known.values().forEach(ofPort -> ofPort.removeIf(connection -> !connection.isOpen()));
     reads.keySet().removeIf(connection -> !connection.isOpen());
     requests.keySet().removeIf(connection -> !connection.isOpen());
   }
@@ -74,7 +84,7 @@ final class Strangers extends ConnectionProbe.Adapter {
    */
   synchronized List<NIOConnection> look(Stream<NIOConnection> connections, long now) {
     Stream<NIOConnection> strangers =
-        connections.filter(connection -> connection.isOpen() && !known.contains(connection));
+        connections.filter(connection -> connection.isOpen() && !isKnown(connection));
     return Crowd.excess(crowd.ages(strangers, now), MAX);
   }
 

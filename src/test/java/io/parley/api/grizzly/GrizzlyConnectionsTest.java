@@ -215,6 +215,15 @@ class GrizzlyConnectionsTest {
   }
 
   @Test
+  void aLoginMakesRoomOnlyOnItsOwnPort() throws Exception {
+    Strangers strangers = new Strangers();
+    strangers.loggedIn(client().connection());
+    TCPNIOTransport other = TCPNIOTransportBuilder.newInstance().build();
+    assertFalse(strangers.areTooMany(transport, Strangers.MAX_AT_ONCE));
+    assertTrue(strangers.areTooMany(other, Strangers.MAX_AT_ONCE));
+  }
+
+  @Test
   void headsThatStayUnfinishedAreBoundedInNumberAndTimeDespiteALogin() throws Exception {
     max = 2 * UnfinishedRequests.MAX;
     Client idle = caller();
