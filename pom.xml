@@ -824,6 +824,30 @@
         </executions>
       </plugin>
 
+      <!-- Before the next plugin, which completes the list. -->
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <version>2.9.3</version>
+        <executions>
+          <execution>
+            <id>list-components</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>makeBom</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/dependencies-bom</outputDirectory>
+              <outputFormat>json</outputFormat>
+              <includeProvidedScope>false</includeProvidedScope>
+              <includeTestScope>false</includeTestScope>
+              <includeSystemScope>false</includeSystemScope>
+              <skipNotDeployed>false</skipNotDeployed>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
       <!-- Hazelcast carries whole libraries for parts of it that nothing here uses, and Bouncy Castle more than certificates: what
            is not there has no holes. Signed jars are verified by servers that read them, which gains nothing. -->
       <plugin>
@@ -841,6 +865,20 @@
               <target>
                 <!-- The plugin that lists the components needs a network; without one the WAR has no list. -->
                 <mkdir dir="${project.build.directory}/sbom"/>
+                <loadfile property="shaded.components" srcFile="src/main/sbom/shaded.txt">
+                  <filterchain>
+                    <linecontainsregexp><regexp pattern="^[a-z]"/></linecontainsregexp>
+                    <replaceregex pattern="(.+):(.+):(.+)"
+                        replace='    { "type" : "library", "group" : "\1", "name" : "\2", "version" : "\3", "purl" : "pkg:maven/\1/\2@\3" },'/>
+                  </filterchain>
+                </loadfile>
+                <copy todir="${project.build.directory}/sbom" overwrite="true" encoding="UTF-8">
+                  <fileset dir="${project.build.directory}" includes="dependencies-bom/bom.json"/>
+                  <flattenmapper/>
+                  <filterchain>
+                    <replaceregex pattern='^  "components" : \[$' replace="\0${line.separator}${shaded.components}"/>
+                  </filterchain>
+                </copy>
                 <!-- Payara gives each library that one application asks for a class loader of its own, which sees no other one, but
                      what the library's manifest names. So this one stands for all of them. -->
                 <manifestclasspath property="hibernate.classpath" jarfile="${servers}/payara-lib/hibernate.jar">
@@ -996,28 +1034,6 @@
               <version>${project.version}</version>
               <packaging>jar</packaging>
               <generatePom>true</generatePom>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.cyclonedx</groupId>
-        <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>2.9.3</version>
-        <executions>
-          <execution>
-            <id>list-components</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>makeBom</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/sbom</outputDirectory>
-              <outputFormat>json</outputFormat>
-              <includeProvidedScope>false</includeProvidedScope>
-              <includeTestScope>false</includeTestScope>
-              <includeSystemScope>false</includeSystemScope>
-              <skipNotDeployed>false</skipNotDeployed>
             </configuration>
           </execution>
         </executions>

@@ -25,6 +25,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -234,7 +235,35 @@ class WarIT {
       Set<String> carried = libraries();
       assertNotNull(war.getEntry("page/uplot/uPlot.esm.js"), "charts lie beside the page");
       carried.add("uplot");
+      for (String line : Files.readAllLines(Path.of("src/main/sbom/shaded.txt"))) {
+        if (line.contains(":")) {
+          carried.add(line.split(":", -1)[1]);
+        }
+      }
       assertEquals(carried, named);
+      Set<String> unlisted = artifactsInside(war);
+      assertTrue(unlisted.stream().anyMatch(one -> one.startsWith("gson ")), unlisted::toString);
+      for (JsonObject component : components.getValuesAs(JsonObject.class)) {
+        unlisted.remove(component.getString("name") + " " + component.getString("version"));
+      }
+      assertEquals(Set.of(), unlisted);
     }
+  }
+
+  /** Name and version of each artifact that has left its Maven properties in a jar of the WAR. */
+  private static Set<String> artifactsInside(ZipFile war) throws IOException {
+    Set<String> artifacts = new TreeSet<>();
+    for (ZipEntry library : war.stream().filter(one -> one.getName().endsWith(".jar")).toList()) {
+      try (ZipInputStream jar = new ZipInputStream(war.getInputStream(library))) {
+        for (ZipEntry entry = jar.getNextEntry(); entry != null; entry = jar.getNextEntry()) {
+          if (entry.getName().endsWith("/pom.properties")) {
+            Properties maven = new Properties();
+            maven.load(jar);
+            artifacts.add(maven.getProperty("artifactId") + " " + maven.getProperty("version"));
+          }
+        }
+      }
+    }
+    return artifacts;
   }
 }
