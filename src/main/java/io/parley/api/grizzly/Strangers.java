@@ -1,6 +1,5 @@
 package io.parley.api.grizzly;
 
-import org.glassfish.grizzly.Transport;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,6 +8,7 @@ import java.util.stream.Stream;
 import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.ConnectionProbe;
+import org.glassfish.grizzly.Transport;
 import org.glassfish.grizzly.nio.NIOConnection;
 
 /**

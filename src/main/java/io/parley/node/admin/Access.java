@@ -10,6 +10,7 @@ import io.parley.identity.PrivateFile;
 import io.parley.node.config.AccessSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.error.MergeConflictException;
+import io.parley.persistence.admin.StoredEvent;
 import io.parley.persistence.admin.StoredUsers;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -169,7 +170,7 @@ public final class Access {
   public String claimed(List<String> authorization) {
     return authenticator()
         .claimed(authorization)
-        .map(user -> AuditTrail.UNPROVED + user.name())
+        .map(user -> StoredEvent.UNPROVED + user.name())
         .orElse("");
   }
 }

@@ -1,5 +1,8 @@
 package io.parley.node.admin;
 
+import static io.parley.persistence.admin.StoredEvent.OTHERS;
+import static io.parley.persistence.admin.StoredEvent.isStranger;
+
 import io.parley.persistence.admin.StoredAudit;
 import io.parley.persistence.admin.StoredEvent;
 import io.parley.replica.StoreException;
@@ -22,11 +25,14 @@ public final class AuditTrail {
   private static final System.Logger LOG = System.getLogger("io.parley.audit");
 
   /**
-   * How many changes are kept, and separately how many refusals, so refusals never evict a change.
+   * How many changes are kept, how many refusals of users, and how many of strangers. None evicts
+   * another kind.
    */
   static final int KEPT = 5_000;
 
-  /** The limit on buffered events in one second. Further refusals are counted together. */
+  /**
+   * The limit on buffered events of each kind in one second. Further refusals are counted together.
+   */
   static final int MAX_AT_ONCE = 256;
 
   /** How many of them one user gets with their paths, so that nobody crowds out the others. */
@@ -34,11 +40,6 @@ public final class AuditTrail {
 
   /** Read-only methods. They are not stored, so polling the audit trail never evicts a change. */
   private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
-
-  /** The prefix for a user name that was not authenticated. No real name starts with it. */
-  public static final String UNPROVED = "?";
-
-  private static final String OTHERS = "…";
 
   private static final Set<String> METHODS =
       Set.of("GET", "HEAD", "OPTIONS", "POST", "PUT", "PATCH", "DELETE");
@@ -112,20 +113,25 @@ public final class AuditTrail {
     synchronized (this) {
       String known = METHODS.contains(method) ? method : OTHERS;
       // Record each path only for users. Strangers could vary paths to flood the audit trail.
-      boolean stranger = caller.isEmpty() || caller.startsWith(UNPROVED);
+      boolean stranger = isStranger(caller);
       Key key =
           new Key(event.caller(), event.sender(), known, stranger ? "" : event.path(), status);
       if (!stranger && !refused.containsKey(key) && refusalsOf(event.caller()) >= MAX_PATHS) {
         key = new Key(event.caller(), OTHERS, OTHERS, OTHERS, status);
         event = new StoredEvent(0, event.micros(), caller, OTHERS, OTHERS, OTHERS, status, 1);
       }
-      if (!refused.containsKey(key) && refused.size() >= MAX_AT_ONCE) {
+      if (!refused.containsKey(key) && isFull(stranger)) {
         key = new Key(OTHERS, OTHERS, OTHERS, OTHERS, status);
         event = new StoredEvent(0, event.micros(), OTHERS, OTHERS, OTHERS, OTHERS, status, 1);
       }
       refused.merge(
           key, new Refused(event, 1), (was, is) -> new Refused(was.first(), was.times() + 1));
     }
+  }
+
+  private boolean isFull(boolean ofStrangers) {
+    return refused.keySet().stream().filter(key -> isStranger(key.caller()) == ofStrangers).count()
+        >= MAX_AT_ONCE;
   }
 
   private long refusalsOf(String caller) {

@@ -12,6 +12,10 @@ import java.util.List;
  * throws {@link io.parley.replica.StoreException} when the database is unavailable or fails.
  */
 public final class StoredAudit {
+  private static final String STRANGER =
+      "(a.caller in ('', '%s') or a.caller like '%s%%')"
+          .formatted(StoredEvent.OTHERS, StoredEvent.UNPROVED);
+
   private final Transactions transactions;
   private final Reads reads;
 
@@ -38,7 +42,10 @@ public final class StoredAudit {
                 .toList());
   }
 
-  /** Appends events. Keeps at most {@code kept} refusals and as many other events. */
+  /**
+   * Appends events. Keeps at most {@code kept} refusals of strangers, as many of users, and as many
+   * other events.
+   */
   public void add(List<StoredEvent> events, int kept) {
     try {
       transactions.run(
@@ -49,17 +56,27 @@ public final class StoredAudit {
             for (StoredEvent event : events) {
               em.persist(new AuditRow(++last, event));
             }
-            for (boolean refusals : new boolean[] {true, false}) {
-              forget(em, refusals, kept);
-            }
+            events.stream()
+                .map(StoredAudit::alike)
+                .distinct()
+                .forEach(those -> forget(em, those, kept));
           });
     } catch (RuntimeException e) {
       throw StoreFailure.of("write the audit", e);
     }
   }
 
-  private static void forget(EntityManager em, boolean refusals, int kept) {
-    String those = "a.refusal = " + refusals;
+  /** The condition for the rows that this event may push out. */
+  private static String alike(StoredEvent event) {
+    if (!event.isRefusal()) {
+      return "a.refusal = false";
+    }
+    return "a.refusal = true and "
+        + (StoredEvent.isStranger(event.caller()) ? "" : "not ")
+        + STRANGER;
+  }
+
+  private static void forget(EntityManager em, String those, int kept) {
     em.createQuery("select a.id from AuditRow a where " + those + " order by a.id desc", Long.class)
         .setFirstResult(kept)
         .setMaxResults(1)

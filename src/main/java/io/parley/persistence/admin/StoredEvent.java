@@ -27,6 +27,12 @@ public record StoredEvent(
   /** Statuses of calls that were refused because of who made them, or how. */
   public static final Set<Integer> REFUSALS = Set.of(401, 403, 421, 429);
 
+  /** The prefix for a user name that was not authenticated. No real name starts with it. */
+  public static final String UNPROVED = "?";
+
+  /** Stands for a field in which the calls of one event differ. */
+  public static final String OTHERS = "…";
+
   private static final int MAX_SENDER_CHARS = 64;
   private static final int MAX_METHOD_CHARS = 32;
   private static final int MAX_PATH_CHARS = 500;
@@ -48,6 +54,11 @@ public record StoredEvent(
     }
     int end = Character.isLowSurrogate(kept.charAt(max - 1)) ? max - 2 : max - 1;
     return kept.substring(0, end) + "…";
+  }
+
+  /** Whether this caller is nobody who has logged in. */
+  public static boolean isStranger(String caller) {
+    return caller.isEmpty() || caller.startsWith(UNPROVED) || caller.equals(OTHERS);
   }
 
   /** Whether the call was refused because of who made it, or how. */

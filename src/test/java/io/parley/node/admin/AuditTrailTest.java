@@ -116,6 +116,22 @@ class AuditTrailTest {
   }
 
   @Test
+  void strangersPushOutNoRefusalOfAUser() {
+    for (int second = 0; second < 25; second++) {
+      for (int i = 0; i < AuditTrail.MAX_AT_ONCE + 1; i++) {
+        audit.refused(i % 2 == 0 ? "" : "?admin", "10.0.1." + i, "GET", "/", 401);
+      }
+      if (second == 0) {
+        audit.refused("eve", "10.0.0.1", "GET", "/users", 403);
+      }
+      audit.flush();
+    }
+    List<StoredEvent> kept = all();
+    assertEquals(AuditTrail.KEPT + 1, kept.size());
+    assertEquals("eve", kept.get(AuditTrail.KEPT).caller());
+  }
+
+  @Test
   void soManyAreKeptAndNoMore() {
     for (int i = 0; i < AuditTrail.KEPT + 300; i++) {
       audit.done("ann", "a", "POST", "/" + i, 200);
