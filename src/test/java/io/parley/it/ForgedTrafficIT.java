@@ -1,5 +1,6 @@
 package io.parley.it;
 
+import static io.parley.it.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -36,6 +37,7 @@ class ForgedTrafficIT extends ClusterTest {
   private static final Duration FLOOD = Duration.ofSeconds(30);
 
   private static final int PER_SECOND = 10_000;
+  private static final int BURST = 1000;
 
   /** The number of client appends before and during the flood. */
   private static final int QUIET = 500;
@@ -92,6 +94,22 @@ class ForgedTrafficIT extends ClusterTest {
   }
 
   /**
+   * A node ignores a sender only beyond 400 messages of one kind in a second. A busy machine may
+   * not reach that rate for three nodes and several kinds, so this sends one kind to one node.
+   */
+  private static void floodUntilIgnored(HazelcastTransport liar, Server server, Message forgery) {
+    eventually(
+        server + " ignores a member that floods it",
+        () -> {
+          for (int i = 0; i < BURST; i++) {
+            liar.send(server.name(), forgery);
+          }
+          return server.client().dropped("ignored");
+        },
+        ignored -> ignored > 0);
+  }
+
+  /**
    * Appends until it reaches both the minimum count and the minimum duration. Returns the latencies
    * in nanoseconds.
    */
@@ -114,14 +132,18 @@ class ForgedTrafficIT extends ClusterTest {
   @Test
   void itChangesNothingAndHoldsUpNobody() throws Exception {
     cluster.servers().forEach(server -> server.client().append("{\"before\":\"a flood\"}"));
+    // Cold code would flatter the flood.
+    appends(2 * QUIET, Duration.ZERO);
     List<Long> before = appends(QUIET, Duration.ZERO);
     cluster.awaitEqual();
     List<List<Message>> forgeries = new ArrayList<>();
     for (Server server : cluster.servers()) {
-      Server victim = cluster.server((cluster.servers().indexOf(server) + 1) % 3);
+      // Never the node that writes meanwhile: a peer may deliver what that one says it has.
+      Server victim = cluster.server(server.equals(cluster.server(1)) ? 2 : 1);
       forgeries.add(forgeries(server.client().replica(), victim.client().origin()));
     }
     long entries = cluster.client(0).replica().getJsonArray("origins").size();
+    List<Double> refused = cluster.servers().stream().map(one -> one.client().refused()).toList();
     List<Long> during;
     try (BareMember member = new BareMember(cluster, LIAR.node())) {
       HazelcastTransport liar = member.transport();
@@ -142,13 +164,14 @@ class ForgedTrafficIT extends ClusterTest {
           median(during),
           liar.statistics().messagesSent() / seconds,
           during.get(during.size() - 1) / 1e6);
+      for (int i = 0; i < forgeries.size(); i++) {
+        Server server = cluster.server(i);
+        assertTrue(server.client().refused() > refused.get(i), server + " counts the forgeries");
+        floodUntilIgnored(liar, server, forgeries.get(i).get(0));
+      }
     }
     for (Server server : cluster.servers()) {
       assertEquals(200, server.client().health().status(), server + " is ready");
-      // A node that is too busy to notice the rate drops messages for lack of room.
-      assertTrue(
-          server.client().dropped("ignored") + server.client().dropped("inbox_full") > 0,
-          server + " leaves out most of what it sends");
     }
     cluster.awaitEqual();
     assertEquals(entries, cluster.client(0).replica().getJsonArray("origins").size(), "origins");

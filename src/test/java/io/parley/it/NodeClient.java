@@ -247,11 +247,20 @@ final class NodeClient {
 
   /** Returns how many incoming messages the node dropped for this reason. */
   double dropped(String reason) {
+    return sum("parley_messages_dropped", reason);
+  }
+
+  /** How many messages the protocol has refused, for any reason. */
+  double refused() {
+    return sum("parley_gossip_refused", "reason=");
+  }
+
+  private double sum(String metric, String label) {
     return call("GET", "/metrics", null, null)
         .expect(200)
         .body()
         .lines()
-        .filter(line -> line.startsWith("parley_messages_dropped") && line.contains(reason))
+        .filter(line -> line.startsWith(metric) && line.contains(label))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
         .sum();
   }
