@@ -37,19 +37,28 @@ class SecretIT extends ClusterTest {
     return new CheckpointClient(server).metrics().get("parley_credential_changes");
   }
 
-  /** Replaces the file with these lines and waits until every node uses them. */
+  /** Gives one node after the other these lines. After each, its writes reach all. */
   private void change(String... lines) throws IOException {
-    List<Double> before = cluster.servers().stream().map(SecretIT::changes).toList();
-    Path file = Server.secret();
+    for (Server server : cluster.servers()) {
+      double before = changes(server);
+      replace(Server.secretOf(server.name()), lines);
+      eventually(server + " has the change", () -> changes(server), now -> now > before);
+      String value = UUID.randomUUID().toString();
+      server.client().put("secret", value);
+      for (Server other : cluster.without(server)) {
+        eventually(
+            other + " hears " + server,
+            () -> other.client().register("secret").orElse(""),
+            value::equals);
+      }
+    }
+  }
+
+  private static void replace(Path file, String... lines) throws IOException {
     Path next = file.resolveSibling("secret.next");
     Files.writeString(next, String.join("\n", lines), StandardCharsets.US_ASCII);
     Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-------"));
     Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    for (int i = 0; i < before.size(); i++) {
-      Server server = cluster.server(i);
-      double last = before.get(i);
-      eventually(server + " has the change", () -> changes(server), now -> now > last);
-    }
   }
 
   private int memberPort(int index) {
@@ -69,6 +78,7 @@ class SecretIT extends ClusterTest {
     change(old, next);
     change(next, old);
     change(next);
+    replace(Server.secret(), next); // for the members of later tests
     int written = clients.stream().mapToInt(KeyedClient::written).sum();
     eventually(
         "writes go on",

@@ -50,7 +50,7 @@ final class Server {
         Stream.of("n1", "n2", "n3")
             .map(member -> "http://127.0.0.1:" + Ports.of(member, "http").number())
             .collect(joining(",")));
-    settings.putIfAbsent("parley.cluster.secret-file", secret().toString());
+    settings.putIfAbsent("parley.cluster.secret-file", linkToSecret(name).toString());
     if (!settings.containsKey("parley.admin-password-file")) {
       // Otherwise each start would hash the password at full cost.
       settings.putIfAbsent("parley.users-file", Admin.users().toString());
@@ -75,6 +75,20 @@ final class Server {
   static Path secret() {
     try {
       return Secrets.file(Nodes.folder().resolve("secret"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The file from which this node reads the secret. A test may replace it. */
+  static Path secretOf(String name) {
+    return Nodes.folder().resolve("secret." + name);
+  }
+
+  private static Path linkToSecret(String name) {
+    try {
+      Files.deleteIfExists(secretOf(name));
+      return Files.createSymbolicLink(secretOf(name), secret().getFileName());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
