@@ -4,12 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.identity.CertificateFiles;
 import io.parley.identity.MemberIdentity;
+import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class MemberCredentialsTest {
   private static final String SECRET = "0123456789abcdefghijklmnopqrstuvwxyz";
@@ -32,6 +37,20 @@ class MemberCredentialsTest {
         refusal(Map.of("parley.hazelcast.bind", "192.0.2.7")));
     assertNotNull(
         identity(Map.of("parley.hazelcast.bind", "192.0.2.7", "parley.cluster.secret", SECRET)));
+  }
+
+  @Test
+  void aCertificateOfOnesOwnNeedsAllThreeFilesAndTheNodesName(@TempDir Path folder)
+      throws Exception {
+    new CertificateFiles(folder, SECRET).identity("n1");
+    Map<String, String> values = new HashMap<>();
+    values.put("parley.cluster.certificate", folder.resolve("n1.pem").toString());
+    values.put("parley.cluster.key", folder.resolve("n1.key").toString());
+    assertTrue(refusal(values).endsWith("want all three"), refusal(values));
+    values.put("parley.cluster.authorities", folder.resolve("authorities.pem").toString());
+    assertNotNull(identity(values));
+    values.put(MemberSettings.NODE_ID.name(), "n2");
+    assertTrue(refusal(values).contains("n2"), refusal(values));
   }
 
   /** WildFly also accepts settings after its main class. */
