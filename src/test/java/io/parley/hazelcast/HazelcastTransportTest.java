@@ -193,9 +193,9 @@ class HazelcastTransportTest {
       CompletableFuture<Void> givenUp =
           CompletableFuture.runAsync(
               () -> assertDoesNotThrow(taken::close),
-              CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS));
+              CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS));
       transport.start();
-      assertTrue(givenUp.isDone());
+      givenUp.join();
       assertTrue(transport.joined());
     }
   }

@@ -276,8 +276,10 @@ class AccessIT extends ApiTest {
   void aStreamEndsWithTheTokenThatOpenedIt() throws Exception {
     // The server tolerates 30 seconds of clock skew.
     HttpResponse<InputStream> stream =
-        api.stream("/log/events", Admin.HEADER, Tokens.ending(Role.READER, -20));
-    assertEquals(200, stream.statusCode());
+        eventually(
+            "a token arrives before it ends",
+            () -> api.stream("/log/events", Admin.HEADER, Tokens.ending(Role.READER, -20)),
+            opened -> opened.statusCode() == 200);
     CompletableFuture.supplyAsync(() -> readToTheEnd(stream.body()))
         .get(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS);
   }

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -133,16 +134,19 @@ class ApiCheckpointStateIT extends ApiTest {
     String path = state(checkpoints.completed(node, 1, state), node);
     List<Socket> stalled = new ArrayList<>();
     try {
-      String status = "200";
-      while (status.equals("200") && stalled.size() < 30) {
-        Socket reader = api.begin("GET BASE" + path + " HTTP/1.1\nHost: x\nConnection: close\n\n");
-        stalled.add(reader);
-        status = new String(reader.getInputStream().readNBytes(12), UTF_8).substring(9);
+      // All ask at once, or the first could be cut off before the last place is taken.
+      for (int i = 0; i < 30; i++) {
+        stalled.add(api.begin("GET BASE" + path + " HTTP/1.1\nHost: x\nConnection: close\n\n"));
       }
-      assertEquals("503", status, "with " + stalled.size() + " that do not read");
+      List<String> statuses = new ArrayList<>();
+      for (Socket reader : stalled) {
+        statuses.add(new String(reader.getInputStream().readNBytes(12), UTF_8).substring(9));
+      }
+      assertEquals(Set.of("200", "503"), Set.copyOf(statuses));
       eventually("a place", () -> api.get(path), answer -> answer.status() == 200);
-      // The other readers are cut off later. One that resumes in time gets the whole state.
-      assertTrue(restOf(stalled.get(0)) < state.length, "the first that stopped is cut off");
+      Socket served = stalled.get(statuses.indexOf("200"));
+      ApiClient.awaitClosed(served);
+      assertTrue(restOf(served) < state.length, "one that stopped is cut off");
     } finally {
       for (Socket reader : stalled) {
         reader.close();

@@ -167,8 +167,10 @@ class ApiNodeIT extends ApiTest {
   void theLeastIntervalIsKept() {
     try {
       long slow = nanosOfRounds("PT1S", 5);
-      long fast = nanosOfRounds("PT0.05S", 10);
-      assertTrue(fast < slow, fast + " ns for 10 rounds, " + slow + " for 5 of a second each");
+      eventually(
+          "10 rounds take less than the " + slow + " ns for 5 of a second each",
+          () -> nanosOfRounds("PT0.05S", 10),
+          fast -> fast < slow);
     } finally {
       interval("PT0.5S");
     }

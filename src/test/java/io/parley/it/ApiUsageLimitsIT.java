@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -98,12 +99,14 @@ class ApiUsageLimitsIT extends ApiTest {
             + ("Content-Length: 100000\nAuthorization: " + flooding + "\n\n");
     List<Socket> open = new ArrayList<>();
     try {
-      for (int i = 0; i < CALLS; i++) {
-        open.add(api.begin(call));
-      }
+      AtomicInteger tries = new AtomicInteger();
       eventually(
           "one too many",
           () -> {
+            // A try takes a second, and the server ends a silent call after twenty.
+            for (int i = tries.getAndIncrement() % 20 == 0 ? CALLS : 0; i > 0; i--) {
+              open.add(api.begin(call));
+            }
             Socket last = api.begin(call);
             open.add(last);
             return ApiClient.head(last);

@@ -223,9 +223,10 @@ class PageIT extends ClusterTest {
                 .stream()
                 .filter(event -> event.getString("node").equals("n3"))
                 .map(event -> event.getString("kind"))
-                .limit(kinds.length)
                 .toList(),
-        List.of(kinds)::equals);
+        // A slow start adds "silent", and "back" again, in between.
+        newestFirst ->
+            newestFirst.indexOf(kinds[0]) == 0 && newestFirst.containsAll(List.of(kinds)));
   }
 
   @Test

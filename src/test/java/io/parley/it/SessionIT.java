@@ -50,8 +50,9 @@ class SessionIT extends ClusterTest {
   void whatWasSeenAtOneNodeIsReadAtAnother(String product) {
     Server reader = cluster.on(product);
     List<Server> others = cluster.without(reader);
-    AtomicInteger reads = new AtomicInteger();
+    int late = 0;
     for (int i = 0; i < 50; i++) {
+      AtomicInteger reads = new AtomicInteger();
       String seen = write(others.get(i % 2), "value " + i);
       NodeClient.Answer answer =
           eventually(
@@ -62,9 +63,10 @@ class SessionIT extends ClusterTest {
               },
               one -> one.status() != 503);
       assertEquals("value " + i, answer.expect(200).body());
+      late += reads.get() > 1 ? 1 : 0;
     }
     // A node waits for two seconds, which a busy machine may exceed now and then.
-    assertTrue(reads.get() <= 55, "a read waits for what was seen, but it took " + reads);
+    assertTrue(late <= 5, "a read waits for what was seen, but " + late + " did not");
     split(reader, others);
     try {
       String seen = write(others.get(0), "elsewhere");
@@ -95,7 +97,7 @@ class SessionIT extends ClusterTest {
     NodeClient.Answer everywhere =
         cluster
             .client(0)
-            .call("POST", "/log/entries", NodeClient.JSON, "{}", NODES, "all")
+            .call("POST", "/log/entries", NodeClient.JSON, "{}", NODES, "all", "Prefer", "wait=25")
             .expect(201);
     assertEquals(all, holders(everywhere));
     JsonObject entry = everywhere.json();

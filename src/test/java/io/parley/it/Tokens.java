@@ -22,6 +22,9 @@ final class Tokens {
   private static final TestKeys OTHER = new TestKeys("it");
   private static final TestKeys UNKNOWN = new TestKeys("unknown");
 
+  /** In seconds. No token changes its validity while a test uses it. */
+  private static final int DAY = 86_400;
+
   private Tokens() {}
 
   /** The file of the issuer's keys. */
@@ -38,7 +41,7 @@ final class Tokens {
           case READER, WRITER -> JWSAlgorithm.ES256;
           case ADMIN -> JWSAlgorithm.RS256;
         };
-    return "Bearer " + KEYS.sign(algorithm, claims(role, 300).build());
+    return "Bearer " + KEYS.sign(algorithm, claims(role, DAY).build());
   }
 
   /** Returns a token that expires after the given seconds. */
@@ -56,7 +59,7 @@ final class Tokens {
   }
 
   private static JWTClaimsSet.Builder claims() {
-    return claims(Role.ADMIN, 300);
+    return claims(Role.ADMIN, 2 * DAY);
   }
 
   /** Returns invalid tokens, keyed by their defect. */
@@ -67,7 +70,7 @@ final class Tokens {
         "not yet valid",
         KEYS.sign(
             JWSAlgorithm.RS256,
-            claims().notBeforeTime(Date.from(Instant.now().plusSeconds(300))).build()));
+            claims().notBeforeTime(Date.from(Instant.now().plusSeconds(DAY))).build()));
     bad.put("without expiry", KEYS.sign(JWSAlgorithm.RS256, claims().expirationTime(null).build()));
     bad.put("wrong audience", KEYS.sign(JWSAlgorithm.ES256, claims().audience("x").build()));
     bad.put("wrong issuer", KEYS.sign(JWSAlgorithm.ES256, claims().issuer("https://x").build()));

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.jboss.as.controller.client.ModelControllerClient;
+import org.jboss.as.controller.client.ModelControllerClientConfiguration;
 import org.jboss.as.controller.client.helpers.Operations;
 import org.jboss.dmr.ModelNode;
 import org.jboss.shrinkwrap.api.Archive;
@@ -27,8 +29,17 @@ final class WildFlyDeployments implements Deployments {
   }
 
   private <T> T manage(Action<T> action) {
-    try (ModelControllerClient client =
-        ModelControllerClient.Factory.create("127.0.0.1", managementPort)) {
+    return manage(Eventually.DEADLINE, action);
+  }
+
+  private <T> T manage(Duration toConnect, Action<T> action) {
+    ModelControllerClientConfiguration connection =
+        new ModelControllerClientConfiguration.Builder()
+            .setHostName("127.0.0.1")
+            .setPort(managementPort)
+            .setConnectionTimeout((int) toConnect.toMillis())
+            .build();
+    try (ModelControllerClient client = ModelControllerClient.Factory.create(connection)) {
       return action.with(client);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -40,6 +51,7 @@ final class WildFlyDeployments implements Deployments {
     try {
       ModelNode state =
           manage(
+              Duration.ofSeconds(5), // callers poll
               client ->
                   client.execute(
                       Operations.createReadAttributeOperation(

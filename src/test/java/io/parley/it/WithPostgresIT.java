@@ -114,6 +114,7 @@ class WithPostgresIT {
     new CheckpointClient(cluster.server(0)).open("postgres", true, CheckpointClient.LONG);
     var state = new CheckpointClient.State(5, 40, -1);
     new CheckpointClient(cluster.server(1)).open("submitted", false, CheckpointClient.LONG);
+    cluster.awaitEqual();
     for (Server server : cluster.servers()) {
       new CheckpointClient(server).submit("submitted", server.name(), 1, state);
       cluster.awaitEqual();
