@@ -129,6 +129,16 @@ class InstallScriptTest {
     assertTrue(shown.getCertificate("parley").toString().contains("CN=n1"));
   }
 
+  /** WildFly's start script ends with 0 when its JVM was killed or has crashed. */
+  @ParameterizedTest
+  @ValueSource(strings = {"wildfly", "payara"})
+  void aServiceIsRestartedWhateverItsExitCode(String product) throws Exception {
+    Path unit = Path.of("server-config/systemd/parley-" + product + ".service");
+    assertEquals(
+        List.of("Restart=always"),
+        Files.readAllLines(unit).stream().filter(line -> line.startsWith("Restart=")).toList());
+  }
+
   /** Uses the score of {@code systemd-analyze security}: 0 is best, 10 is worst. */
   @ParameterizedTest
   @ValueSource(strings = {"wildfly", "payara"})
