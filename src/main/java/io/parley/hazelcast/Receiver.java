@@ -10,9 +10,7 @@ import io.parley.gossip.Message;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +22,6 @@ final class Receiver implements MessageListener<Object> {
 
   /** A split expires, because nobody may be left to end it. */
   private static final Duration LONGEST_SPLIT = Duration.ofMinutes(10);
-
-  /** How long to ignore a node that sends too much. Reading costs as much as answering. */
-  private static final Duration IGNORED = Duration.ofMillis(250);
 
   /** {@link WireCodec#decode}. */
   interface Decoder {
@@ -40,7 +35,7 @@ final class Receiver implements MessageListener<Object> {
   private final TransportCounters counters;
   private final @Nullable MessageAuthenticator seals;
   private volatile @Nullable String deafness;
-  private final Map<String, Long> ignoredUntil = new ConcurrentHashMap<>();
+  private final Flooders flooders = new Flooders();
   private volatile Set<String> splitFrom = Set.of();
   private volatile long splitSince;
 
@@ -97,16 +92,9 @@ final class Receiver implements MessageListener<Object> {
     splitFrom = nodes;
   }
 
-  /** Drops the node's messages unread for a moment. */
+  /** Drops the node's messages unread for some seconds at most. */
   void ignore(String node) {
-    long now = System.nanoTime();
-    ignoredUntil.values().removeIf(until -> now - until >= 0);
-    ignoredUntil.put(node, now + IGNORED.toNanos());
-  }
-
-  private boolean isIgnored(String node) {
-    Long until = ignoredUntil.get(node);
-    return until != null && System.nanoTime() - until < 0;
+    flooders.ignore(node, System.nanoTime());
   }
 
   /** Why nothing can be read; null while it can. */
@@ -150,7 +138,7 @@ final class Receiver implements MessageListener<Object> {
       counters.dropped(DropReason.SPLIT);
       return;
     }
-    if (isIgnored(node)) {
+    if (flooders.isIgnored(node, System.nanoTime())) {
       counters.dropped(DropReason.IGNORED);
       return;
     }

@@ -1,0 +1,41 @@
+package io.parley.hazelcast;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The nodes whose messages are dropped unread, because they send too much (I12). Reading costs as
+ * much as answering. Times are those of {@link System#nanoTime}. Thread-safe.
+ */
+final class Flooders {
+  /** Short, because a healthy peer's messages can pile up while this node stalls. */
+  private static final long FIRST = Duration.ofMillis(250).toNanos();
+
+  /** A node that has not flooded for this long also starts again with the first pause. */
+  private static final long LONGEST = Duration.ofSeconds(4).toNanos();
+
+  private record Pause(long begin, long length) {
+    long sinceEnd(long now) {
+      return now - begin - length;
+    }
+
+    /** Messages that were queued before the pause are not a new flood. */
+    Pause renewed(long now) {
+      return new Pause(now, sinceEnd(now) < 0 ? length : Math.min(2 * length, LONGEST));
+    }
+  }
+
+  private final Map<String, Pause> pauses = new ConcurrentHashMap<>();
+
+  /** Ignores the node from now on; twice as long as before if it floods again after its pause. */
+  void ignore(String node, long now) {
+    pauses.values().removeIf(pause -> pause.sinceEnd(now) >= LONGEST);
+    pauses.merge(node, new Pause(now, FIRST), (before, first) -> before.renewed(now));
+  }
+
+  boolean isIgnored(String node, long now) {
+    Pause pause = pauses.get(node);
+    return pause != null && pause.sinceEnd(now) < 0;
+  }
+}
