@@ -4,13 +4,12 @@ import static io.parley.it.Eventually.eventually;
 
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
-import io.parley.concurrent.QueueBounds;
 import io.parley.gossip.ProtocolVersions;
-import io.parley.hazelcast.HazelcastSettings;
 import io.parley.hazelcast.HazelcastTransport;
 import io.parley.identity.MemberIdentity;
 import io.parley.identity.SecretFile;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -31,23 +30,10 @@ final class BareMember implements AutoCloseable {
     this.cluster = cluster;
     this.node = node;
     this.port = Ports.reserved();
-    // Holds several seconds of a flood, so that a pause of the sender does not lower its rate.
-    QueueBounds bounds = new QueueBounds(100_000, 128 << 20);
+    List<String> members = cluster.servers().stream().map(Server::memberAddress).toList();
     transport =
         new HazelcastTransport(
-            new HazelcastSettings(
-                node,
-                "parley",
-                "127.0.0.1",
-                port,
-                "",
-                cluster.servers().stream().map(Server::memberAddress).toList(),
-                2 << 20,
-                versions,
-                bounds,
-                bounds),
-            identity(node),
-            executor);
+            Forger.settings(node, port, members, versions), identity(node), executor);
     transport.start();
     transport.listen();
     for (Server server : cluster.servers()) {
