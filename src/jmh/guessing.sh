@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# How long one caller's appends take, alone and while others send 1,000 wrong passwords a second. All come from one address.
+# How long one caller's appends take, alone and while others send 1,000 wrong passwords a second. All come from one address. Needs wrk.
 #
 #   bash src/jmh/guessing.sh [wildfly|payara] [seconds of warming, 60]
 source "$(dirname "$0")/wrk.sh"
@@ -16,6 +16,14 @@ request = function()
   return wrk.format("GET", nil, { Authorization = "Basic " .. credentials })
 end
 delay = function() return 90 end
+
+-- A guess gets 401 or 429, or 503 while too many wait for a hash.
+response = function(status)
+  if status ~= 401 and status ~= 429 and status ~= 503 then
+    io.stderr:write("a guess: got " .. status .. ", want 401, 429 or 503\n")
+    os.exit(1)
+  end
+end
 END
 
 guess() { # seconds

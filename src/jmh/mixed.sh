@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# How long the small writes of 450 clients take, alone and while 50 others send bodies of 1.8 MB.
+# How long the small writes of 450 clients take, alone and while 50 others send bodies of 1.8 MB. Needs wrk.
 #
 #   bash src/jmh/mixed.sh [wildfly|payara] [seconds of each measurement, 20]
 #

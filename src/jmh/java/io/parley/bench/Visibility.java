@@ -113,6 +113,7 @@ final class Visibility implements Measurement {
     double[] ours = new double[WRITES];
     double[] bare = new double[WRITES];
     double[] unproved = new double[WRITES];
+    double[] byTls = new double[WRITES];
     double[] commits = new double[WRITES];
     for (int i = -WARM_UP; i < WRITES; i++) {
       Member writer = members.get(Math.floorMod(i, NODES));
@@ -134,18 +135,26 @@ final class Visibility implements Measurement {
         }
         Thread.sleep(pause);
       }
+      double tlsMillis = 0;
+      for (boolean proved : List.of(i % 2 == 0, i % 2 != 0)) {
+        tlsMillis += proved ? publish(writer, others) : -publish(clearWriter, clearOthers);
+        Thread.sleep(pause);
+      }
       double commitMillis = rows.commit(1);
       Thread.sleep(pause);
       if (i >= 0) {
         ours[i] = writeMillis;
         bare[i] = publishMillis;
         unproved[i] = clearMillis;
+        byTls[i] = tlsMillis;
         commits[i] = commitMillis;
       }
     }
     double median = Rounds.median(ours);
     double bareMedian = Rounds.median(bare);
     double floor = bareMedian + 2 * Rounds.median(commits);
+    double clearMedian = Rounds.median(unproved);
+    double tlsFloor = clearMedian + Rounds.median(byTls);
     double p99 = percentile(ours, 0.99);
     return List.of(
         Row.atMost(
@@ -157,9 +166,14 @@ final class Visibility implements Measurement {
         Row.atMost(
             "… with TLS and a proof for each message / in clear",
             Row.number(median) + " ms",
-            Row.number(Rounds.median(unproved)) + " ms",
-            median / Rounds.median(unproved),
+            Row.number(clearMedian) + " ms",
+            median / clearMedian,
             1.15),
+        Row.toCompare(
+            "… in clear, plus what TLS adds to a bare topic / in clear",
+            Row.number(tlsFloor) + " ms",
+            Row.number(clearMedian) + " ms",
+            Row.number(tlsFloor / clearMedian)),
         Row.toCompare(
             "… of that a bare topic and two commits of the row by JDBC, median / bare topic",
             Row.number(floor) + " ms",
