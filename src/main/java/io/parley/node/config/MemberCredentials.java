@@ -34,7 +34,7 @@ public final class MemberCredentials {
           "parley.cluster.secret",
           "",
           "32 to 1,024 characters without spaces; or two of these with a space between",
-          "The secret itself, in place of the file: from the environment or WildFly's credential"
+          "The secret itself, in place of the file: from the environment or the server's credential"
               + " store, never on a command line.",
           MemberCredentials::secrets,
           true);
