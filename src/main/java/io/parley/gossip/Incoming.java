@@ -44,14 +44,16 @@ final class Incoming {
     Refusal unwanted = unwanted(from);
     if (unwanted != null) {
       turn.refuse(unwanted);
+      // Unknown names get no budget, because nothing bounds their number.
+      if (unwanted == Refusal.REMOVED_PEER) {
+        ignoreIfFlooding(from);
+      }
       return;
     }
     peers.heard(from, turn.round(), batch.now());
     if (!takes(message, from)) {
       turn.refuse(Refusal.TOO_MANY_MESSAGES);
-      if (trust.isFlood(from, turn.elapsed())) {
-        outgoing.ignore(from);
-      }
+      ignoreIfFlooding(from);
       return;
     }
     long before = syncs();
@@ -62,6 +64,12 @@ final class Incoming {
     }
     if (message instanceof PageMessage && syncs() == before) {
       trust.vainPage(from, turn.elapsed());
+    }
+  }
+
+  private void ignoreIfFlooding(String from) {
+    if (trust.isFlood(from, turn.elapsed())) {
+      outgoing.ignore(from);
     }
   }
 

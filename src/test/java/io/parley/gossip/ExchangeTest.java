@@ -129,6 +129,17 @@ class ExchangeTest {
   }
 
   @Test
+  void i12ARemovedPeerThatFloodsIsIgnored() {
+    Origin sender = a.replica.state().current();
+    b.gossip.remove(a.id);
+    for (int i = 0; i <= MessageBudget.A_SECOND; i++) {
+      assertEquals(List.of(), b.ignored);
+      b.receive(new PageMessage(sender, VersionVector.EMPTY, List.of(), false));
+    }
+    assertEquals(List.of(a.id), b.ignored);
+  }
+
+  @Test
   void aNodeThatKnowsOfMoreOriginsIsNotHeldBackByAnAbsentPeer() {
     b.gossip.register("absent");
     assertEquals(Limits.MAX_MESSAGE_ORIGINS, b.gossip.status().maxOrigins());

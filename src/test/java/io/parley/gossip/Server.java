@@ -28,6 +28,7 @@ final class Server implements Transport {
   final Gossip gossip;
   final Committer committer;
   final List<Sent> outbox = new ArrayList<>();
+  final List<String> ignored = new ArrayList<>();
 
   /** This node's protocol versions, and those it knows for its peers. */
   ProtocolVersions versions = ProtocolVersions.ALL;
@@ -96,6 +97,11 @@ final class Server implements Transport {
         }
       }
     }
+  }
+
+  @Override
+  public void ignore(String node) {
+    ignored.add(node);
   }
 
   @Override
