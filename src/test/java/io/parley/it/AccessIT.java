@@ -1,6 +1,7 @@
 package io.parley.it;
 
 import static io.parley.it.Eventually.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -10,6 +11,7 @@ import io.parley.access.Role;
 import io.parley.it.ApiClient.Answer;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -182,6 +184,37 @@ class AccessIT extends ApiTest {
   }
 
   @Test
+  void aMalformedCookieDoesNotGetAheadOfTheLogin() throws Exception {
+    assertEquals(
+        List.of(401), api.raw("GET BASE/stats HTTP/1.1\nHost: localhost\nCookie: $a=\n\n"));
+  }
+
+  @Test
+  void anUploadInChunksEndsWith401WhenItsUserIsRemoved() throws Exception {
+    String head =
+        """
+        PUT BASE/registers/of-uma HTTP/1.1
+        Host: localhost
+        Authorization: %s
+        Content-Type: text/plain
+        Transfer-Encoding: chunked
+
+        8
+        one part
+        """;
+    String uma = made("uma", Role.WRITER);
+    as(uma, "GET", "/stats").is(200);
+    try (Socket upload = api.begin(head.formatted(uma))) {
+      // Gives the upload time to pass the login.
+      as(uma, "POST", "/log/entries").is(201);
+      api.call("DELETE", "/users/uma", null).is(204);
+      upload.getOutputStream().write(bytes("0\r\n\r\n"));
+      assertEquals("HTTP/1.1 401", new String(upload.getInputStream().readNBytes(12), UTF_8));
+    }
+    api.get("/registers/of-uma").is(404);
+  }
+
+  @Test
   void usersAreMadeChangedAndRemovedAndAreOutAtOnce() throws Exception {
     String ann = made("ann", Role.READER);
     assertEquals(200, as(ann, "GET", "/stats").status());
@@ -223,6 +256,7 @@ class AccessIT extends ApiTest {
     // This stores the refusals of earlier tests, so they are not counted together with these.
     api.get("/audit?limit=1").is(200);
     made("eve", Role.READER);
+    api.call("DELETE", "/users/eve", null, "If-Match", "*").is(400);
     api.call("DELETE", "/users/eve", null).is(204);
     as(Admin.basic("eve", PASSWORD), "GET", "/stats");
     as(Tokens.good(Role.READER), "POST", "/gossip/rounds").is(403);
@@ -237,6 +271,7 @@ class AccessIT extends ApiTest {
         List.of(
             "\"method\":\"PUT\",\"path\":\"/parley/api/v1/users/eve\",\"status\":201",
             "\"method\":\"DELETE\",\"path\":\"/parley/api/v1/users/eve\",\"status\":204",
+            "\"method\":\"DELETE\",\"path\":\"/parley/api/v1/users/eve\",\"status\":400",
             "\"caller\":\"token:token-of-parley-reader\",\"from\":\"127.0.0.1\",\"method\":\"POST\","
                 + "\"path\":\"/parley/api/v1/gossip/rounds\",\"status\":403",
             "\"caller\":\"admin\",\"from\":\"127.0.0.1\",\"method\":\"POST\","

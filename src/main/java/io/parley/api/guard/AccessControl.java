@@ -155,10 +155,13 @@ public class AccessControl {
     return () -> {};
   }
 
-  /** Audits a call that was refused because of who called, or how. */
+  /** Audits a refused call, if the reason is who called or how, or if it is an administrator's. */
   void refused(HttpServletRequest request, Problem problem) {
-    if (StoredEvent.REFUSALS.contains(problem.status()) && node.started()) {
-      Caller caller = callerOf(request);
+    if (!node.started()) {
+      return;
+    }
+    Caller caller = callerOf(request);
+    if (StoredEvent.REFUSALS.contains(problem.status())) {
       node.audit()
           .refused(
               caller == null ? claimed(request) : caller.name(),
@@ -166,6 +169,8 @@ public class AccessControl {
               request.getMethod(),
               request.getRequestURI(),
               problem.status());
+    } else if (caller != null) {
+      audited(request).ifPresent(audit -> audit.accept(problem.status()));
     }
   }
 

@@ -127,7 +127,7 @@ public final class RequestBody {
     }
     try {
       passOver(request.getInputStream());
-    } catch (IOException e) {
+    } catch (IOException | RequestException e) {
       LOG.log(System.Logger.Level.DEBUG, "A body that is refused cannot be read either", e);
     }
   }
