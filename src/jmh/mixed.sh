@@ -14,8 +14,6 @@ printf '%s; %s\n\n' "$server" "$machine"
 java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 src/jmh/java/io/parley/bench/MixedWrites.java \
   http://127.0.0.1:18080 "$(process_of n1)" "$seconds" < "$cluster/admin-password"
 
-taken() { awk '/requests in/ { all = $1 } /Non-2xx/ { refused = $NF } END { print all - refused " of " all }' "$1"; }
-
 write_scripts
 printf '\nWith wrk, 450 clients alone: %s\n' "$(measure 450 "$seconds" "$scratch/append.lua" "$append")"
 for body in '10000 180' '9 200000'; do

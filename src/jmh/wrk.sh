@@ -19,9 +19,13 @@ measure() { # connections seconds script url
   awk '/^ *50%/ { median = $2 } /Requests\/sec/ { rate = $2 } END { printf "%.0f/s; %s\n", rate, median }' "$scratch/out"
 }
 
-# Writes read.lua and append.lua for the running nodes, and lets them check the password once.
+# How many calls in a report of wrk succeeded.
+taken() { awk '/requests in/ { all = $1 } /Non-2xx/ { refused = $NF } END { print all - refused " of " all }' "$1"; }
+
+# Sets "authorization", writes read.lua and append.lua for the running nodes, and lets them check the password once.
 write_scripts() {
-  echo "wrk.headers['Authorization'] = 'Basic $(printf 'admin:%s' "$(cat "$cluster/admin-password")" | base64 -w0)'" > "$scratch/read.lua"
+  authorization="Basic $(printf 'admin:%s' "$(cat "$cluster/admin-password")" | base64 -w0)"
+  echo "wrk.headers['Authorization'] = '$authorization'" > "$scratch/read.lua"
   cat "$scratch/read.lua" - > "$scratch/append.lua" << 'END'
 wrk.method = "POST"
 wrk.body = string.rep("x", 200)
