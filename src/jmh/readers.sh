@@ -28,6 +28,12 @@ for turn in 1 2 3; do
   wrk --timeout 30 -t1 -c12 -d15 -s "$scratch/read.lua" "$append?limit=1000" > "$scratch/pages" &
   appends=$(measure 1 15 "$scratch/append.lua" "$append")
   wait $!
-  for upload in "${uploads[@]}"; do exec {upload}>&-; done
-  echo "Appends: $appends; the slowest $(awk '$1 == "Latency" { print $4; exit }' "$scratch/out"). Pages served: $(taken "$scratch/pages")"
+  # An upload that was answered or closed is no load any more.
+  waiting=0
+  for upload in "${uploads[@]}"; do
+    read -r -t 0 -u "$upload" || waiting=$((waiting + 1))
+    exec {upload}>&-
+  done
+  echo "Appends: $appends; the slowest $(awk '$1 == "Latency" { print $4; exit }' "$scratch/out")." \
+    "Pages served: $(taken "$scratch/pages"). Uploads still waiting: $waiting of 60"
 done
