@@ -123,7 +123,7 @@ export function split(view) {
     say(`${lonely.name} is back, and they exchange what is new …`);
     say(
       (await same())
-        ? `${lonely.name} is back. Nothing was lost: the log has all entries in one order, the counter is the sum, and the later write of the register has won.`
+        ? `${lonely.name} is back. Nothing was lost from the log or the counter: all entries are in one order, and the counter is the sum. The register kept the later write and discarded the other.`
         : 'They are not equal yet. What they lack is under Cluster.',
     );
   }
