@@ -77,8 +77,14 @@
     <charts>${project.build.directory}/uplot/META-INF/resources/webjars/uplot/${uplot.version}</charts>
     <indexed.directory>${project.build.directory}/indexed</indexed.directory>
 
-    <!-- How many seeds the simulator's tests run; the profile "soak" raises it. -->
-    <parley.sim.seeds>500</parley.sim.seeds>
+    <!-- The default tier of tests; the profile "full" changes all four. Surefire and Failsafe both read excludedGroups. -->
+    <excludedGroups>full</excludedGroups>
+    <parley.sim.seeds>50</parley.sim.seeds>
+    <benchmarks.phase>none</benchmarks.phase>
+    <newer.servers.phase>none</newer.servers.phase>
+
+    <!-- The jars and the API of the latest release. -->
+    <released>${project.basedir}/src/test/resources/released/71668e5</released>
 
     <!-- Fuzz tests replay the inputs in src/test/resources without instrumentation; the profiles "fuzz" and "soak" search for more. -->
     <jazzer.hooks>false</jazzer.hooks>
@@ -231,6 +237,11 @@
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-suite</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -523,7 +534,7 @@
           <!-- With the classes of the tests, in a folder of their own. -->
           <execution>
             <id>compile-benchmarks</id>
-            <phase>prepare-package</phase>
+            <phase>${benchmarks.phase}</phase>
             <goals>
               <goal>testCompile</goal>
             </goals>
@@ -704,7 +715,7 @@
           </execution>
           <execution>
             <id>unpack-servers-of-jakarta-ee-11</id>
-            <phase>pre-integration-test</phase>
+            <phase>${newer.servers.phase}</phase>
             <goals>
               <goal>unpack</goal>
             </goals>
@@ -1075,6 +1086,45 @@
         </executions>
       </plugin>
 
+      <!-- Programs that use the released jars must compile and link against today's. Reports: target/japicmp. -->
+      <plugin>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp-maven-plugin</artifactId>
+        <version>0.27.0</version>
+        <configuration>
+          <skip>${maven.test.skip}</skip>
+          <parameter>
+            <onlyModified>true</onlyModified>
+            <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+            <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+          </parameter>
+        </configuration>
+        <executions>
+          <execution>
+            <id>client</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>cmp</goal>
+            </goals>
+            <configuration>
+              <oldVersion><file><path>${released}/parley-client.jar</path></file></oldVersion>
+              <newVersion><file><path>${project.build.directory}/parley-client.jar</path></file></newVersion>
+            </configuration>
+          </execution>
+          <execution>
+            <id>core</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>cmp</goal>
+            </goals>
+            <configuration>
+              <oldVersion><file><path>${released}/parley-core.jar</path></file></oldVersion>
+              <newVersion><file><path>${project.build.directory}/parley-core.jar</path></file></newVersion>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
@@ -1095,6 +1145,7 @@
           <systemPropertyVariables>
             <!-- A string, because a plain Boolean is refused. -->
             <it.maven>offline=${settings.offline}</it.maven>
+            <it.maven.home>${maven.home}</it.maven.home>
             <it.wildfly.home>${wildfly.home}</it.wildfly.home>
             <it.payara.home>${payara.home}</it.payara.home>
             <it.preview.home>${servers}/wildfly-preview-${wildfly.version}</it.preview.home>
@@ -1118,6 +1169,45 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Runs every test: mvn -Pfull verify -->
+      <id>full</id>
+      <properties>
+        <excludedGroups/>
+        <parley.sim.seeds>500</parley.sim.seeds>
+        <benchmarks.phase>prepare-package</benchmarks.phase>
+        <newer.servers.phase>pre-integration-test</newer.servers.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Runs the named integration tests and no unit tests: mvn verify -Dit.test=KillIT -->
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>true</skipTests>
+            </configuration>
+          </plugin>
+          <!-- Without a suite, the classes share one folder for their nodes. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <forkCount>1</forkCount>
+              <reuseForks>true</reuseForks>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Starts a cluster on this machine: mvn -Prun package -->
       <id>run</id>
@@ -1182,6 +1272,7 @@
       <id>bench</id>
       <properties>
         <skipTests>true</skipTests>
+        <benchmarks.phase>prepare-package</benchmarks.phase>
         <!-- Where the benchmark classes go on the class path of the run. -->
         <benchmark.classes>${project.build.testOutputDirectory}</benchmark.classes>
         <!-- Which benchmarks to run, separated by commas; all of them when it is empty. -->
@@ -1341,6 +1432,7 @@
       <!-- Long simulator runs, and then five minutes of searching for each fuzz test: mvn -Psoak test -->
       <id>soak</id>
       <properties>
+        <excludedGroups/>
         <parley.sim.seeds>5000</parley.sim.seeds>
       </properties>
       <build>

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.Eventually;
+import io.parley.it.Tier;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.Charset;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -257,6 +259,7 @@ class ParleyTest {
 
   /** The last writes are few compared with the previous request, and no more follow. */
   @Test
+  @Tag(Tier.FULL)
   void theLastWritesOfABurstAreSentToo() throws IOException {
     // Ten such payloads fill a request.
     String large = "x".repeat(100_000);

@@ -12,6 +12,7 @@ import io.parley.crdt.Origin;
 import io.parley.gossip.Fork;
 import io.parley.gossip.ForkMessage;
 import io.parley.hazelcast.TransportFixture.Seen;
+import io.parley.it.Tier;
 import io.parley.merkle.Hash;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real members on loopback. */
@@ -95,6 +97,7 @@ class HazelcastTransportTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void twoThatWereCutOffBecomeOneClusterAgainAndTalk() {
     try (TransportFixture cluster = new TransportFixture("cut", 2)) {
       Proxy toA = cluster.closing(new Proxy(cluster.port(0), cluster.executor));

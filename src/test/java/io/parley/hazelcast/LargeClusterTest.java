@@ -3,15 +3,18 @@ package io.parley.hazelcast;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.it.Tier;
 import io.parley.local.MemoryStore;
 import io.parley.replica.Limits;
 import io.parley.replica.Store;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What gossip costs with very many nodes and origins, in rounds and in bytes on the wire. */
+@Tag(Tier.FULL)
 class LargeClusterTest {
   private static final int NODES = 1024;
   private static final int MAX_ROUNDS = Integer.numberOfTrailingZeros(NODES) + 4;

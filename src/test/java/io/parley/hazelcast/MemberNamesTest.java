@@ -6,6 +6,7 @@ import io.parley.concurrent.QueueBounds;
 import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.TransportFixture.Seen;
 import io.parley.it.Eventually;
+import io.parley.it.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -18,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests members addressed by host name instead of IP address. */
+@Tag(Tier.FULL)
 class MemberNamesTest {
   private static final QueueBounds BOUNDS = new QueueBounds(100, 1 << 20);
 

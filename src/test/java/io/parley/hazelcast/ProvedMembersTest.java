@@ -16,6 +16,7 @@ import io.parley.identity.CertificateFiles;
 import io.parley.identity.ClusterSecret;
 import io.parley.identity.MemberIdentity;
 import io.parley.it.Eventually;
+import io.parley.it.Tier;
 import java.io.IOException;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
@@ -38,6 +39,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.ObjectName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -133,6 +135,7 @@ class ProvedMembersTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void whoHasAnotherSecretOrNoneStaysOutAndHearsNothing() throws IOException {
     try (TransportFixture cluster = new TransportFixture("tls", 3)) {
       Seen first = new Seen();
@@ -456,6 +459,7 @@ class ProvedMembersTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void strangersThatHoldConnectionsOpenKeepNobodyOut() throws IOException {
     List<Socket> strangers = new ArrayList<>();
     try (TransportFixture cluster = new TransportFixture("tls", 2)) {

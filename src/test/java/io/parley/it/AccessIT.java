@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests access control on a real server. */
+@Tag(Tier.DEFAULT)
 class AccessIT extends ApiTest {
   private static final String PASSWORD = "a good password";
 

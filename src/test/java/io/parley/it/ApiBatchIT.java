@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.json.JsonObject;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many writes in one request. */
+@Tag(Tier.DEFAULT)
 class ApiBatchIT extends ApiTest {
   /** Keeps these names out of the lists that other classes fetch by this run's prefix. */
   private static final String NAMES = "batch-" + RUN;

@@ -23,9 +23,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests opening, filling, completing, aborting and removing checkpoints on one node. */
+@Tag(Tier.DEFAULT)
 class ApiCheckpointIT extends ApiTest {
   private static final String ZEROS = "0".repeat(64);
 

@@ -28,10 +28,12 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The states of a checkpoint: read back, whole or in part, checked again, and proved. */
+@Tag(Tier.DEFAULT)
 class ApiCheckpointStateIT extends ApiTest {
   private static final int CHUNK = 65_536;
 
@@ -128,6 +130,7 @@ class ApiCheckpointStateIT extends ApiTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void thoseWhoStopReadingAreCutOffAndGiveTheirPlacesBack() throws Exception {
     String node = checkpoints.peer();
     byte[] state = random(32 << 20);

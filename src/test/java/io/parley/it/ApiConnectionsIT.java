@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A stranger's connections cannot take down a 512 MiB node. */
+@Tag(Tier.FULL)
 class ApiConnectionsIT extends ApiTest {
   private static final int STRANGERS = 8000;
 

@@ -14,6 +14,7 @@ import java.net.URLEncoder;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.chrome.ChromeDriver;
 
@@ -21,6 +22,7 @@ import org.openqa.selenium.chrome.ChromeDriver;
  * Attacks a node from a hostile page in a logged-in administrator's browser. Each attack also runs
  * against an undefended server, where it succeeds.
  */
+@Tag(Tier.DEFAULT)
 class ApiForeignPageIT extends ApiTest {
   private static final String BASE = "/parley/api/v1";
 

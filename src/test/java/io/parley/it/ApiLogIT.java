@@ -14,9 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Appending to the log and looking at it. */
+@Tag(Tier.DEFAULT)
 class ApiLogIT extends ApiTest {
   @Test
   void entriesAreAppendedAndReadBackAsTheyWereWritten() {

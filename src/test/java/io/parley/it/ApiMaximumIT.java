@@ -2,9 +2,11 @@ package io.parley.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Numbers that only rise. */
+@Tag(Tier.DEFAULT)
 class ApiMaximumIT extends ApiTest {
   private String raise(String path, String value) {
     return api.post(path, JSON, "{\"value\":" + value + "}").is(200).json().getString("value");

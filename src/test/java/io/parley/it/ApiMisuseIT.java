@@ -21,9 +21,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Misuses every call. Each must return the right problem and change nothing. */
+@Tag(Tier.DEFAULT)
 class ApiMisuseIT extends ApiTest {
   @Test
   void everyBadCallGetsItsProblemAndChangesNothing() throws Exception {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The node itself: its index, figures, health, replica, peers and gossip. */
+@Tag(Tier.DEFAULT)
 class ApiNodeIT extends ApiTest {
   private static final Pattern METRIC = Pattern.compile("\\bparley(_[a-z0-9]+)+");
 
@@ -98,6 +99,7 @@ class ApiNodeIT extends ApiTest {
 
   @Test
   @Tag(PayaraSuite.WILDFLY_ALONE)
+  @Tag(Tier.FULL)
   void thereIsRoomForSoManyPeersAllOfWhichACheckpointExpectsAndRemovalsGiveItBack() {
     List<String> added =
         new ArrayList<>(IntStream.range(0, 1000).mapToObj(i -> "pod-" + i).toList());

@@ -12,9 +12,11 @@ import jakarta.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Registers. */
+@Tag(Tier.DEFAULT)
 class ApiRegisterIT extends ApiTest {
   @Test
   void registersAreWrittenUnderConditions() {

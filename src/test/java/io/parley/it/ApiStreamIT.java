@@ -21,11 +21,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** Tests event streams. Runs last among the API tests, because one test undeploys the WAR. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Tier.DEFAULT)
 class ApiStreamIT extends ApiTest {
   @Test
   void eventsComeAsTheyAreWrittenAndResumeByTheirIds() throws Exception {
@@ -135,6 +137,7 @@ class ApiStreamIT extends ApiTest {
 
   @Test
   @Order(Integer.MAX_VALUE)
+  @Tag(Tier.FULL)
   void undeployingEndsTheStreams() throws Exception {
     HttpResponse<InputStream> open = api.stream("/log/events");
     server.deployments().undeploy("parley.war");

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** No client can take down a 512 MiB node by storing, reading or sending slowly. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Tier.FULL)
 class ApiUnderPressureIT extends ApiTest {
   private static final int READERS = 12;
   private static final int SLOW = 60;

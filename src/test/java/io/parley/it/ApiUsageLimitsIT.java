@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * One caller must leave enough for the others, and the node must report full limits. Runs last
  * among the API tests, because it leaves more log entries than the others scan.
  */
+@Tag(Tier.FULL)
 class ApiUsageLimitsIT extends ApiTest {
   private static final String ABSENT = "never-there";
 

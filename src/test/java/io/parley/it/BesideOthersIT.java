@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(ArquillianExtension.class)
 @RunAsClient
 @Tag(WithOthersSuite.TAG)
+@Tag(Tier.FULL)
 class BesideOthersIT {
   /** The WAR built from {@code src/example}. */
   private static final Path EXAMPLE = Deployments.WAR.resolveSibling("parley-example.war");

@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checkpoints over three servers. */
+@Tag(Tier.DEFAULT)
 class CheckpointIT extends ClusterTest {
   private static final int CHUNKS = 1280;
 
@@ -24,6 +26,7 @@ class CheckpointIT extends ClusterTest {
    * expires.
    */
   @Test
+  @Tag(Tier.FULL)
   void aNodeIsKilledInTheMiddle() {
     State first = new State(1, 100, -1);
     State second = new State(2, 37, -1);
@@ -102,6 +105,7 @@ class CheckpointIT extends ClusterTest {
    * chunk and submits the state to the other product.
    */
   @Test
+  @Tag(Tier.FULL)
   void aLargeStateIsTakenInWhileAppendsGoOnAndAChangedChunkTravelsAlone() {
     State large = new State(4, CHUNKS, -1);
     State changed = new State(4, CHUNKS, 1000);

@@ -36,9 +36,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An application that writes and consumes while its nodes fail. */
+@Tag(Tier.DEFAULT)
 class ClientIT extends ClusterTest {
   private static final int CALLERS = 32;
 
@@ -59,6 +61,7 @@ class ClientIT extends ClusterTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void nothingThatWasAnsweredIsLostOrDoubledWhileNodesAreKilledAndFrozen() throws Exception {
     String run = "client " + System.nanoTime() + " ";
     Set<String> answered = ConcurrentHashMap.newKeySet();

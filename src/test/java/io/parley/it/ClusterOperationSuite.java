@@ -8,10 +8,10 @@ import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
 /**
- * Tests operating and monitoring a cluster. These tests have their own cluster. In sequence with
+ * Tests that redeploy the WAR, all in the full tier. They have their own cluster: in sequence with
  * the other cluster tests, they would take longer than all the rest.
  */
-@Suite
+@Suite(failIfNoTests = false) // Empty in the default tier.
 @SelectPackages("io.parley.it")
 @IncludeEngines("junit-jupiter")
 @IncludeClassNamePatterns(".*IT")

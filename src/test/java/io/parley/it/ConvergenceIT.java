@@ -14,9 +14,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Splits a project's commits by author over three nodes. All nodes must reach the same state. */
+@Tag(Tier.DEFAULT)
 class ConvergenceIT extends ClusterTest {
   private static final int BATCH = 50;
   private static final Comparator<LogEntry> LOG_ORDER =

@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** I10: a consumer that changes nodes half way gets each entry once, causes before effects. */
+@Tag(Tier.DEFAULT)
 class FeedIT extends ClusterTest {
   private static final int LINKS = 30;
 

@@ -13,12 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * I9, I12: a compromised node sends forgeries as fast as it can. {@code src/jmh/forged.sh} measures
  * what that costs: the servers of the tests decrypt with unoptimised code.
  */
+@Tag(Tier.FULL)
 class ForgedTrafficIT extends ClusterTest {
   /** The minimum duration. The flood continues until {@link #BESIDE} appends have been answered. */
   private static final Duration FLOOD = Duration.ofSeconds(30);

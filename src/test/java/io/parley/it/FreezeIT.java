@@ -3,9 +3,11 @@ package io.parley.it;
 import static io.parley.it.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that hangs for a while is stale, and comes back by itself. */
+@Tag(Tier.DEFAULT)
 class FreezeIT extends ClusterTest {
   @Test
   void aFrozenNodeIsStaleAndConvergesWhenItThaws() {
@@ -27,6 +29,7 @@ class FreezeIT extends ClusterTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aNodeFrozenUntilTheOthersDropItFindsBackWithoutHelp() throws Exception {
     Server frozen = cluster.server(1);
     long before = dropped(cluster.server(0));

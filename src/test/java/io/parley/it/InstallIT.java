@@ -31,11 +31,13 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that root installs for another user, as {@code install.sh} and the service's unit do. */
+@Tag(Tier.FULL)
 class InstallIT {
   /** Payara binds these ports during configuration. */
   private static final List<Integer> PORTS = List.of(8181, 3700, 3820, 3920, 8686);

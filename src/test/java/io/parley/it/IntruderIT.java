@@ -34,9 +34,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** I12: a member has the cluster's secret and abuses Hazelcast. */
+@Tag(Tier.DEFAULT)
 class IntruderIT extends ClusterTest {
   private static final String INTRUDER = "intruder";
 

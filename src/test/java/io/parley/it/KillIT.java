@@ -14,20 +14,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** I1: a killed node keeps its acknowledged writes and never reuses a number. */
+@Tag(Tier.DEFAULT)
 class KillIT extends ClusterTest {
   private static final int CLIENTS = 8;
 
   /** Enough that every client has had every kind of write answered, several times. */
   private static final int WRITES = 40;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"wildfly", "payara"})
-  void aNodeThatIsKilledWhileItIsWrittenToHasEveryAnsweredWriteOnce(String product)
-      throws Exception {
+  @Test
+  void aKilledWildFlyHasEveryAcknowledgedWriteOnce() throws Exception {
+    killWhileClientsWrite("wildfly");
+  }
+
+  @Test
+  @Tag(Tier.FULL)
+  void aKilledPayaraHasEveryAcknowledgedWriteOnce() throws Exception {
+    killWhileClientsWrite("payara");
+  }
+
+  private void killWhileClientsWrite(String product) throws Exception {
     Server victim = cluster.on(product);
     NodeClient node = victim.client();
     JsonObject keyed = node.append("{\"id\":\"keyed\"}", "kill-it-1");

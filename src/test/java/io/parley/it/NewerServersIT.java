@@ -14,12 +14,14 @@ import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.arquillian.test.api.ArquillianResource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the WAR on Jakarta EE 11 servers, alongside a Jakarta EE 10 server. */
 @ExtendWith(ArquillianExtension.class)
 @RunAsClient
+@Tag(Tier.FULL)
 class NewerServersIT {
   @ArquillianResource private ContainerController containers;
 

@@ -156,8 +156,17 @@ final class NodeClient {
    * @param lastEventId null: from the beginning
    */
   EventStream events(String lastEventId) {
+    return stream("/log/events", lastEventId);
+  }
+
+  /** Opens any stream of server-sent events. */
+  EventStream stream(String path) {
+    return stream(path, null);
+  }
+
+  private EventStream stream(String path, String lastEventId) {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(base + "/log/events"))
+        HttpRequest.newBuilder(URI.create(base + path))
             .header(Admin.HEADER, Admin.authorization())
             .header("Accept", "text/event-stream");
     if (lastEventId != null) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +23,8 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 
 /** Tests the web page in a browser. */
-@Tag(ClusterOperationSuite.TAG)
+@Tag(Tier.DEFAULT)
+@Order(0) // It expects its own data on the first page of each list.
 class PageIT extends ClusterTest {
   private static final String AXE = "/META-INF/resources/webjars/axe-core/4.6.3/axe.min.js";
 
@@ -164,6 +166,7 @@ class PageIT extends ClusterTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aNodeThatIsKilledIsNamedAndComesBackByItself() {
     Server victim = cluster.server(2);
     logIn(cluster.server(0), Admin.password());
@@ -179,6 +182,7 @@ class PageIT extends ClusterTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"wildfly", "payara"})
+  @Tag(Tier.FULL)
   void whoeverLagsHasAWrongClockOrCannotWriteIsNamedWithTheReason(String product) {
     Server wrong = cluster.on(product);
     logIn(cluster.server(0), Admin.password());
@@ -230,6 +234,7 @@ class PageIT extends ClusterTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aSplitIsMadeAndHealsBeforeOnesEyes() {
     logIn(cluster.server(0), Admin.password());
     see("split", "A split, and how it heals");

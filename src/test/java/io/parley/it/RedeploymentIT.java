@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Redeploying the WAR on a running server leaves nothing behind. */
 @Tag(ClusterOperationSuite.TAG)
+@Tag(Tier.FULL)
 class RedeploymentIT extends ClusterTest {
   /** Matches the WAR's threads, except the one that stops the server after the tests. */
   private static final String OWN = "hz\\..*|parley-(?!parent-watch).*";

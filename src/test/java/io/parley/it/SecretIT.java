@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Members without the cluster's secret cannot join. The secret can change while the cluster runs.
  */
-@Tag(ClusterOperationSuite.TAG)
+@Tag(Tier.DEFAULT)
 class SecretIT extends ClusterTest {
   private static double changes(Server server) {
     return new CheckpointClient(server).metrics().get("parley_credential_changes");
@@ -66,6 +66,7 @@ class SecretIT extends ClusterTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void itIsChangedWhileWritesGoOnAndTheOldOneIsWorthNothing() throws Exception {
     String old = Files.readString(Server.secret()).strip();
     String next = UUID.randomUUID() + "-" + UUID.randomUUID();

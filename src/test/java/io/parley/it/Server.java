@@ -34,6 +34,7 @@ final class Server {
   private ServerProcess process;
   private Optional<ShiftedClock> clock = Optional.empty();
   private boolean optimised;
+  private Path war = Deployments.WAR;
 
   Server(String name, ServerSetup setup, ContainerController containers) {
     this.name = name;
@@ -113,6 +114,12 @@ final class Server {
     return this;
   }
 
+  /** Deploys another WAR from now on. */
+  Server withWar(Path war) {
+    this.war = war;
+    return this;
+  }
+
   /** Returns the server's own wall clock, or empty if it uses the machine's. */
   Optional<ShiftedClock> clock() {
     return clock;
@@ -182,7 +189,7 @@ final class Server {
 
   /** Deploys the WAR and waits until the node takes requests. Any thread. */
   void deploy() {
-    deployments.deploy(Deployments.WAR);
+    deployments.deploy(war);
     awaitReady();
   }
 
@@ -199,7 +206,7 @@ final class Server {
 
   /** Starts the server with the WAR already deployed, as after a reboot. */
   void restart() {
-    boot(launch(List.of(Deployments.WAR)));
+    boot(launch(List.of(war)));
     awaitReady();
   }
 

@@ -4,10 +4,12 @@ import java.util.Comparator;
 import org.junit.jupiter.api.ClassDescriptor;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.ClassOrdererContext;
+import org.junit.jupiter.api.Order;
 
 /**
  * Groups test classes that share servers, so that the servers start once. API tests run first, then
- * cluster tests, then tests with their own servers.
+ * cluster tests, then tests with their own servers. Within a group, {@link Order} goes before the
+ * name.
  */
 public final class ServersInTurn implements ClassOrderer {
   @Override
@@ -16,6 +18,12 @@ public final class ServersInTurn implements ClassOrderer {
         .getClassDescriptors()
         .sort(
             Comparator.comparingInt(ServersInTurn::turn)
+                .thenComparingInt(
+                    descriptor ->
+                        descriptor
+                            .findAnnotation(Order.class)
+                            .map(Order::value)
+                            .orElse(Order.DEFAULT))
                 .thenComparing(descriptor -> descriptor.getTestClass().getName()));
   }
 

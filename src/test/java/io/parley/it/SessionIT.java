@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the guarantees for a caller that switches nodes. */
-@Tag(ClusterOperationSuite.TAG)
+@Tag(Tier.DEFAULT)
 class SessionIT extends ClusterTest {
   private static final String CURSOR = "Parley-Cursor";
   private static final String NODES = "Parley-Nodes";

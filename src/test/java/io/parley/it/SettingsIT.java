@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * values.
  */
 @Tag(ClusterOperationSuite.TAG)
+@Tag(Tier.FULL)
 class SettingsIT extends ClusterTest {
 
   private static void assertBadOnesAreNamed(Server server) {

@@ -26,9 +26,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks what a node leaves on its machine after the earlier tests. */
+@Tag(Tier.DEFAULT)
 class TracesIT extends ApiTest {
   private static final String PASSWORD = "not-to-be-found-anywhere";
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Upgrades nodes from the previous protocol version one by one. Clients must not notice. */
 @Tag(ClusterOperationSuite.TAG)
+@Tag(Tier.FULL)
 class UpgradeIT extends ClusterTest {
   private static final String PIN = "parley.gossip.max-protocol";
 

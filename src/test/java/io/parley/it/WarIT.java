@@ -39,10 +39,12 @@ import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every library in the WAR must be needed. Unused code only adds vulnerabilities. */
+@Tag(Tier.DEFAULT)
 class WarIT {
   private static final Path WAR = Path.of(System.getProperty("it.war", "target/parley.war"));
   private static final String LIB = "WEB-INF/lib/";

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** I7: a database that is lost, or set back, begins a new incarnation and loses nothing. */
-@Tag(ClusterOperationSuite.TAG)
+@Tag(Tier.DEFAULT)
 class WipeIT extends ClusterTest {
 
   @Test
@@ -52,6 +52,7 @@ class WipeIT extends ClusterTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aNodeWithAnOlderCopyOfItsDatabaseIssuesNoNumberAgain() throws Exception {
     Server server = cluster.server(1);
     NodeClient node = server.client();

@@ -8,7 +8,7 @@ import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
 /** Parley on servers that have other applications. This suite is the shortest, so it runs last. */
-@Suite
+@Suite(failIfNoTests = false) // Empty in the default tier.
 @SelectPackages("io.parley.it")
 @IncludeEngines("junit-jupiter")
 @IncludeClassNamePatterns(".*IT")

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
+import io.parley.it.Tier;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
@@ -22,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * position costs only its own rows, so no page needs streaming.
  */
 @ExtendWith(SharedPostgres.class)
+@Tag(Tier.FULL)
 class PostgresIndexTest {
   private static final int ORIGINS = 2;
 

@@ -1,8 +1,10 @@
 package io.parley.persistence;
 
+import io.parley.it.Tier;
 import io.parley.postgres.SharedPostgres;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the H2 tests on PostgreSQL too. */
@@ -42,6 +44,7 @@ class PostgresTest {
   }
 
   @Nested
+  @Tag(Tier.FULL)
   class Killed extends KillTest {
     @Override
     Address address() throws SQLException {

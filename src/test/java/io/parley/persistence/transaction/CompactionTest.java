@@ -3,6 +3,7 @@ package io.parley.persistence.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.it.Tier;
 import io.parley.persistence.Address;
 import io.parley.persistence.Database;
 import io.parley.persistence.JpaStore;
@@ -15,9 +16,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Tier.FULL)
 class CompactionTest {
   private static final int STORES = 200;
   private static final int ENTRIES = 50;

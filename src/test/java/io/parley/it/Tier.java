@@ -1,0 +1,17 @@
+package io.parley.it;
+
+/**
+ * The tags that decide which command runs a test. An integration test needs one; a unit test
+ * without one is in the default tier.
+ */
+public final class Tier {
+  /** Both {@code mvn verify} and the full tier run these tests. */
+  public static final String DEFAULT = "default";
+
+  /**
+   * Only {@code mvn -Pfull verify} runs these tests. On a method, it overrides the class's tier.
+   */
+  public static final String FULL = "full";
+
+  private Tier() {}
+}

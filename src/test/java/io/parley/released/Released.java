@@ -1,0 +1,32 @@
+package io.parley.released;
+
+import java.nio.file.Path;
+
+/** The commits that count as released. Their files are in {@code src/test/resources/released}. */
+public enum Released {
+  FORMAT_1("c6806ba"),
+  FORMAT_2("71668e5");
+
+  /** The release whose API must still work, and whose nodes upgrade one by one. */
+  public static final Released LATEST = FORMAT_2;
+
+  private final String commit;
+
+  Released(String commit) {
+    this.commit = commit;
+  }
+
+  public String commit() {
+    return commit;
+  }
+
+  /** A file that was taken from this release, or written by it. */
+  public Path file(String name) {
+    return Path.of("src/test/resources/released", commit, name);
+  }
+
+  @Override
+  public String toString() {
+    return commit;
+  }
+}

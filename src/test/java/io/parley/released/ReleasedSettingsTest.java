@@ -1,0 +1,54 @@
+package io.parley.released;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.node.config.ProtocolSettings;
+import io.parley.node.config.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReleasedSettingsTest {
+  @Test
+  void everySettingOfANodeKeepsItsNameAndDefault() throws IOException {
+    List<String> changed =
+        new ArrayList<>(Files.readAllLines(Released.LATEST.file("settings.properties")));
+    assertFalse(changed.isEmpty());
+    Settings.ALL.forEach(setting -> changed.remove(setting.name() + "=" + setting.defaultValue()));
+    // This default is the highest protocol version, which may rise.
+    changed.remove(ProtocolSettings.MAX_PROTOCOL.name() + "=7");
+    assertEquals(List.of(), changed, "removed or changed since " + Released.LATEST);
+  }
+
+  /** These settings have no registry, so this searches the code that reads them. */
+  @ParameterizedTest
+  @CsvSource({
+    "src/main/java/io/parley/run, \"parley.run.%s\","
+        + " server nodes http.port management.port port.step hazelcast.port deadline demo",
+    "src/main/java/io/parley/client, \"parley.client.%s\", nodes user password password-file",
+    "server-config/wildfly/needed, ${parley.db.%s:, url user password",
+    "server-config/wildfly/postgresql, ${parley.db.%s, url user password",
+    "server-config/payara/needed, ${parley.db.%s}, url user password",
+    "server-config/payara/postgresql, ${parley.db.%s}, url user password"
+  })
+  void everyOtherSettingIsStillRead(Path folder, String pattern, String names) throws IOException {
+    StringBuilder code = new StringBuilder();
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        code.append(Files.readString(file));
+      }
+    }
+    for (String name : names.split(" ", -1)) {
+      String use = pattern.formatted(name);
+      assertTrue(code.indexOf(use) >= 0, () -> "nothing in " + folder + " reads " + use);
+    }
+  }
+}

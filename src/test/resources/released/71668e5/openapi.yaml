@@ -1,0 +1,4395 @@
+openapi: 3.0.3
+info:
+  title: Parley
+  version: '1'
+  description: |
+    One shared, convergent state for a group of Jakarta EE servers. Paths are under the application, at /parley.
+
+    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users and the audit; `parley-monitor` GET /metrics and /status alone; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, and submit states; `parley-admin` everything.
+
+    Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds.
+
+    Every error is an RFC 9457 problem; an error means that nothing has changed, except `unconfirmed`.
+  license:
+    name: Apache-2.0
+    url: https://www.apache.org/licenses/LICENSE-2.0.txt
+tags:
+- name: log
+  description: Append-only entries, and the feed for consumers
+- name: counters
+  description: Named counters that go up and down
+- name: registers
+  description: Named last-writer-wins values
+- name: batch
+  description: Many small writes in one request
+- name: maxima
+  description: Named numbers that only rise
+- name: watch
+  description: Changes of counters and registers
+- name: checkpoints
+  description: States of all nodes under one root
+- name: replica
+  description: What this node holds
+- name: peers
+  description: The nodes that this one talks to
+- name: gossip
+  description: Settings, statistics, rounds
+- name: users
+  description: Who may log in at this node
+- name: operations
+  description: Index, figures, metrics
+security:
+- password: []
+- token: []
+paths:
+  /api/v1:
+    get:
+      operationId: index
+      tags:
+      - operations
+      summary: List the paths of the API
+      responses:
+        '200':
+          description: The paths of this API
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Index'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/log/entries:
+    post:
+      operationId: append
+      tags:
+      - log
+      summary: Append one entry, or one for each line
+      parameters:
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/nodes'
+      requestBody:
+        description: 'Any body becomes one entry with its media type (default: application/octet-stream). A body declared as JSON must be valid JSON, in UTF-8 whatever a charset says. With application/x-ndjson each line, ended by LF or CR LF, becomes
+          one application/json entry, all or none; an empty line is an error.'
+        required: false
+        content:
+          '*/*':
+            schema:
+              type: string
+              format: binary
+          application/x-ndjson:
+            schema:
+              type: string
+          application/json:
+            schema: {}
+      responses:
+        '201':
+          description: 'Appended, durable at this node. Of one body: `sequence` and `timestamp`; of lines: `first`,
+            `last` and `count`.'
+          content:
+            application/json:
+              schema:
+                oneOf:
+                - $ref: '#/components/schemas/Appended'
+                - $ref: '#/components/schemas/AppendedLines'
+          headers:
+            Location:
+              description: The first entry
+              schema:
+                type: string
+                format: uri
+        '202':
+          $ref: '#/components/responses/TooFewNodes'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '507':
+          $ref: '#/components/responses/LimitReached'
+    get:
+      operationId: listEntries
+      tags:
+      - log
+      summary: A page of the log in its one order, for browsing
+      description: 'A late entry may sort before a page already read: consumers use the feed.'
+      parameters:
+      - name: origin
+        in: query
+        description: Only the entries of this origin
+        schema:
+          $ref: '#/components/schemas/Origin'
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      responses:
+        '200':
+          description: A page
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EntryPage'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/log/entries/{origin}/{sequence}:
+    get:
+      operationId: getEntry
+      tags:
+      - log
+      summary: One payload, as it was written
+      parameters:
+      - name: origin
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/Origin'
+      - name: sequence
+        in: path
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 0
+      - name: If-Match
+        in: header
+        description: '`*` or stamps in double quotes; weak ones match none'
+        schema:
+          type: string
+      - name: If-None-Match
+        in: header
+        description: '`*` or stamps in double quotes'
+        schema:
+          type: string
+      responses:
+        '200':
+          description: 'The bytes as they were written, with their media type. Never to be run as a page: `nosniff`,
+            and a `sandbox` policy.'
+          content:
+            '*/*':
+              schema:
+                type: string
+                format: binary
+          headers:
+            Parley-Origin:
+              description: Who wrote it
+              schema:
+                $ref: '#/components/schemas/Origin'
+            Parley-Timestamp:
+              description: When, by the hybrid clock
+              schema:
+                $ref: '#/components/schemas/Time'
+            X-Content-Type-Options:
+              schema:
+                type: string
+                enum:
+                - nosniff
+            Content-Security-Policy:
+              schema:
+                type: string
+                enum:
+                - sandbox
+            ETag:
+              description: The stamp of the write, in double quotes
+              schema:
+                type: string
+        '304':
+          description: The entry has the given stamp
+          headers:
+            ETag:
+              description: The stamp of the write, in double quotes
+              schema:
+                type: string
+            Parley-Origin:
+              description: Who wrote it
+              schema:
+                $ref: '#/components/schemas/Origin'
+            Parley-Timestamp:
+              description: When, by the hybrid clock
+              schema:
+                $ref: '#/components/schemas/Time'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '412':
+          $ref: '#/components/responses/PreconditionFailed'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/log/feed:
+    get:
+      operationId: feed
+      tags:
+      - log
+      summary: 'The log for consumers: each entry exactly once'
+      description: The order respects causality, whatever arrives late. The cursor is a version vector, valid on
+        every node.
+      parameters:
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      responses:
+        '200':
+          description: 'A page. `next` is always there: a consumer keeps it and asks again, on any node; `more`
+            says whether more entries are available.'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/FeedPage'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+    post:
+      operationId: feedAfterBody
+      tags:
+      - log
+      summary: The same, for a cursor that is too long for a URL
+      parameters:
+      - $ref: '#/components/parameters/limit'
+      requestBody:
+        required: true
+        description: The cursor. At most `parley.max-lines-bytes`.
+        content:
+          text/plain:
+            schema:
+              type: string
+      responses:
+        '200':
+          description: As for GET. Nothing is changed.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/FeedPage'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/watch:
+    get:
+      operationId: watch
+      tags:
+      - watch
+      summary: Counters and registers as they are, and as they change, as server-sent events
+      description: 'Name what you want to see, up to 64 names and prefixes in all. The stream sends the current values first and then the changes. It may skip intermediate values but always sends the last one.'
+      parameters:
+      - name: counter
+        in: query
+        description: A counter. You can repeat this parameter and the others
+        schema:
+          type: array
+          items:
+            type: string
+      - name: counters
+        in: query
+        description: 'All counters whose names have this prefix; empty: all'
+        schema:
+          type: array
+          items:
+            type: string
+      - name: register
+        in: query
+        description: A register
+        schema:
+          type: array
+          items:
+            type: string
+      - name: registers
+        in: query
+        description: 'All registers whose names have this prefix; empty: all'
+        schema:
+          type: array
+          items:
+            type: string
+      - $ref: '#/components/parameters/after'
+      - name: Last-Event-ID
+        in: header
+        description: The last id that was received, from any node; wins over `after`. Without one, start from the beginning.
+        schema:
+          type: string
+      responses:
+        '200':
+          description: 'For each counter `{"counter":"visits","value":"7"}`. For each register its name as `register`, `stamp`, `origin`, `timestamp`,
+            `mediaType` and the value as `json`, `text` or `base64`; or `"deleted":true`. Not every event has an id. A comment about every 15 s
+            keeps the stream alive.'
+          content:
+            text/event-stream:
+              schema:
+                type: string
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/log/events:
+    get:
+      operationId: events
+      tags:
+      - log
+      summary: The feed as server-sent events
+      parameters:
+      - $ref: '#/components/parameters/after'
+      - name: Last-Event-ID
+        in: header
+        description: The id of the last event that was received, from any node; wins over `after`.
+        schema:
+          type: string
+      responses:
+        '200':
+          description: 'For each entry one event: its id is a cursor, its data is the entry as in the feed. A comment
+            about every 15 s keeps the stream alive.'
+          content:
+            text/event-stream:
+              schema:
+                type: string
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/log/lag:
+    get:
+      operationId: lag
+      tags:
+      - log
+      summary: How far a consumer is behind this node
+      parameters:
+      - $ref: '#/components/parameters/after'
+      responses:
+        '200':
+          description: What follows a cursor of the feed
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ConsumerLag'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+    post:
+      operationId: lagAfterBody
+      tags:
+      - log
+      summary: The same, for a cursor that is too long for a URL
+      requestBody:
+        required: true
+        description: The cursor. At most `parley.max-lines-bytes`.
+        content:
+          text/plain:
+            schema:
+              type: string
+      responses:
+        '200':
+          description: As for GET. Nothing is changed.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ConsumerLag'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/log/latest:
+    get:
+      operationId: listLatestEntries
+      tags:
+      - log
+      summary: The end of the log, the newest entry first, for browsing
+      parameters:
+      - $ref: '#/components/parameters/limit'
+      responses:
+        '200':
+          description: The latest entries of all origins that are here
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/LatestEntries'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/log/removals:
+    post:
+      operationId: remove
+      tags:
+      - log
+      summary: 'Record one removal: the activity counter goes down by one'
+      parameters:
+      - $ref: '#/components/parameters/nodes'
+      requestBody:
+        description: None; an empty object counts as no body.
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+      responses:
+        '200':
+          description: The activity counter at this node after the change
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Counter'
+        '202':
+          $ref: '#/components/responses/TooFewNodes'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/counters:
+    get:
+      operationId: listCounters
+      tags:
+      - counters
+      summary: Names and values
+      parameters:
+      - name: prefix
+        in: query
+        description: The prefix of the names
+        schema:
+          type: string
+          maxLength: 200
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      responses:
+        '200':
+          description: A page, in the order of this node's database; `events` and `activity`, which the log keeps
+            itself, come first
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CounterPage'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/counters/{name}:
+    get:
+      operationId: getCounter
+      tags:
+      - counters
+      summary: One counter
+      parameters:
+      - name: name
+        in: path
+        required: true
+        description: Percent-encoded UTF-8 without control characters, up to 200 characters of Unicode
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+      responses:
+        '200':
+          description: The counter at this node
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Counter'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/counters/{name}/increments:
+    post:
+      operationId: increment
+      tags:
+      - counters
+      summary: Add to a counter
+      parameters:
+      - name: name
+        in: path
+        required: true
+        description: Percent-encoded UTF-8 without control characters, up to 200 characters of Unicode
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+      - $ref: '#/components/parameters/nodes'
+      requestBody:
+        description: 'Default: 1.'
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/By'
+      responses:
+        '200':
+          description: The counter at this node after the change
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Counter'
+        '202':
+          $ref: '#/components/responses/TooFewNodes'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '507':
+          $ref: '#/components/responses/LimitReached'
+  /api/v1/counters/{name}/decrements:
+    post:
+      operationId: decrement
+      tags:
+      - counters
+      summary: Subtract from a counter
+      parameters:
+      - name: name
+        in: path
+        required: true
+        description: Percent-encoded UTF-8 without control characters, up to 200 characters of Unicode
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+      - $ref: '#/components/parameters/nodes'
+      requestBody:
+        description: 'Default: 1.'
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/By'
+      responses:
+        '200':
+          description: The counter at this node after the change
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Counter'
+        '202':
+          $ref: '#/components/responses/TooFewNodes'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '507':
+          $ref: '#/components/responses/LimitReached'
+  /api/v1/batch:
+    post:
+      operationId: writeBatch
+      tags:
+      - batch
+      summary: Write many things in one request
+      description: 'Each line is one write. It is answered as the same write alone would be, in the same order. If a line is not a write, the whole
+        request is refused and nothing is written. With an Idempotency-Key all lines must be appends. The node writes all of them once or writes none.'
+      parameters:
+      - $ref: '#/components/parameters/idempotencyKey'
+      - name: atomic
+        in: query
+        description: '`true`: all lines are written, or none. The first line that cannot be written is the answer then'
+        schema:
+          type: boolean
+          default: false
+      - $ref: '#/components/parameters/nodes'
+      requestBody:
+        required: true
+        content:
+          application/x-ndjson:
+            schema:
+              $ref: '#/components/schemas/BatchLine'
+            examples:
+              lines:
+                summary: One line for each kind of write
+                value: |
+                  {"op":"append","json":{"order":7},"key":"order-7"}
+                  {"op":"append","text":"hello"}
+                  {"op":"increment","name":"visits","by":2}
+                  {"op":"raise","name":"high-water","value":42}
+                  {"op":"put","name":"motd","text":"good morning","ifNoneMatch":"*"}
+                  {"op":"delete","name":"old"}
+      responses:
+        '200':
+          description: The result of each line
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/BatchAnswers'
+        '202':
+          $ref: '#/components/responses/TooFewNodes'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '412':
+          $ref: '#/components/responses/PreconditionFailed'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '507':
+          $ref: '#/components/responses/LimitReached'
+  /api/v1/maxima:
+    get:
+      operationId: listMaxima
+      tags:
+      - maxima
+      summary: Names and values
+      parameters:
+      - name: prefix
+        in: query
+        description: The prefix of the names
+        schema:
+          type: string
+          maxLength: 200
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      responses:
+        '200':
+          description: A page, in the order of this node's database
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/MaximumPage'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/maxima/{name}:
+    get:
+      operationId: getMaximum
+      tags:
+      - maxima
+      summary: One maximum
+      parameters:
+      - name: name
+        in: path
+        required: true
+        description: Percent-encoded UTF-8 without control characters, up to 200 characters of Unicode
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+      responses:
+        '200':
+          description: The maximum at this node
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Maximum'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+    post:
+      operationId: raise
+      tags:
+      - maxima
+      summary: Raise a maximum, if the value is greater
+      parameters:
+      - name: name
+        in: path
+        required: true
+        description: Percent-encoded UTF-8 without control characters, up to 200 characters of Unicode
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+      - $ref: '#/components/parameters/nodes'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/Raise'
+      responses:
+        '200':
+          description: The maximum at this node after the change
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Maximum'
+        '202':
+          $ref: '#/components/responses/TooFewNodes'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '507':
+          $ref: '#/components/responses/LimitReached'
+  /api/v1/registers:
+    get:
+      operationId: listRegisters
+      tags:
+      - registers
+      summary: Names, stamps and sizes
+      parameters:
+      - name: prefix
+        in: query
+        description: The prefix of the names
+        schema:
+          type: string
+          maxLength: 200
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      responses:
+        '200':
+          description: A page, in the order of this node's database
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RegisterPage'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/registers/{name}:
+    get:
+      operationId: getRegister
+      tags:
+      - registers
+      summary: The value
+      parameters:
+      - name: name
+        in: path
+        required: true
+        description: Percent-encoded UTF-8 without control characters, up to 200 characters of Unicode
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+      - name: If-Match
+        in: header
+        description: '`*` or stamps in double quotes; weak ones match none'
+        schema:
+          type: string
+      - name: If-None-Match
+        in: header
+        description: '`*` or stamps in double quotes'
+        schema:
+          type: string
+      responses:
+        '200':
+          description: 'The bytes as they were written, with their media type. Never to be run as a page: `nosniff`,
+            and a `sandbox` policy.'
+          content:
+            '*/*':
+              schema:
+                type: string
+                format: binary
+          headers:
+            Parley-Origin:
+              description: Who wrote it
+              schema:
+                $ref: '#/components/schemas/Origin'
+            Parley-Timestamp:
+              description: When, by the hybrid clock
+              schema:
+                $ref: '#/components/schemas/Time'
+            X-Content-Type-Options:
+              schema:
+                type: string
+                enum:
+                - nosniff
+            Content-Security-Policy:
+              schema:
+                type: string
+                enum:
+                - sandbox
+            ETag:
+              description: The stamp of the write, in double quotes
+              schema:
+                type: string
+        '304':
+          description: The register still has the given stamp
+          headers:
+            ETag:
+              description: The stamp of the write, in double quotes
+              schema:
+                type: string
+            Parley-Origin:
+              description: Who wrote it
+              schema:
+                $ref: '#/components/schemas/Origin'
+            Parley-Timestamp:
+              description: When, by the hybrid clock
+              schema:
+                $ref: '#/components/schemas/Time'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '412':
+          $ref: '#/components/responses/PreconditionFailed'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+    put:
+      operationId: putRegister
+      tags:
+      - registers
+      summary: Write a value
+      parameters:
+      - name: name
+        in: path
+        required: true
+        description: Percent-encoded UTF-8 without control characters, up to 200 characters of Unicode
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+      - name: If-Match
+        in: header
+        description: '`*` or stamps in double quotes; checked against this node''s replica alone'
+        schema:
+          type: string
+      - name: If-None-Match
+        in: header
+        description: '`*`: only if it does not exist at this node; or stamps in double quotes: only if it has none of them'
+        schema:
+          type: string
+      - $ref: '#/components/parameters/nodes'
+      requestBody:
+        description: 'Any bytes, with their media type (default: application/octet-stream).'
+        required: false
+        content:
+          '*/*':
+            schema:
+              type: string
+              format: binary
+      responses:
+        '200':
+          description: Written, durable at this node
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RegisterWrite'
+          headers:
+            ETag:
+              description: The stamp of the write, in double quotes
+              schema:
+                type: string
+            Parley-Origin:
+              description: Who wrote it
+              schema:
+                $ref: '#/components/schemas/Origin'
+            Parley-Timestamp:
+              description: When, by the hybrid clock
+              schema:
+                $ref: '#/components/schemas/Time'
+        '202':
+          $ref: '#/components/responses/TooFewNodes'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '412':
+          $ref: '#/components/responses/PreconditionFailed'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '507':
+          $ref: '#/components/responses/LimitReached'
+    delete:
+      operationId: deleteRegister
+      tags:
+      - registers
+      summary: Delete a register; a deletion wins or loses like any other write
+      parameters:
+      - name: name
+        in: path
+        required: true
+        description: Percent-encoded UTF-8 without control characters, up to 200 characters of Unicode
+        schema:
+          type: string
+          minLength: 1
+          maxLength: 200
+      - name: If-Match
+        in: header
+        description: '`*` or stamps in double quotes; checked against this node''s replica alone'
+        schema:
+          type: string
+      - name: If-None-Match
+        in: header
+        description: '`*`: only if it does not exist at this node; or stamps in double quotes: only if it has none of them'
+        schema:
+          type: string
+      - $ref: '#/components/parameters/nodes'
+      responses:
+        '200':
+          description: Written, durable at this node
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RegisterWrite'
+          headers:
+            ETag:
+              description: The stamp of the write, in double quotes
+              schema:
+                type: string
+            Parley-Origin:
+              description: Who wrote it
+              schema:
+                $ref: '#/components/schemas/Origin'
+            Parley-Timestamp:
+              description: When, by the hybrid clock
+              schema:
+                $ref: '#/components/schemas/Time'
+        '202':
+          $ref: '#/components/responses/TooFewNodes'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '412':
+          $ref: '#/components/responses/PreconditionFailed'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '507':
+          $ref: '#/components/responses/LimitReached'
+  /api/v1/checkpoints:
+    post:
+      operationId: openCheckpoint
+      tags:
+      - checkpoints
+      summary: Open a checkpoint
+      description: The other nodes learn of it by gossip. Nobody coordinates it; each node may die at any moment. Callers can have 1,000 checkpoints, collecting or kept. Further ones are refused until some are ended or removed (507, `limit-reached`).
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/CheckpointOpening'
+      responses:
+        '200':
+          description: A checkpoint with this id and the same contents is already open. The body shows its status
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Checkpoint'
+          headers:
+            Location:
+              description: The checkpoint
+              schema:
+                type: string
+                format: uri
+        '201':
+          description: Opened, durable at this node
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Checkpoint'
+          headers:
+            Location:
+              description: The checkpoint
+              schema:
+                type: string
+                format: uri
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '507':
+          $ref: '#/components/responses/LimitReached'
+    get:
+      operationId: listCheckpoints
+      tags:
+      - checkpoints
+      summary: All checkpoints, the latest opened first
+      parameters:
+      - name: status
+        in: query
+        description: Only checkpoints with this status
+        schema:
+          $ref: '#/components/schemas/CheckpointStatus'
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      responses:
+        '200':
+          description: A page
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CheckpointPage'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/checkpoints/latest:
+    get:
+      operationId: latestCheckpoint
+      tags:
+      - checkpoints
+      summary: The checkpoint that became complete last
+      responses:
+        '200':
+          description: The checkpoint at this node
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Checkpoint'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/checkpoints/policy:
+    get:
+      operationId: getCheckpointPolicy
+      tags:
+      - checkpoints
+      summary: When checkpoints are opened automatically, and how long they are kept
+      responses:
+        '200':
+          description: The current policy
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CheckpointPolicy'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+    patch:
+      operationId: changeCheckpointPolicy
+      tags:
+      - checkpoints
+      summary: Change fields of the policy, on all nodes; changes of different fields do not undo each other
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/CheckpointPolicyChange'
+          application/merge-patch+json:
+            schema:
+              $ref: '#/components/schemas/CheckpointPolicyChange'
+      responses:
+        '200':
+          description: The current policy at this node after the change
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CheckpointPolicy'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/checkpoints/{id}:
+    get:
+      operationId: getCheckpoint
+      tags:
+      - checkpoints
+      summary: One checkpoint
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/CheckpointId'
+      responses:
+        '200':
+          description: The checkpoint at this node
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Checkpoint'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+    delete:
+      operationId: endCheckpoint
+      tags:
+      - checkpoints
+      summary: Abort an open checkpoint, or remove a finished one
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/CheckpointId'
+      responses:
+        '200':
+          description: What was done
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CheckpointEnd'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/checkpoints/{id}/verification:
+    post:
+      operationId: verifyCheckpoint
+      tags:
+      - checkpoints
+      summary: Hash all states of a checkpoint again
+      description: Waits up to ten minutes.
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/CheckpointId'
+      requestBody:
+        description: None; an empty object counts as no body.
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+      responses:
+        '200':
+          description: The result of the verification
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CheckpointReport'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/checkpoints/{id}/nodes/{node}:
+    put:
+      operationId: submitState
+      tags:
+      - checkpoints
+      summary: Submit the state of an expected node
+      description: 'Send the state to any node. Repeating the request gives the same answer; another state of that node
+        is a conflict.'
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/CheckpointId'
+      - name: node
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/NodeId'
+      - name: logicalTime
+        in: query
+        required: true
+        description: How far that node is, by its own measure; not less than in its last complete checkpoint
+        schema:
+          type: integer
+          format: int64
+          minimum: 0
+      - name: Parley-Root
+        in: header
+        description: The root that the body must have
+        schema:
+          $ref: '#/components/schemas/Hash'
+      requestBody:
+        description: Any bytes, from 1 up to the limit, with or without Content-Length. They are not kept in memory.
+        required: true
+        content:
+          '*/*':
+            schema:
+              type: string
+              format: binary
+      responses:
+        '200':
+          description: Stored at this node; the states of other nodes are still missing
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SubmittedState'
+        '201':
+          description: Stored, and the checkpoint is now complete
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SubmittedState'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '422':
+          $ref: '#/components/responses/VerificationFailed'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '507':
+          $ref: '#/components/responses/LimitReached'
+  /api/v1/checkpoints/{id}/nodes/{node}/state:
+    get:
+      operationId: getState
+      tags:
+      - checkpoints
+      summary: The bytes of a state
+      description: The node checks all bytes before it answers. A chunk that is damaged here is fetched
+        from a peer.
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/CheckpointId'
+      - name: node
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/NodeId'
+      - name: Range
+        in: header
+        description: 'One range of bytes; for several, or for another unit, the answer is all of them'
+        schema:
+          type: string
+        example: bytes=0-65535
+      - name: If-Range
+        in: header
+        description: 'The root in double quotes: if the state has another one, Range is ignored'
+        schema:
+          type: string
+      - name: If-Match
+        in: header
+        description: '`*` or roots in double quotes; weak ones match none'
+        schema:
+          type: string
+      - name: If-None-Match
+        in: header
+        description: '`*` or roots in double quotes'
+        schema:
+          type: string
+      responses:
+        '200':
+          description: All bytes
+          content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+          headers:
+            ETag:
+              description: The root of the state, in double quotes
+              schema:
+                type: string
+            Accept-Ranges:
+              schema:
+                type: string
+                enum:
+                - bytes
+            Parley-Origin:
+              description: The node that accepted the state
+              schema:
+                $ref: '#/components/schemas/Origin'
+            Parley-Timestamp:
+              description: When, by the hybrid clock
+              schema:
+                $ref: '#/components/schemas/Time'
+            X-Content-Type-Options:
+              schema:
+                type: string
+                enum:
+                - nosniff
+            Content-Security-Policy:
+              schema:
+                type: string
+                enum:
+                - sandbox
+        '206':
+          description: The bytes of the range
+          content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+          headers:
+            Content-Range:
+              description: Which bytes, of how many
+              schema:
+                type: string
+            ETag:
+              description: The root of the state, in double quotes
+              schema:
+                type: string
+            Accept-Ranges:
+              schema:
+                type: string
+                enum:
+                - bytes
+            Parley-Origin:
+              description: The node that accepted the state
+              schema:
+                $ref: '#/components/schemas/Origin'
+            Parley-Timestamp:
+              description: When, by the hybrid clock
+              schema:
+                $ref: '#/components/schemas/Time'
+            X-Content-Type-Options:
+              schema:
+                type: string
+                enum:
+                - nosniff
+            Content-Security-Policy:
+              schema:
+                type: string
+                enum:
+                - sandbox
+        '304':
+          description: The state still has the given root
+          headers:
+            ETag:
+              description: The root of the state, in double quotes
+              schema:
+                type: string
+            Accept-Ranges:
+              schema:
+                type: string
+                enum:
+                - bytes
+            Parley-Origin:
+              description: The node that accepted the state
+              schema:
+                $ref: '#/components/schemas/Origin'
+            Parley-Timestamp:
+              description: When, by the hybrid clock
+              schema:
+                $ref: '#/components/schemas/Time'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '412':
+          $ref: '#/components/responses/PreconditionFailed'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '416':
+          $ref: '#/components/responses/RangeNotSatisfiable'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '422':
+          $ref: '#/components/responses/VerificationFailed'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/checkpoints/{id}/nodes/{node}/proofs/{chunk}:
+    get:
+      operationId: getProof
+      tags:
+      - checkpoints
+      summary: The proof that a chunk of a state is under the combined root
+      description: It can be checked without a server.
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/CheckpointId'
+      - name: node
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/NodeId'
+      - name: chunk
+        in: path
+        required: true
+        description: Its index; chunks have 64 KiB
+        schema:
+          type: integer
+          minimum: 0
+          maximum: 16383
+      responses:
+        '200':
+          description: The proof
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ChunkProof'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/checkpoints/{id}/nodes/{node}/increment:
+    get:
+      operationId: getIncrement
+      tags:
+      - checkpoints
+      summary: What a state adds to the node's previous one
+      parameters:
+      - name: id
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/CheckpointId'
+      - name: node
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/NodeId'
+      responses:
+        '200':
+          description: Automatic and submitted states are separate series
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/StateIncrement'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '422':
+          $ref: '#/components/responses/VerificationFailed'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/replica:
+    get:
+      operationId: replica
+      tags:
+      - replica
+      summary: What this node holds, as hashes
+      responses:
+        '200':
+          description: 'Equal state digests: equal state'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Replica'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/replica/verification:
+    get:
+      operationId: verificationProgress
+      tags:
+      - replica
+      summary: How far the running verification is
+      responses:
+        '200':
+          description: Its progress
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/VerificationProgress'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+    post:
+      operationId: verify
+      tags:
+      - replica
+      summary: Read the whole store again and compare it with the roots
+      description: Waits up to ten minutes; a second call joins the first.
+      requestBody:
+        description: None; an empty object counts as no body.
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+      responses:
+        '200':
+          description: The result of the verification
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Verification'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/replica/restamping:
+    post:
+      operationId: restamp
+      tags:
+      - replica
+      summary: Correct the timestamps of writes that this node made with a wrong clock
+      description: >-
+        For a node whose clock was wrong while nobody could tell, and is right again. Versions,
+        sequences and values stay. Each peer is asked what it has, and this node sends nothing
+        meanwhile, 10 s at the most. The call is refused unless each peer is live and answers, or is removed, and has
+        none of these cells. Reads all of this node's own log; writes wait meanwhile.
+      requestBody:
+        description: None; an empty object counts as no body.
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+      responses:
+        '200':
+          description: How many cells got new timestamps; 0 if none was too far ahead
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  origin:
+                    type: string
+                  cells:
+                    type: integer
+                    format: int64
+                required:
+                - origin
+                - cells
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/status:
+    get:
+      operationId: status
+      tags:
+      - operations
+      summary: The status of this node, and why it is not ready
+      responses:
+        '200':
+          description: Its status
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Status'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/cluster:
+    get:
+      operationId: cluster
+      tags:
+      - operations
+      summary: All nodes as this one sees them, and what each has
+      responses:
+        '200':
+          description: The current view of the cluster
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Cluster'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/history:
+    get:
+      operationId: history
+      tags:
+      - operations
+      summary: Figures of this node's last hour
+      parameters:
+      - name: after
+        in: query
+        description: The next of an earlier answer, to get only newer values
+        schema:
+          type: string
+          pattern: '^[0-9]{1,18}$'
+      responses:
+        '200':
+          description: One array for each figure, a value for each step
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/History'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/events:
+    get:
+      operationId: listEvents
+      tags:
+      - operations
+      summary: What happened to this node and to those that it knows; the newest first
+      parameters:
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      responses:
+        '200':
+          description: A page
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/EventPage'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/users:
+    get:
+      operationId: listUsers
+      tags:
+      - users
+      summary: All users, by name
+      parameters:
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      responses:
+        '200':
+          description: A page
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/UserPage'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/users/{name}:
+    get:
+      operationId: getUser
+      tags:
+      - users
+      summary: One user
+      parameters:
+      - name: name
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/UserName'
+      responses:
+        '200':
+          description: The user
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/User'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+    put:
+      operationId: putUser
+      tags:
+      - users
+      summary: Create a user, or change one
+      description: A new user needs both fields. An existing user keeps the fields that you omit.
+      parameters:
+      - name: name
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/UserName'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/UserChange'
+      responses:
+        '200':
+          description: Changed; whoever was logged in as this user is logged out
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/User'
+        '201':
+          description: Made
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/User'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '507':
+          $ref: '#/components/responses/LimitReached'
+    delete:
+      operationId: removeUser
+      tags:
+      - users
+      summary: Remove a user; access ends at once
+      parameters:
+      - name: name
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/UserName'
+      responses:
+        '204':
+          description: Removed
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/audit:
+    get:
+      operationId: listAudit
+      tags:
+      - operations
+      summary: What administrators did at this node, and what was refused; the newest first
+      parameters:
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      responses:
+        '200':
+          description: A page
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/AuditPage'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/peers:
+    get:
+      operationId: listPeers
+      tags:
+      - peers
+      summary: All peers, by node id
+      parameters:
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      responses:
+        '200':
+          description: A page
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/PeerPage'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/peers/{node}:
+    get:
+      operationId: getPeer
+      tags:
+      - peers
+      summary: One peer
+      parameters:
+      - name: node
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/NodeId'
+      responses:
+        '200':
+          description: The peer
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Peer'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+    put:
+      operationId: registerPeer
+      tags:
+      - peers
+      summary: Register a peer, again if it was removed
+      description: There is room for 1,023 peers. One that nobody registered, and that has left the membership, makes room when
+        it is needed; when there is none, one more is refused (507).
+      parameters:
+      - name: node
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/NodeId'
+      requestBody:
+        description: None; an empty object counts as no body.
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+      responses:
+        '200':
+          description: The peer
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Peer'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '507':
+          $ref: '#/components/responses/LimitReached'
+    delete:
+      operationId: removePeer
+      tags:
+      - peers
+      summary: 'Remove a peer: what it sends is refused until it is registered again'
+      description: There is room for another peer at once. The 1,024 that were removed last are remembered, and listed as `removed`.
+      parameters:
+      - name: node
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/NodeId'
+      responses:
+        '200':
+          description: The peer, removed
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Peer'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/gossip:
+    get:
+      operationId: getGossip
+      tags:
+      - gossip
+      summary: Settings and statistics
+      responses:
+        '200':
+          description: The current values
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Gossip'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+    patch:
+      operationId: changeGossip
+      tags:
+      - gossip
+      summary: Change settings, immediately and permanently
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/GossipChange'
+          application/merge-patch+json:
+            schema:
+              $ref: '#/components/schemas/GossipChange'
+      responses:
+        '200':
+          description: The current values
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Gossip'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/gossip/rounds:
+    post:
+      operationId: runRound
+      tags:
+      - gossip
+      summary: Run one round now, also when paused
+      requestBody:
+        description: None; an empty object counts as no body.
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+      responses:
+        '200':
+          description: The round has started
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Gossip'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/stats:
+    get:
+      operationId: stats
+      tags:
+      - operations
+      summary: The figures of this node at a glance
+      responses:
+        '200':
+          description: The current values
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Stats'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/metrics:
+    get:
+      operationId: metrics
+      tags:
+      - operations
+      summary: All metrics, for Prometheus
+      responses:
+        '200':
+          description: One scrape
+          content:
+            text/plain; version=0.0.4:
+              schema:
+                type: string
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+components:
+  schemas:
+    Status:
+      type: object
+      required: [node, origin, ready, joined, problems, warnings]
+      properties:
+        node:
+          $ref: '#/components/schemas/NodeId'
+        origin:
+          type: string
+          description: The origin under which this node writes
+        ready:
+          type: boolean
+          description: What /health/ready says
+        joined:
+          type: boolean
+          description: Whether it takes writes
+        problems:
+          type: array
+          description: Why it is not ready, a sentence each
+          items:
+            type: string
+        warnings:
+          type: array
+          description: What an administrator should look at although the node is ready, one sentence each. For example, it is alone although other members are configured, or a member speaks another version of the protocol
+          items:
+            type: string
+    ClusterNode:
+      type: object
+      required: [node, self, state, lacks, behind, versions]
+      properties:
+        node:
+          $ref: '#/components/schemas/NodeId'
+        self:
+          type: boolean
+          description: Whether it is the node that answers
+        state:
+          type: string
+          enum: [live, silent, gone, removed]
+          description: 'silent: a member from which nothing was heard for a while; gone: no member'
+        heard:
+          type: string
+          format: date-time
+          description: 'When something was last heard from it; absent: never'
+        ready:
+          type: boolean
+          description: 'Whether the node reports that it is ready. This field and the following ones down to stateDigest are absent until it reports'
+        problem:
+          type: string
+          description: Why it is not ready; the first reason
+        release:
+          type: string
+        started:
+          type: string
+          format: date-time
+        writes:
+          type: integer
+          format: int64
+          description: Recent writes per second
+        queued:
+          type: integer
+          format: int64
+          description: Writes that wait there
+        stateDigest:
+          $ref: '#/components/schemas/Hash'
+        lacks:
+          type: integer
+          format: int64
+          description: How many versions of the answering node this node lacked at its last report. For the answering node itself, how many versions of a live peer it lacks. 0 if it is not live
+        behind:
+          type: string
+          description: The longest time that it had lacked these versions, an ISO 8601 duration
+        versions:
+          type: array
+          description: What it has of each of the origins, in their order
+          items:
+            type: integer
+            format: int64
+    Cluster:
+      type: object
+      required: [node, warnings, nodes, origins, otherOrigins]
+      properties:
+        node:
+          $ref: '#/components/schemas/NodeId'
+        warnings:
+          type: array
+          description: What needs attention although the node that answers is ready, a sentence each; as in /status
+          items:
+            type: string
+        nodes:
+          type: array
+          items:
+            $ref: '#/components/schemas/ClusterNode'
+        origins:
+          type: array
+          description: The most recently written origins
+          items:
+            type: object
+            required: [origin, node, version]
+            properties:
+              origin:
+                $ref: '#/components/schemas/Origin'
+              node:
+                $ref: '#/components/schemas/NodeId'
+              version:
+                type: integer
+                format: int64
+                description: The version at this node
+        otherOrigins:
+          type: integer
+          description: How many origins are not listed
+    VerificationProgress:
+      type: object
+      required: [running, read, entries]
+      properties:
+        running:
+          type: boolean
+          description: Whether a verification runs
+        read:
+          type: integer
+          format: int64
+          description: Entries that it has read; 0 if none runs
+        entries:
+          type: integer
+          format: int64
+          description: Entries that this node has now
+    StateIncrement:
+      type: object
+      required: [size, newBytes]
+      properties:
+        size:
+          type: integer
+          format: int64
+          description: Bytes of the state
+        newBytes:
+          type: integer
+          format: int64
+          description: Bytes of the distinct chunks that the previous state lacks
+        since:
+          type: string
+          description: The complete checkpoint that has the previous state; absent if none is kept
+    ConsumerLag:
+      type: object
+      required: [entries, age]
+      properties:
+        entries:
+          type: integer
+          format: int64
+          description: Entries after the cursor
+        age:
+          type: string
+          description: How long ago the first of them was written, an ISO 8601 duration
+    History:
+      type: object
+      required: [step, time, writes, answerMedian, answerP99, commitMedian, commitP99, convergenceMedian, convergenceP99, sent, sentBytes, received, receivedBytes, refused, refusedByReason]
+      properties:
+        step:
+          type: string
+          description: What one value covers, an ISO 8601 duration
+        time:
+          type: array
+          description: The end of each step
+          items:
+            type: string
+            format: date-time
+        next:
+          type: string
+          description: 'Pass it as after; absent: there is nothing new yet'
+        writes:
+          type: array
+          description: Local writes per second. Writes to the same name in one batch count once.
+          items:
+            type: number
+            nullable: true
+        answerMedian:
+          type: array
+          description: From the arrival of a write to its answer, ms
+          items:
+            type: number
+            nullable: true
+        answerP99:
+          type: array
+          description: The same, 99th percentile
+          items:
+            type: number
+            nullable: true
+        commitMedian:
+          type: array
+          description: One transaction, ms
+          items:
+            type: number
+            nullable: true
+        commitP99:
+          type: array
+          description: The same, 99th percentile
+          items:
+            type: number
+            nullable: true
+        convergenceMedian:
+          type: array
+          description: 'From an entry''s timestamp at another node to its commit here, ms'
+          items:
+            type: number
+            nullable: true
+        convergenceP99:
+          type: array
+          description: The same, 99th percentile
+          items:
+            type: number
+            nullable: true
+        sent:
+          type: array
+          description: Messages sent per second
+          items:
+            type: number
+            nullable: true
+        sentBytes:
+          type: array
+          description: Their bytes
+          items:
+            type: number
+            nullable: true
+        received:
+          type: array
+          description: Messages received per second
+          items:
+            type: number
+            nullable: true
+        receivedBytes:
+          type: array
+          description: Their bytes
+          items:
+            type: number
+            nullable: true
+        refused:
+          type: array
+          description: Messages refused or dropped per second
+          items:
+            type: number
+            nullable: true
+        refusedByReason:
+          type: array
+          description: The same by reason; only reasons that occurred in the step
+          items:
+            type: object
+            additionalProperties:
+              type: number
+    Event:
+      type: object
+      required: [time, kind, severity, node, text]
+      properties:
+        time:
+          type: string
+          format: date-time
+          description: When this node noticed it
+        kind:
+          type: string
+          enum: [started, stopped, ready, not-ready, joined, left, silent, back, removed, clock-wrong, clock-right, fork, incompatible, incarnation]
+        severity:
+          type: string
+          enum: [info, warning, error]
+        node:
+          $ref: '#/components/schemas/NodeId'
+        text:
+          type: string
+          description: A sentence for people
+    EventPage:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/Event'
+        next:
+          $ref: '#/components/schemas/Next'
+      required:
+      - items
+    UserName:
+      type: string
+      pattern: '^[A-Za-z0-9][A-Za-z0-9._@-]{0,63}$'
+    Role:
+      type: string
+      enum:
+      - parley-monitor
+      - parley-reader
+      - parley-writer
+      - parley-admin
+    User:
+      type: object
+      required: [name, roles]
+      properties:
+        name:
+          $ref: '#/components/schemas/UserName'
+        roles:
+          type: array
+          items:
+            $ref: '#/components/schemas/Role'
+    UserPage:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/User'
+        next:
+          $ref: '#/components/schemas/Next'
+      required:
+      - items
+    AuditEvent:
+      type: object
+      required: [time, from, method, path, status, times]
+      properties:
+        time:
+          type: string
+          format: date-time
+        caller:
+          type: string
+          description: 'Absent: nobody knows'
+        from:
+          type: string
+          description: The address; behind a trusted proxy it is the forwarded address
+        method:
+          type: string
+        path:
+          type: string
+        status:
+          type: integer
+          description: The HTTP status of the answer
+        times:
+          type: integer
+          format: int64
+          description: How many refusals like it came within a second
+    AuditPage:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/AuditEvent'
+        next:
+          $ref: '#/components/schemas/Next'
+      required:
+      - items
+    UserChange:
+      type: object
+      additionalProperties: false
+      properties:
+        password:
+          type: string
+          format: password
+          writeOnly: true
+          minLength: 12
+          maxLength: 256
+        roles:
+          type: array
+          items:
+            $ref: '#/components/schemas/Role'
+    NodeId:
+      type: string
+      description: A node id
+      pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$
+    Origin:
+      type: string
+      description: A node and the incarnation of its database
+      pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,63}~[0-9a-f]{16}$
+      example: n1~00c0ffee00c0ffee
+    Time:
+      type: string
+      description: RFC 3339, UTC, with microseconds
+      format: date-time
+      example: '2026-01-31T12:00:00.123456Z'
+    Hash:
+      type: string
+      description: SHA-256, lower-case hex
+      pattern: ^[0-9a-f]{64}$
+    Exact:
+      type: string
+      description: A whole number as a string, so that no client rounds it
+      pattern: ^-?[0-9]+$
+    Problem:
+      type: object
+      properties:
+        type:
+          type: string
+          description: Never changes; `urn:parley:problem:` and a name
+          format: uri
+        title:
+          type: string
+        status:
+          type: integer
+          format: int32
+        detail:
+          type: string
+          description: Names the offending value and what would have been right
+        instance:
+          type: string
+          description: The path of the request
+      required:
+      - type
+      - title
+      - status
+      - detail
+      - instance
+      description: RFC 9457
+    Index:
+      type: object
+      properties:
+        name:
+          type: string
+        node:
+          $ref: '#/components/schemas/NodeId'
+        caller:
+          type: object
+          description: Who has made this call
+          required: [name, roles]
+          properties:
+            name:
+              type: string
+            roles:
+              type: array
+              items:
+                $ref: '#/components/schemas/Role'
+        playground:
+          type: array
+          description: All nodes of a cluster for learning, else none
+          items:
+            type: string
+            format: uri
+        paths:
+          type: object
+          additionalProperties:
+            type: string
+            format: uri
+        openapi:
+          type: string
+          format: uri
+      required:
+      - name
+      - node
+      - caller
+      - playground
+      - paths
+      - openapi
+    Appended:
+      type: object
+      properties:
+        origin:
+          $ref: '#/components/schemas/Origin'
+        sequence:
+          type: integer
+          format: int64
+        timestamp:
+          $ref: '#/components/schemas/Time'
+      required:
+      - origin
+      - sequence
+      - timestamp
+    AppendedLines:
+      type: object
+      properties:
+        origin:
+          $ref: '#/components/schemas/Origin'
+        first:
+          type: integer
+          format: int64
+          description: Sequence of the first line
+        last:
+          type: integer
+          format: int64
+          description: Sequence of the last line
+        count:
+          type: integer
+          format: int64
+      required:
+      - origin
+      - first
+      - last
+      - count
+    Entry:
+      type: object
+      properties:
+        origin:
+          $ref: '#/components/schemas/Origin'
+        sequence:
+          type: integer
+          format: int64
+        timestamp:
+          $ref: '#/components/schemas/Time'
+        mediaType:
+          type: string
+        size:
+          type: integer
+          format: int64
+          description: Bytes
+        json:
+          description: The payload, if it is JSON by its media type and in fact
+        text:
+          type: string
+          description: Else the payload, if it is text by its media type and in fact
+        base64:
+          type: string
+          description: Else the payload
+          format: byte
+      required:
+      - origin
+      - sequence
+      - timestamp
+      - mediaType
+      - size
+    EntryPage:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/Entry'
+        next:
+          $ref: '#/components/schemas/Next'
+      required:
+      - items
+    Next:
+      type: string
+      description: What to give as `after` for the next page. Absent on the last page; a page with one may have few items or none.
+    LatestEntries:
+      type: object
+      required: [items, feed]
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/Entry'
+        feed:
+          type: string
+          description: Pass it as after to /log/feed or /log/events, for all that comes later
+    FeedPage:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/Entry'
+        next:
+          type: string
+          description: The cursor after the last item
+        more:
+          type: boolean
+          description: Whether this node has more entries after `next` now
+      required:
+      - items
+      - next
+      - more
+    By:
+      type: object
+      properties:
+        by:
+          description: From 1 to 9223372036854775807, as a number or as a string of digits
+          oneOf:
+          - type: integer
+            format: int64
+            minimum: 1
+          - type: string
+            pattern: ^[1-9][0-9]{0,18}$
+          default: 1
+      additionalProperties: false
+    Counter:
+      type: object
+      properties:
+        name:
+          type: string
+        value:
+          $ref: '#/components/schemas/Exact'
+        increments:
+          $ref: '#/components/schemas/Exact'
+        decrements:
+          $ref: '#/components/schemas/Exact'
+        byNode:
+          type: object
+          description: What each node has counted, all its incarnations together. May be absent if more than 2,048 origins have counted
+          additionalProperties:
+            type: object
+            properties:
+              increments:
+                $ref: '#/components/schemas/Exact'
+              decrements:
+                $ref: '#/components/schemas/Exact'
+            required:
+            - increments
+            - decrements
+      required:
+      - name
+      - value
+      - increments
+      - decrements
+    CounterPage:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            properties:
+              name:
+                type: string
+              value:
+                $ref: '#/components/schemas/Exact'
+            required:
+            - name
+            - value
+        next:
+          $ref: '#/components/schemas/Next'
+      required:
+      - items
+    BatchLine:
+      type: object
+      description: 'One write. A value is one of `json`, `text` and `base64`; `mediaType` says more about it.'
+      properties:
+        op:
+          type: string
+          enum: [append, increment, decrement, raise, put, delete]
+        name:
+          type: string
+          minLength: 1
+          maxLength: 200
+          description: For all operations except `append`
+        json: {}
+        text:
+          type: string
+        base64:
+          type: string
+          format: byte
+        mediaType:
+          type: string
+          description: 'Default: application/json, text/plain;charset=utf-8 or application/octet-stream'
+        key:
+          type: string
+          minLength: 1
+          maxLength: 255
+          description: For `append`, as the header Idempotency-Key
+        by:
+          type: integer
+          format: int64
+          minimum: 1
+          default: 1
+        value:
+          type: integer
+          format: int64
+          description: For `raise`
+        ifMatch:
+          type: string
+          description: For `put` and `delete`, a stamp or `*`
+        ifNoneMatch:
+          type: string
+          description: For `put` and `delete`, a stamp or `*`
+      required: [op]
+    BatchAnswers:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            properties:
+              status:
+                type: integer
+                description: The status that this write would get as a single request
+              body:
+                type: object
+                description: Its answer, or its problem. Of a counter only `name` and `value`
+            required: [status, body]
+      required: [items]
+    Maximum:
+      type: object
+      properties:
+        name:
+          type: string
+        value:
+          $ref: '#/components/schemas/Exact'
+      required:
+      - name
+      - value
+    MaximumPage:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/Maximum'
+        next:
+          $ref: '#/components/schemas/Next'
+      required:
+      - items
+    Raise:
+      type: object
+      properties:
+        value:
+          description: From -9223372036854775808 to 9223372036854775807, as a number or as a string of digits
+          oneOf:
+          - type: integer
+            format: int64
+          - type: string
+            pattern: ^-?[0-9]{1,19}$
+      required:
+      - value
+      additionalProperties: false
+    RegisterWrite:
+      type: object
+      properties:
+        name:
+          type: string
+        stamp:
+          type: string
+          description: Unique among all writes
+        origin:
+          $ref: '#/components/schemas/Origin'
+        timestamp:
+          $ref: '#/components/schemas/Time'
+        mediaType:
+          type: string
+          description: Absent for a deletion
+        size:
+          type: integer
+          format: int64
+          description: Bytes; absent for a deletion
+      required:
+      - name
+      - stamp
+      - origin
+      - timestamp
+    RegisterPage:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/RegisterWrite'
+        next:
+          $ref: '#/components/schemas/Next'
+      required:
+      - items
+    CheckpointId:
+      type: string
+      description: A checkpoint's id; not `latest` or `policy`
+      pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,127}$
+    CheckpointStatus:
+      type: string
+      description: |
+        `collecting`: some nodes are missing, and there is time. `complete`: all nodes have submitted. `expired`: the deadline has passed and some are missing; a state that was submitted in time may still arrive. `aborted`: given up. `conflicted`: two sides accepted contradicting values, as `conflicts` says. All nodes that have the same information report the same status.
+      enum:
+      - collecting
+      - complete
+      - expired
+      - aborted
+      - conflicted
+    CheckpointOpening:
+      type: object
+      properties:
+        id:
+          description: 'Default: a fresh one'
+          allOf:
+          - $ref: '#/components/schemas/CheckpointId'
+        expectedNodes:
+          type: array
+          description: 'Who must submit. Default: this node, and its peers that are not removed and have sent at least one message'
+          minItems: 1
+          maxItems: 1024
+          uniqueItems: true
+          items:
+            $ref: '#/components/schemas/NodeId'
+        timeout:
+          type: string
+          description: 'How long states are accepted: ISO 8601 duration, PT0.1S to PT168H. Default: that of the policy'
+          format: duration
+        automatic:
+          type: boolean
+          description: Whether each node submits a snapshot of its replica by itself
+          default: true
+      additionalProperties: false
+    Checkpoint:
+      type: object
+      properties:
+        id:
+          $ref: '#/components/schemas/CheckpointId'
+        status:
+          $ref: '#/components/schemas/CheckpointStatus'
+        automatic:
+          type: boolean
+        opened:
+          $ref: '#/components/schemas/Time'
+        deadline:
+          $ref: '#/components/schemas/Time'
+        completed:
+          description: Only for a complete checkpoint
+          allOf:
+          - $ref: '#/components/schemas/Time'
+        expectedNodes:
+          type: array
+          items:
+            $ref: '#/components/schemas/NodeId'
+        missingNodes:
+          type: array
+          items:
+            $ref: '#/components/schemas/NodeId'
+        nodes:
+          type: object
+          description: What each node has submitted so far
+          additionalProperties:
+            type: object
+            properties:
+              root:
+                $ref: '#/components/schemas/Hash'
+              size:
+                type: integer
+                format: int64
+                description: Bytes
+              logicalTime:
+                $ref: '#/components/schemas/Exact'
+              submitted:
+                $ref: '#/components/schemas/Time'
+              by:
+                description: The node that accepted the state
+                allOf:
+                - $ref: '#/components/schemas/Origin'
+            required:
+            - root
+            - size
+            - logicalTime
+            - submitted
+            - by
+        combinedRoot:
+          description: Only for a complete checkpoint
+          allOf:
+          - $ref: '#/components/schemas/Hash'
+        minLogicalTime:
+          description: Only for a complete checkpoint
+          allOf:
+          - $ref: '#/components/schemas/Exact'
+        maxLogicalTime:
+          description: Only for a complete checkpoint
+          allOf:
+          - $ref: '#/components/schemas/Exact'
+        conflicts:
+          type: array
+          description: The conflicts of a conflicted checkpoint, each with both sides
+          items:
+            type: string
+      required:
+      - id
+      - status
+      - automatic
+      - opened
+      - deadline
+      - expectedNodes
+      - missingNodes
+      - nodes
+    CheckpointPage:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/Checkpoint'
+        next:
+          $ref: '#/components/schemas/Next'
+      required:
+      - items
+    CheckpointEnd:
+      type: object
+      properties:
+        id:
+          $ref: '#/components/schemas/CheckpointId'
+        ended:
+          type: string
+          enum:
+          - aborted
+          - removed
+      required:
+      - id
+      - ended
+    CheckpointReport:
+      type: object
+      properties:
+        valid:
+          type: boolean
+        chunks:
+          type: integer
+          format: int64
+          description: Chunks that were read
+        mismatches:
+          type: array
+          description: What does not match, each with the actual and the expected value
+          items:
+            type: string
+      required:
+      - valid
+      - chunks
+      - mismatches
+    CheckpointPolicyChange:
+      type: object
+      properties:
+        interval:
+          type: string
+          description: ISO 8601 duration, PT1S to PT8760H; null or PT0S switches it off
+          format: duration
+          nullable: true
+        timeout:
+          type: string
+          description: ISO 8601 duration, PT0.1S to PT168H
+          format: duration
+        retain:
+          type: integer
+          minimum: 1
+          maximum: 100
+      description: Omitted fields keep their values. Give at least one field
+      additionalProperties: false
+    CheckpointPolicy:
+      type: object
+      properties:
+        interval:
+          type: string
+          description: 'From one opening to the next; null: only when asked'
+          format: duration
+          nullable: true
+        timeout:
+          type: string
+          description: How long states are accepted, where an opening does not say it
+          format: duration
+        retain:
+          type: integer
+          description: How many complete checkpoints are kept, and how many others that are finished
+      required:
+      - interval
+      - timeout
+      - retain
+    SubmittedState:
+      type: object
+      properties:
+        id:
+          $ref: '#/components/schemas/CheckpointId'
+        node:
+          $ref: '#/components/schemas/NodeId'
+        root:
+          $ref: '#/components/schemas/Hash'
+        size:
+          type: integer
+          format: int64
+          description: Bytes
+        logicalTime:
+          $ref: '#/components/schemas/Exact'
+        status:
+          $ref: '#/components/schemas/CheckpointStatus'
+        missingNodes:
+          type: array
+          items:
+            $ref: '#/components/schemas/NodeId'
+      required:
+      - id
+      - node
+      - root
+      - size
+      - logicalTime
+      - status
+      - missingNodes
+    ChunkProof:
+      type: object
+      properties:
+        format:
+          type: string
+          enum:
+          - parley-proof-1
+        checkpoint:
+          type: object
+          description: What was opened
+          properties:
+            id:
+              $ref: '#/components/schemas/CheckpointId'
+            expectedNodes:
+              type: array
+              description: Ascending
+              items:
+                $ref: '#/components/schemas/NodeId'
+            timeoutMicros:
+              $ref: '#/components/schemas/Exact'
+            automatic:
+              type: boolean
+          required:
+          - id
+          - expectedNodes
+          - timeoutMicros
+          - automatic
+        header:
+          type: object
+          description: What the node submitted
+          properties:
+            opening:
+              $ref: '#/components/schemas/Hash'
+            node:
+              $ref: '#/components/schemas/NodeId'
+            logicalTime:
+              $ref: '#/components/schemas/Exact'
+            size:
+              $ref: '#/components/schemas/Exact'
+            root:
+              $ref: '#/components/schemas/Hash'
+          required:
+          - opening
+          - node
+          - logicalTime
+          - size
+          - root
+        chunk:
+          type: object
+          properties:
+            index:
+              type: integer
+            size:
+              type: integer
+              description: Bytes
+            hash:
+              $ref: '#/components/schemas/Hash'
+          required:
+          - index
+          - size
+          - hash
+        statePath:
+          type: array
+          description: From the chunk up to the root of the state
+          items:
+            $ref: '#/components/schemas/Hash'
+        stateChunks:
+          type: integer
+        headerIndex:
+          type: integer
+        headers:
+          type: integer
+        headerPath:
+          type: array
+          description: From the header up to the combined root
+          items:
+            $ref: '#/components/schemas/Hash'
+        combinedRoot:
+          $ref: '#/components/schemas/Hash'
+      required:
+      - format
+      - checkpoint
+      - header
+      - chunk
+      - statePath
+      - stateChunks
+      - headerIndex
+      - headers
+      - headerPath
+      - combinedRoot
+    Replica:
+      type: object
+      properties:
+        node:
+          $ref: '#/components/schemas/NodeId'
+        origin:
+          $ref: '#/components/schemas/Origin'
+        stateDigest:
+          $ref: '#/components/schemas/Hash'
+        origins:
+          type: array
+          items:
+            type: object
+            properties:
+              origin:
+                $ref: '#/components/schemas/Origin'
+              version:
+                type: integer
+                format: int64
+              logSize:
+                type: integer
+                format: int64
+              logRoot:
+                $ref: '#/components/schemas/Hash'
+            required:
+            - origin
+            - version
+            - logSize
+            - logRoot
+      required:
+      - node
+      - origin
+      - stateDigest
+      - origins
+    Verification:
+      type: object
+      properties:
+        entries:
+          type: integer
+          format: int64
+          description: Log entries read
+        cells:
+          type: integer
+          format: int64
+          description: Counter shares and registers read
+        mismatches:
+          type: array
+          items:
+            type: object
+            properties:
+              origin:
+                $ref: '#/components/schemas/Origin'
+              part:
+                type: string
+                enum:
+                - log
+                - cells
+              stored:
+                type: string
+                description: What the store gives now
+              kept:
+                type: string
+                description: What was kept when it was written
+            required:
+            - origin
+            - part
+            - stored
+            - kept
+      required:
+      - entries
+      - cells
+      - mismatches
+    Peer:
+      type: object
+      properties:
+        node:
+          $ref: '#/components/schemas/NodeId'
+        state:
+          type: string
+          enum:
+          - live
+          - stale
+          - removed
+        lastHeard:
+          type: object
+          properties:
+            round:
+              type: integer
+              format: int64
+              description: This node's round
+            time:
+              $ref: '#/components/schemas/Time'
+          required:
+          - round
+          - time
+          description: 'Absent: never'
+        inSync:
+          type: boolean
+        behind:
+          type: integer
+          format: int64
+          description: Versions that this node has and the peer is not known to have
+        behindFor:
+          type: string
+          description: How long a live peer had lacked the oldest of them at its last report, an ISO 8601 duration
+        ahead:
+          type: integer
+          format: int64
+          description: Versions that the peer has and this node lacks
+        address:
+          type: string
+          description: 'Absent: it was never a member'
+        protocol:
+          type: integer
+          description: 'The version of the protocol that this node speaks with it; absent: it is no member, or they have no version in common, see the warnings in /status'
+          example: 3
+        duplicate:
+          type: boolean
+          description: 'Several members use its id; absent: one does'
+        forks:
+          type: array
+          description: 'Forks, where the peer has another history than this node; absent: none'
+          items:
+            type: object
+            required: [origin, version, here, there]
+            properties:
+              origin:
+                type: string
+                description: Whose history, node and incarnation
+                example: n1~8f14e45fceea167a
+              version:
+                type: integer
+                format: int64
+                description: Where they were compared
+              here:
+                type: string
+                description: The hash at this node
+              there:
+                type: string
+                description: The hash at the peer
+        clock:
+          type: object
+          description: How the clock of the peer compares with the time that this node uses
+          properties:
+            agrees:
+              type: boolean
+              description: >-
+                Whether it is near what most live nodes agree on, or near this node's where no
+                majority does
+            offset:
+              type: string
+              description: >-
+                How far it is ahead, an ISO 8601 duration; "-PT2H": behind. Absent: the peer is
+                silent
+            refusedAhead:
+              type: string
+              description: >-
+                How far ahead the peer stamped the writes that this node leaves out. Absent:
+                nothing is left out
+          required:
+          - agrees
+      required:
+      - node
+      - state
+      - inSync
+      - behind
+      - ahead
+      - clock
+    PeerPage:
+      type: object
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/Peer'
+        next:
+          $ref: '#/components/schemas/Next'
+      required:
+      - items
+    GossipChange:
+      type: object
+      properties:
+        fanout:
+          type: integer
+          minimum: 1
+          maximum: 64
+        interval:
+          type: string
+          description: ISO 8601 duration, PT0.05S to PT1H
+          format: duration
+        staleRounds:
+          type: integer
+          minimum: 2
+          maximum: 100000
+        paused:
+          type: boolean
+        splitFrom:
+          type: array
+          description: Nodes that this node ignores, as if the network were split; for testing. It ends after ten minutes, and with a restart
+          items:
+            $ref: '#/components/schemas/NodeId'
+      description: Omitted fields keep their values. Give at least one field
+      additionalProperties: false
+    Gossip:
+      type: object
+      properties:
+        fanout:
+          type: integer
+          format: int64
+        interval:
+          type: string
+          format: duration
+        staleRounds:
+          type: integer
+          format: int64
+        paused:
+          type: boolean
+        splitFrom:
+          type: array
+          items:
+            $ref: '#/components/schemas/NodeId'
+        statistics:
+          type: object
+          properties:
+            rounds:
+              type: integer
+              format: int64
+            messagesSent:
+              type: integer
+              format: int64
+            bytesSent:
+              type: integer
+              format: int64
+            messagesReceived:
+              type: integer
+              format: int64
+            bytesReceived:
+              type: integer
+              format: int64
+            syncs:
+              type: integer
+              format: int64
+              description: Deltas and pages that brought something new
+            incarnations:
+              type: integer
+              format: int64
+              description: New incarnations since the start
+            held:
+              type: integer
+              format: int64
+              description: Pushes that wait for their causes
+            refused:
+              type: object
+              description: Messages that the protocol refused, by reason
+              additionalProperties:
+                type: integer
+                format: int64
+            dropped:
+              type: object
+              description: Messages that the transport dropped, by reason
+              additionalProperties:
+                type: integer
+                format: int64
+          required:
+          - rounds
+          - messagesSent
+          - bytesSent
+          - messagesReceived
+          - bytesReceived
+          - syncs
+          - incarnations
+          - held
+          - refused
+          - dropped
+      required:
+      - fanout
+      - interval
+      - staleRounds
+      - paused
+      - splitFrom
+      - statistics
+    Stats:
+      type: object
+      properties:
+        log:
+          type: object
+          properties:
+            entries:
+              type: integer
+              format: int64
+            contributingNodes:
+              type: integer
+              format: int64
+            events:
+              type: integer
+              format: int64
+              description: The counter `events`
+            activity:
+              type: integer
+              format: int64
+              description: The counter `activity`
+          required:
+          - entries
+          - contributingNodes
+          - events
+          - activity
+        replication:
+          type: object
+          properties:
+            messagesSent:
+              type: integer
+              format: int64
+            messagesReceived:
+              type: integer
+              format: int64
+            syncs:
+              type: integer
+              format: int64
+            trackedNodes:
+              type: integer
+              format: int64
+              description: Peers that are known, removed ones included
+            round:
+              type: integer
+              format: int64
+          required:
+          - messagesSent
+          - messagesReceived
+          - syncs
+          - trackedNodes
+          - round
+        checkpoints:
+          type: object
+          properties:
+            completed:
+              type: integer
+              format: int64
+              description: How many checkpoints have ever completed
+            failedVerifications:
+              type: integer
+              format: int64
+              description: Roots that were stated wrong and chunks that were found damaged, since the start
+            latest:
+              description: 'The id of the one that became complete last; null: none'
+            averageStateBytes:
+              type: integer
+              format: int64
+              description: The average state size over all checkpoints that have ever completed
+          required:
+          - completed
+          - failedVerifications
+          - latest
+          - averageStateBytes
+      required:
+      - log
+      - replication
+      - checkpoints
+  securitySchemes:
+    password:
+      type: http
+      scheme: basic
+      description: A user of this node
+    token:
+      type: http
+      scheme: bearer
+      bearerFormat: JWT
+      description: A token of the issuer that this node is configured to trust
+  responses:
+    Unauthenticated:
+      description: '`unauthenticated`: there are no credentials, or they are not right. WWW-Authenticate lists the accepted schemes.'
+      headers:
+        WWW-Authenticate:
+          schema:
+            type: string
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+    Forbidden:
+      description: '`forbidden`: no role of the caller allows this call. The answer names the required role. `tls-required`: the connection
+        is neither encrypted nor of this machine or a proxy.'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+    Misdirected:
+      description: '`misdirected`: Host is not one of this server''s names.'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+    TooManyRequests:
+      description: '`too-many-requests`: too many passwords were wrong before, and this one was not checked; or the caller has
+        more calls open, or has made more in a second, than the limit allows. Retry-After says when to try again.'
+      headers:
+        Retry-After:
+          description: Seconds
+          schema:
+            type: integer
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+    LimitReached:
+      description: '`limit-reached`: a storage limit is reached. The answer names the limit, the current use and the setting. You can still replace and delete existing data, and writes from other nodes still arrive.'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+    InvalidRequest:
+      description: '`invalid-request`: something in the path, query, headers or fields is not allowed, unknown fields
+        and query parameters among it. `serialisation`: the bytes are not what they claim to be.'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+    NotFound:
+      description: '`unknown-name`: nothing of this name is known at this node. `node-not-registered`: the node
+        is not a peer here, not one that the checkpoint expects, or has not submitted yet. `no-such-path`.'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+    NotAcceptable:
+      description: '`not-acceptable`: Accept allows none of the media types that this call answers with; nothing has happened.'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+    Conflict:
+      description: '`merge-conflict`: the Idempotency-Key was used for another request, a sum would leave its range,
+        Parley keeps this counter or register itself, or a different checkpoint or state already has this name.
+        `stale-state`: the checkpoint is not open any more, or not complete yet, or the logical time is behind that
+        of the node''s last complete one.'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+    PreconditionFailed:
+      description: '`precondition-failed`: what is stored is not what was expected, at this node.'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+    RangeNotSatisfiable:
+      description: '`range-not-satisfiable`: the state has none of the bytes that were asked for.'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+      headers:
+        Content-Range:
+          description: '`bytes */` and the size'
+          schema:
+            type: string
+        Accept-Ranges:
+          schema:
+            type: string
+            enum:
+            - bytes
+    VerificationFailed:
+      description: '`checkpoint-verification-failed`: bytes do not have the hash that they should; both are named.'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+    TooLarge:
+      description: '`too-large`: the body is over its limit; it was refused while it was read.'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+    UnsupportedMediaType:
+      description: '`unsupported-media-type`: the Content-Type is malformed or not one that this path takes; or, with Accept-Encoding,
+        the body is compressed.'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+    Internal:
+      description: '`internal`: an unexpected failure; the node''s log says more.'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+    TooFewNodes:
+      description: 'Written, but on fewer nodes than `Parley-Nodes` asked for when the time was over; the body is that of the full answer'
+      headers:
+        Parley-Nodes:
+          description: The nodes that have it
+          schema:
+            type: string
+    Unavailable:
+      description: '`replication`: this node cannot do it now, nothing has changed, it is safe to try again. `behind`: it lacks what `Parley-Cursor` names. `unconfirmed`:
+        no answer in time; it may still take effect.'
+      content:
+        application/problem+json:
+          schema:
+            $ref: '#/components/schemas/Problem'
+      headers:
+        Retry-After:
+          description: Seconds
+          schema:
+            type: integer
+  parameters:
+    limit:
+      name: limit
+      in: query
+      description: The maximum number of items; fewer where they are large
+      schema:
+        type: integer
+        minimum: 1
+        maximum: 1000
+        default: 100
+    after:
+      name: after
+      in: query
+      description: '`next` of the answer before; default: from the beginning'
+      schema:
+        type: string
+    nodes:
+      name: Parley-Nodes
+      in: header
+      description: 'How many nodes must have the write before it is answered: a number, `majority` or `all`. After 10 s, or as long as `Prefer: wait=` says, up to 25,
+        the answer is 202, and the same header in the answer names the nodes that have it'
+      schema:
+        type: string
+        pattern: ^([1-9][0-9]{0,3}|majority|all)$
+    idempotencyKey:
+      name: Idempotency-Key
+      in: header
+      description: The same key at the same node gives the first answer again, also after a restart, for a day
+      schema:
+        type: string
+        pattern: ^[!-~]{1,255}$
