@@ -10,6 +10,7 @@ import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.transaction.UserTransaction;
+import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 
@@ -66,5 +67,20 @@ record NodeDatabase(
     } catch (StoreException e) {
       failure.failedBeside(e);
     }
+  }
+
+  /** Why this node must not count as ready. */
+  List<String> problems() {
+    return store.health().problems();
+  }
+
+  /** What an operator should know about a database that works. */
+  List<String> warnings() {
+    return store.health().warnings();
+  }
+
+  /** Call it after the last write. */
+  void close() {
+    store.end();
   }
 }

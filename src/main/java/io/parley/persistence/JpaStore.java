@@ -1,6 +1,7 @@
 package io.parley.persistence;
 
 import io.parley.crdt.Origin;
+import io.parley.persistence.transaction.DatabaseHealth;
 import io.parley.persistence.transaction.H2Transactions;
 import io.parley.persistence.transaction.Reads;
 import io.parley.persistence.transaction.SettingRow;
@@ -51,6 +52,7 @@ public final class JpaStore implements Store {
   private final Commits commits;
   private final IdempotentAnswers answers;
   private final CellBounds bounds = new CellBounds();
+  private final DatabaseHealth health = new DatabaseHealth();
 
   /**
    * Uses the persistence unit {@code parley}, whose schema is {@link Migration}'s.
@@ -72,6 +74,11 @@ public final class JpaStore implements Store {
     this.commits = commits.apply(origins);
     this.reads = new Reads(factory, this.commits.redoLog());
     this.answers = new IdempotentAnswers(reads, this.commits);
+  }
+
+  /** What is wrong with the database. */
+  public DatabaseHealth health() {
+    return health;
   }
 
   Reads reads() {

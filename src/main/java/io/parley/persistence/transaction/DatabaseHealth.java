@@ -1,0 +1,45 @@
+package io.parley.persistence.transaction;
+
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/** The latest finding on each subject about a database. Logs each one once. Thread-safe. */
+public final class DatabaseHealth {
+  private static final System.Logger LOG = System.getLogger(DatabaseHealth.class.getName());
+
+  private final Map<String, String> problems = new ConcurrentSkipListMap<>();
+  private final Map<String, String> warnings = new ConcurrentSkipListMap<>();
+
+  /** Makes the node not ready until the subject is {@link #solved}. */
+  void problem(String subject, String text) {
+    report(problems, Level.ERROR, subject, text);
+  }
+
+  void solved(String subject) {
+    problems.remove(subject);
+  }
+
+  /** Adds a warning, which stays until the node stops. */
+  void warn(String subject, String text) {
+    report(warnings, Level.WARNING, subject, text);
+  }
+
+  private static void report(Map<String, String> all, Level level, String subject, String text) {
+    String finding = "database: " + text;
+    if (!finding.equals(all.put(subject, finding))) {
+      LOG.log(level, finding);
+    }
+  }
+
+  /** Why the node must not count as ready. */
+  public List<String> problems() {
+    return List.copyOf(problems.values());
+  }
+
+  /** What an operator should know about a database that works. */
+  public List<String> warnings() {
+    return List.copyOf(warnings.values());
+  }
+}
