@@ -22,6 +22,8 @@ import java.util.Objects;
  * @param versions the versions of the protocol that this node speaks
  * @param outbox bounds of the send queue
  * @param inbox bounds of the receive queue
+ * @param httpAddress where clients reach this node's API; members tell it to one another. Empty:
+ *     unknown
  */
 public record HazelcastSettings(
     String nodeId,
@@ -33,7 +35,33 @@ public record HazelcastSettings(
     int maxMessageBytes,
     ProtocolVersions versions,
     QueueBounds outbox,
-    QueueBounds inbox) {
+    QueueBounds inbox,
+    String httpAddress) {
+  /** For a member that advertises no API. */
+  public HazelcastSettings(
+      String nodeId,
+      String clusterName,
+      String bindAddress,
+      int port,
+      String advertised,
+      List<String> members,
+      int maxMessageBytes,
+      ProtocolVersions versions,
+      QueueBounds outbox,
+      QueueBounds inbox) {
+    this(
+        nodeId,
+        clusterName,
+        bindAddress,
+        port,
+        advertised,
+        members,
+        maxMessageBytes,
+        versions,
+        outbox,
+        inbox,
+        "");
+  }
 
   /** Refuses nulls and values out of bounds. */
   public HazelcastSettings {

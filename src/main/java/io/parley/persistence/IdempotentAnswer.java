@@ -1,11 +1,16 @@
 package io.parley.persistence;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * The answer to an append with an idempotency key, kept for retries.
+ * The answer to a write with an idempotency key, kept for retries: the range of entries that it
+ * appended, or else its response.
  *
  * @param key at most {@link #MAX_KEY_CHARS} characters
  * @param request a hash of the request, to detect a different request under the same key
@@ -14,6 +19,7 @@ import java.util.Objects;
  * @param count the number of entries, from 1
  * @param timestamp the timestamp of the first entry
  * @param createdMicros when it was answered, by this node's clock
+ * @param response empty for an append; if present, the range means nothing
  */
 public record IdempotentAnswer(
     String key,
@@ -22,7 +28,8 @@ public record IdempotentAnswer(
     long first,
     long count,
     long timestamp,
-    long createdMicros) {
+    long createdMicros,
+    String response) {
 
   /** Fits an index key on every supported database. Clients send UUIDs of 36 characters. */
   public static final int MAX_KEY_CHARS = 255;
@@ -41,6 +48,48 @@ public record IdempotentAnswer(
     if (count < 1) {
       throw new IllegalArgumentException("count: got " + count + ", want >= 1");
     }
+  }
+
+  /** The answer to an append. */
+  public IdempotentAnswer(
+      String key,
+      Hash request,
+      Origin origin,
+      long first,
+      long count,
+      long timestamp,
+      long createdMicros) {
+    this(key, request, origin, first, count, timestamp, createdMicros, "");
+  }
+
+  /** Reads a stored answer; see {@link #content}. */
+  static IdempotentAnswer stored(
+      String key,
+      byte[] content,
+      Origin origin,
+      long first,
+      long count,
+      long timestamp,
+      long createdMicros) {
+    int end = Math.min(Hash.SIZE, content.length);
+    return new IdempotentAnswer(
+        key,
+        Hash.of(Arrays.copyOf(content, end)),
+        origin,
+        first,
+        count,
+        timestamp,
+        createdMicros,
+        new String(content, end, content.length - end, UTF_8));
+  }
+
+  /**
+   * The request's hash, then the response. They share a column, because H2 copies a whole table to
+   * add one.
+   */
+  byte[] content() {
+    byte[] text = response.getBytes(UTF_8);
+    return ByteBuffer.allocate(Hash.SIZE + text.length).put(request.bytes()).put(text).array();
   }
 
   /** The sequence of the last entry. */

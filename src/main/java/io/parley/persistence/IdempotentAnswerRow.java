@@ -5,7 +5,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
-/** The answer to an append with an idempotency key. */
+/** The answer to a write with an idempotency key. */
 @Entity
 @Table(name = "parley_idempotent_answer")
 class IdempotentAnswerRow {
@@ -13,7 +13,7 @@ class IdempotentAnswerRow {
   @Id String name;
 
   @Column(name = "request_hash", nullable = false)
-  byte[] requestHash;
+  byte[] content;
 
   @Column(nullable = false)
   String origin;
@@ -34,7 +34,7 @@ class IdempotentAnswerRow {
 
   IdempotentAnswerRow(IdempotentAnswer answer) {
     name = answer.key();
-    requestHash = answer.request().bytes();
+    content = answer.content();
     origin = answer.origin().toString();
     first = answer.first();
     entryCount = answer.count();

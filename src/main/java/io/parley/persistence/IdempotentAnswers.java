@@ -1,7 +1,6 @@
 package io.parley.persistence;
 
 import io.parley.crdt.Origin;
-import io.parley.merkle.Hash;
 import io.parley.persistence.transaction.Reads;
 import io.parley.persistence.transaction.Statements;
 import java.sql.ResultSet;
@@ -35,9 +34,9 @@ public final class IdempotentAnswers {
   }
 
   private static IdempotentAnswer answer(String key, ResultSet row) throws SQLException {
-    return new IdempotentAnswer(
+    return IdempotentAnswer.stored(
         key,
-        Hash.of(row.getBytes(1)),
+        row.getBytes(1),
         Origin.parse(row.getString(2)),
         row.getLong(3),
         row.getLong(4),

@@ -59,11 +59,12 @@ final class KeyedClient extends Thread {
     String body = "{\"id\":\"" + id + "\"}";
     NodeClient.Answer answer = node.call("POST", "/log/entries", NodeClient.JSON, body, headers);
     synchronized (this) {
-      if (answer.status() == 503) {
+      if (answer.status() == 503 || answer.status() == 500) {
         errors++;
         String type = answer.json().getString("type");
         boolean certain = type.equals("urn:parley:problem:replication");
         assertTrue(certain || type.equals("urn:parley:problem:unconfirmed"), answer.body());
+        assertEquals(certain ? 503 : 500, answer.status(), answer.body());
         if (!keyed) {
           (certain ? refused : unconfirmed).add(id);
         }
@@ -79,7 +80,7 @@ final class KeyedClient extends Thread {
     return answered.size();
   }
 
-  /** Appends that were answered by 503. */
+  /** Appends that were refused or unconfirmed. */
   synchronized int errors() {
     return errors;
   }

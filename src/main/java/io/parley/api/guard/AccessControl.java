@@ -82,6 +82,10 @@ public class AccessControl {
   private Optional<Problem> host(HttpServletRequest request) {
     String host = request.getHeader(HttpHeaders.HOST);
     return Hosts.serves(host, node.settings().get(AccessSettings.HOSTS))
+            || node.settings()
+                .get(AccessSettings.ADVERTISED)
+                .filter(own -> Hosts.serves(host, Set.of(own.getHost())))
+                .isPresent()
         ? Optional.empty()
         : Optional.of(
             Problem.of(

@@ -19,6 +19,7 @@ public enum ProblemKind {
   UNSUPPORTED_MEDIA_TYPE("unsupported-media-type", 415, "The path does not take this media type"),
   RANGE_NOT_SATISFIABLE("range-not-satisfiable", 416, "The range is outside the content"),
   MISDIRECTED("misdirected", 421, "The host is unknown"),
+  WRONG_NODE("wrong-node", 421, "The request is for another node"),
   CHECKPOINT_VERIFICATION_FAILED(
       "checkpoint-verification-failed", 422, "The hash does not match the bytes"),
   TOO_MANY_REQUESTS("too-many-requests", 429, "Too many requests"),
@@ -26,7 +27,8 @@ public enum ProblemKind {
   UNKNOWN_TRANSFER_CODING("unknown-transfer-coding", 501, "The transfer coding is not known"),
   REPLICATION("replication", 503, "This node cannot do it now; nothing has changed"),
   BEHIND("behind", 503, "This node does not have that yet"),
-  UNCONFIRMED("unconfirmed", 503, "The outcome of the request is unknown"),
+  /** Not 503, which HTTP libraries and proxies repeat by themselves. */
+  UNCONFIRMED("unconfirmed", 500, "The outcome of the request is unknown"),
   LIMIT_REACHED("limit-reached", 507, "This node has reached a limit");
 
   private final String name;

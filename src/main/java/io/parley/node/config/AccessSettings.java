@@ -2,6 +2,7 @@ package io.parley.node.config;
 
 import io.parley.access.TokenSettings;
 import java.net.InetAddress;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -77,6 +78,18 @@ public final class AccessSettings {
             Setting.require(hosts.stream().allMatch(h -> HOST.matcher(h).matches()), "names");
             return hosts;
           });
+
+  /** Where clients reach this node and no other. */
+  public static final Setting<Optional<URI>> ADVERTISED =
+      new Setting<>(
+          "parley.http.advertised",
+          "",
+          "an http or https URL without a path",
+          "Where clients reach this node and no other. Every node lists it in its status, so that a"
+              + " client can start from a shared address. Its host counts as a name of this server.",
+          value -> value.isEmpty() ? Optional.empty() : Optional.of(advertised(value)),
+          // Somebody may write a password into the URL, which is refused.
+          true);
 
   /** The proxies in front of this server. */
   public static final Setting<Set<InetAddress>> PROXIES =
@@ -157,6 +170,7 @@ public final class AccessSettings {
           KEYS,
           ROLES_CLAIM,
           HOSTS,
+          ADVERTISED,
           PROXIES,
           PLAYGROUND,
           MAX_CONNECTIONS,
@@ -170,6 +184,16 @@ public final class AccessSettings {
     return Arrays.stream(text.split("[,\\s]+"))
         .filter(w -> !w.isEmpty())
         .collect(Collectors.toSet());
+  }
+
+  private static URI advertised(String text) {
+    String address = text.toLowerCase(Locale.ROOT).replaceFirst("/$", "");
+    Setting.require(address.matches("https?://[a-z0-9.:\\[\\]-]{1,260}"), "a URL without a path");
+    URI uri = URI.create(address);
+    Setting.require(
+        uri.getHost() != null && uri.getPort() != 0 && uri.getPort() <= 65_535,
+        "a host and a port");
+    return uri;
   }
 
   private static InetAddress address(String text) {

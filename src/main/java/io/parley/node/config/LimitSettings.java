@@ -61,7 +61,7 @@ public final class LimitSettings {
           1,
           1_000_000_000,
           "keys",
-          "Values of Idempotency-Key that are remembered, each for a day. Beyond it an append with"
+          "Values of Idempotency-Key that are remembered, each for a day. Beyond it a write with"
               + " a new one is refused: 507.");
 
   /** Event streams. */

@@ -5,6 +5,7 @@ import io.parley.gossip.GossipSettings;
 import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.HazelcastSettings;
 import java.net.InetAddress;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -140,7 +141,8 @@ public final class Settings {
         get(ProtocolSettings.MAX_MESSAGE),
         ProtocolVersions.upTo(get(ProtocolSettings.MAX_PROTOCOL)),
         queue,
-        queue);
+        queue,
+        get(AccessSettings.ADVERTISED).map(URI::toString).orElse(""));
   }
 
   /** The writer's bounds. */
