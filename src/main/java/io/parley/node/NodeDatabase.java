@@ -3,9 +3,12 @@ package io.parley.node;
 import io.parley.node.writer.WriteFailure;
 import io.parley.persistence.JpaStore;
 import io.parley.persistence.Migration;
+import io.parley.persistence.transaction.DatabaseHealth;
 import io.parley.persistence.transaction.EmbeddedDatabase;
 import io.parley.persistence.transaction.H2Transactions;
 import io.parley.persistence.transaction.JtaTransactions;
+import io.parley.persistence.transaction.PostgresDatabase;
+import io.parley.persistence.transaction.PostgresLease;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManagerFactory;
@@ -21,13 +24,15 @@ import javax.sql.DataSource;
  * @param beside transactions for all other data in the database
  * @param notes transactions for background records; their failures do not count as write failures
  * @param failure tracks whether the database accepts writes
+ * @param lease keeps other nodes out; H2 locks its file instead
  */
 record NodeDatabase(
     EntityManagerFactory factory,
     JpaStore store,
     Transactions beside,
     Transactions notes,
-    WriteFailure failure) {
+    WriteFailure failure,
+    Optional<PostgresLease> lease) {
 
   /**
    * Opens the database and migrates its schema.
@@ -39,22 +44,41 @@ record NodeDatabase(
       EntityManagerFactory factory,
       UserTransaction transaction,
       boolean forced) {
-    Optional<EmbeddedDatabase> embedded = EmbeddedDatabase.of(dataSource);
+    return open(dataSource, factory, new JtaTransactions(factory, transaction), forced);
+  }
+
+  static NodeDatabase open(
+      DataSource dataSource, EntityManagerFactory factory, Transactions plain, boolean forced) {
+    DatabaseHealth health = new DatabaseHealth();
+    Optional<PostgresDatabase> postgres = PostgresDatabase.of(dataSource);
+    if (postgres.isPresent()) {
+      postgres.get().check(health);
+      PostgresLease lease = new PostgresLease(dataSource, health, System::nanoTime);
+      // Do not migrate under another node. A fresh database has no table for the lease yet.
+      if (!postgres.get().fresh()) {
+        lease.acquire();
+      }
+      Migration.run(dataSource);
+      lease.acquire();
+      return of(factory, lease.guard(plain), health, Optional.of(lease));
+    }
+    Optional<EmbeddedDatabase> embedded = EmbeddedDatabase.of(dataSource, health);
     embedded.ifPresent(EmbeddedDatabase::closeToOthers);
     Migration.run(dataSource);
-    Transactions transactions = new JtaTransactions(factory, transaction);
-    if (embedded.isEmpty()) {
-      return of(factory, new JpaStore(factory, transactions), transactions);
-    }
-    H2Transactions h2 = new H2Transactions(transactions, embedded.get(), forced);
-    return of(factory, new JpaStore(factory, h2), h2);
+    Transactions transactions =
+        embedded.isEmpty() ? plain : new H2Transactions(plain, embedded.get(), forced);
+    return of(factory, transactions, health, Optional.empty());
   }
 
   private static NodeDatabase of(
-      EntityManagerFactory factory, JpaStore store, Transactions transactions) {
+      EntityManagerFactory factory,
+      Transactions transactions,
+      DatabaseHealth health,
+      Optional<PostgresLease> lease) {
+    JpaStore store = new JpaStore(factory, transactions, health);
     WriteFailure failure = new WriteFailure();
     Transactions beside = new ReportedTransactions(transactions, failure::failedBeside);
-    return new NodeDatabase(factory, store, beside, transactions, failure);
+    return new NodeDatabase(factory, store, beside, transactions, failure, lease);
   }
 
   /**
@@ -63,6 +87,7 @@ record NodeDatabase(
    */
   void relieve() {
     try {
+      lease.ifPresent(PostgresLease::renew);
       store.relieve();
     } catch (StoreException e) {
       failure.failedBeside(e);
@@ -82,5 +107,6 @@ record NodeDatabase(
   /** Call it after the last write. */
   void close() {
     store.end();
+    lease.ifPresent(PostgresLease::release);
   }
 }

@@ -2,6 +2,9 @@ package io.parley.persistence;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.SetHash;
+import io.parley.persistence.transaction.CommitCounter;
+import io.parley.persistence.transaction.DirectCommits;
+import io.parley.persistence.transaction.Durability;
 import io.parley.persistence.transaction.H2Transactions;
 import io.parley.persistence.transaction.RedoLog;
 import io.parley.persistence.transaction.StoreFailure;
@@ -9,8 +12,8 @@ import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the single writer's transactions. A transaction is durable once it returns.
@@ -19,49 +22,36 @@ import org.jspecify.annotations.Nullable;
  * forgotten and read again. Only the writer may call it, except {@link #relieve}.
  */
 final class Commits {
-  private final Transactions transactions;
   private final Transactions settled;
   private final Origins origins;
-  private final @Nullable RedoLog redo;
-
-  /** What the database needs after a failure, and what it needs every second. */
-  private record Upkeep(Runnable recover, Runnable relieve) {}
-
-  private final Upkeep upkeep;
+  private final Durability durability;
 
   private final OpenTiles tiles = new OpenTiles();
   private CommittedState written = CommittedState.UNKNOWN;
 
-  /** Uses transactions that are durable once they return. */
-  Commits(Transactions transactions, Origins origins) {
-    this.transactions = transactions;
-    this.settled = transactions;
+  /** Uses an embedded H2 database, or else transactions that are durable once they return. */
+  Commits(
+      EntityManagerFactory factory,
+      Transactions transactions,
+      Origins origins,
+      CommitCounter counter) {
     this.origins = origins;
-    this.redo = null;
-    this.upkeep = new Upkeep(() -> {}, () -> {});
-  }
-
-  /** Uses an embedded H2 database. */
-  Commits(H2Transactions transactions, Origins origins) {
-    this.transactions = transactions;
-    this.settled = transactions::runInMemory;
-    this.origins = origins;
-    this.redo = transactions.isLogged() ? new RedoLog(transactions, this::redo) : null;
-    this.upkeep =
-        redo == null
-            ? new Upkeep(transactions::prepare, transactions::prepare)
-            : new Upkeep(redo::recover, redo::relieve);
-  }
-
-  /** The log of commits that the database's file may still lack; null if none is needed. */
-  @Nullable RedoLog redoLog() {
-    return redo;
+    if (transactions instanceof H2Transactions h2) {
+      this.settled = h2::runInMemory;
+      this.durability =
+          h2.isLogged()
+              ? new RedoLog(h2, counter, this::redo)
+              : new DirectCommits(factory, h2, settled, h2::prepare, counter);
+    } else {
+      this.settled = transactions;
+      this.durability = new DirectCommits(factory, transactions, settled, () -> {}, counter);
+    }
   }
 
   /** Replays commits that were lost in a crash or when H2 closed itself. */
   void recover() {
     forget();
-    upkeep.recover().run();
+    durability.recover();
   }
 
   /** Reads in one transaction, after all writes in progress. */
@@ -76,26 +66,14 @@ final class Commits {
           writer[0] = new ChangeWriter(em, origins, written, tiles);
           writer[0].write(commit);
         };
-    if (redo == null) {
-      failing(() -> transactions.run(work));
-    } else {
-      byte[] record = RedoRecord.of(commit, written);
-      failing(() -> redo.commit(work, record));
-    }
+    failing(() -> durability.commit(work, () -> RedoRecord.of(commit, written)));
     written = writer[0].committed(commit.changes());
   }
 
   /** Runs other work in a transaction and drops the cached committed state. */
   void run(Consumer<EntityManager> work) {
-    Consumer<EntityManager> checked =
-        redo == null
-            ? work
-            : em -> {
-              redo.check(em);
-              work.accept(em);
-            };
     tiles.clear();
-    failing(() -> transactions.run(checked));
+    failing(() -> durability.commit(work));
     written = CommittedState.UNKNOWN;
   }
 
@@ -120,17 +98,15 @@ final class Commits {
    */
   void relieve() {
     try {
-      upkeep.relieve().run();
+      durability.relieve();
     } catch (RuntimeException e) {
-      throw StoreFailure.of("write the database's file", e);
+      throw StoreFailure.of("maintain the database", e);
     }
   }
 
   /** Empties the redo log. Call it after the last write. */
   void end() {
-    if (redo != null) {
-      redo.end();
-    }
+    durability.end();
   }
 
   private void redo(EntityManager em, byte[] record) {

@@ -1,6 +1,7 @@
 package io.parley.persistence;
 
 import io.parley.crdt.Origin;
+import io.parley.persistence.transaction.CommitCounter;
 import io.parley.persistence.transaction.DatabaseHealth;
 import io.parley.persistence.transaction.H2Transactions;
 import io.parley.persistence.transaction.Reads;
@@ -26,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.function.Function;
 
 /**
  * The replica's store in a relational database.
@@ -48,11 +48,12 @@ public final class JpaStore implements Store {
           .toList();
 
   private final Reads reads;
-  private final Origins origins;
+  private final Origins origins = new Origins();
   private final Commits commits;
   private final IdempotentAnswers answers;
   private final CellBounds bounds = new CellBounds();
-  private final DatabaseHealth health = new DatabaseHealth();
+  private final DatabaseHealth health;
+  private final StoredVersions versions;
 
   /**
    * Uses the persistence unit {@code parley}, whose schema is {@link Migration}'s.
@@ -60,19 +61,21 @@ public final class JpaStore implements Store {
    * @param transactions must be durable once they return
    */
   public JpaStore(EntityManagerFactory factory, Transactions transactions) {
-    this(factory, new Origins(), origins -> new Commits(transactions, origins));
+    this(factory, transactions, new DatabaseHealth());
   }
 
   /** Uses an H2 database. Call {@link #relieve} regularly and {@link #end} at the end. */
   public JpaStore(EntityManagerFactory factory, H2Transactions transactions) {
-    this(factory, new Origins(), origins -> new Commits(transactions, origins));
+    this(factory, transactions, transactions.health());
   }
 
-  private JpaStore(
-      EntityManagerFactory factory, Origins origins, Function<Origins, Commits> commits) {
-    this.origins = origins;
-    this.commits = commits.apply(origins);
-    this.reads = new Reads(factory, this.commits.redoLog());
+  /** Reports lost commits to {@code health}. */
+  public JpaStore(EntityManagerFactory factory, Transactions transactions, DatabaseHealth health) {
+    CommitCounter counter = new CommitCounter(health);
+    this.health = health;
+    this.versions = new StoredVersions(counter);
+    this.commits = new Commits(factory, transactions, origins, counter);
+    this.reads = new Reads(factory, counter);
     this.answers = new IdempotentAnswers(reads, this.commits);
   }
 
@@ -104,6 +107,7 @@ public final class JpaStore implements Store {
   public Contents load() {
     Contents[] contents = new Contents[1];
     try {
+      versions.clear();
       commits.recover();
       commits.read(em -> contents[0] = load(em));
     } catch (RuntimeException e) {
@@ -115,6 +119,7 @@ public final class JpaStore implements Store {
   private Contents load(EntityManager em) {
     List<OriginState> states = loadOrigins(em);
     bounds.load(em);
+    versions.committed(states);
     var current = Optional.ofNullable(em.find(SettingRow.class, SettingRow.CURRENT_ORIGIN));
     List<CheckpointCell> checkpoints =
         em
@@ -200,7 +205,10 @@ public final class JpaStore implements Store {
     List<Cell> cells =
         reads.read(
             "cells",
-            em -> reader(em, origin, after).map(r -> r.cells(upTo, max, bytes)).orElse(List.of()));
+            em ->
+                reader(em, origin, after, upTo)
+                    .map(r -> r.cells(upTo, max, bytes))
+                    .orElse(List.of()));
     if (cells.isEmpty()) {
       bounds.emptied(origin, after, upTo);
     }
@@ -216,17 +224,22 @@ public final class JpaStore implements Store {
   public List<Entry> entries(Origin origin, long after, long upTo, int max, long bytes) {
     return reads.read(
         "entries",
-        em -> reader(em, origin, after).map(r -> r.entries(upTo, max, bytes)).orElse(List.of()));
+        em ->
+            reader(em, origin, after, upTo)
+                .map(r -> r.entries(upTo, max, bytes))
+                .orElse(List.of()));
   }
 
   @Override
   public List<NamedCell> named(Origin origin, long after, long upTo, int max, long bytes) {
     return reads.read(
         "all cells but entries",
-        em -> reader(em, origin, after).map(r -> r.named(upTo, max, bytes)).orElse(List.of()));
+        em ->
+            reader(em, origin, after, upTo).map(r -> r.named(upTo, max, bytes)).orElse(List.of()));
   }
 
-  private Optional<CellReader> reader(EntityManager em, Origin origin, long after) {
+  private Optional<CellReader> reader(EntityManager em, Origin origin, long after, long upTo) {
+    versions.require(origin, upTo);
     return origins
         .number(em, origin)
         .map(number -> new CellReader(em, origins, origin, number, after));
@@ -254,12 +267,13 @@ public final class JpaStore implements Store {
     bounds.include(changes.entries());
     bounds.include(changes.put());
     commits.write(new Commit(changes, answers, checkpoints));
+    versions.committed(changes.origins());
   }
 
   /**
-   * Keeps the redo log short. Call it every second, from any thread.
+   * Keeps the redo log short, and checks an idle database. Call it every second, from any thread.
    *
-   * @throws StoreException if the database lacks what was committed; {@link #load} brings it back
+   * @throws StoreException if the database lacks what was committed; {@link #load} recovers
    */
   public void relieve() {
     commits.relieve();

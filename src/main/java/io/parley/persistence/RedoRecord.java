@@ -112,7 +112,7 @@ final class RedoRecord {
           commit.answers(),
           answer -> {
             out.writeUTF(answer.key());
-            bytes(answer.request().bytes());
+            bytes(answer.content());
             out.writeUTF(answer.origin().toString());
             out.writeLong(answer.first());
             out.writeLong(answer.count());
@@ -203,9 +203,9 @@ final class RedoRecord {
     }
 
     private IdempotentAnswer answer() throws IOException {
-      return new IdempotentAnswer(
+      return IdempotentAnswer.stored(
           in.readUTF(),
-          Hash.of(bytes()),
+          bytes(),
           origin(),
           in.readLong(),
           in.readLong(),

@@ -3,7 +3,9 @@ package io.parley.replica;
 import io.parley.crdt.HybridClock;
 import io.parley.crdt.Origin;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
@@ -67,6 +69,8 @@ public final class Replica {
    * Reads the committed state again after a failed write whose outcome is unknown. A current origin
    * that was never written is kept. The clock continues from the committed state, so uncommitted
    * timestamps may be reused.
+   *
+   * <p>If the store has lost commits, a new incarnation starts and is written at once (I7).
    */
   public void reload() {
     Store.Contents contents = store.load();
@@ -75,10 +79,30 @@ public final class Replica {
             .current()
             .filter(o -> o.node().equals(state.current().node()))
             .orElse(state.current());
+    long issued = 0;
+    if (wentBack(current, contents)) {
+      current = new Origin(current.node(), random.nextLong());
+      store.write(new Changes(current, List.of(), List.of(), List.of(), List.of()));
+      // Peers may return the lost writes, and later ones must win over them (I4).
+      issued = latest(state);
+    }
     state = restored(current, contents);
     counters = new CounterCache(store);
+    clock = new HybridClock(Math.max(issued, latest(state)));
+  }
 
-    clock = new HybridClock(latest(state));
+  /** Whether the store lacks a version, names an earlier incarnation, or has ended this one. */
+  private boolean wentBack(Origin current, Store.Contents contents) {
+    boolean same = contents.current().equals(Optional.of(state.current()));
+    if (!same && state.version(current) > 0) {
+      return true;
+    }
+    return state.origins().values().stream()
+        .anyMatch(
+            known -> {
+              OriginState stored = contents.states().get(known.origin());
+              return stored == null || stored.version() < known.version();
+            });
   }
 
   /** The committed state. */

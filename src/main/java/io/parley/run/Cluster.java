@@ -73,8 +73,11 @@ public final class Cluster {
             .mapToObj(
                 index -> {
                   String id = "n" + (index + 1);
-                  return new NodeSpec(
-                      id, directory.resolve(id), settings.ports(index), shared, false);
+                  Map<String, String> own = new HashMap<>(shared);
+                  own.putIfAbsent(
+                      "parley.http.advertised",
+                      "http://127.0.0.1:" + settings.ports(index).get(0).number());
+                  return new NodeSpec(id, directory.resolve(id), settings.ports(index), own, false);
                 })
             .map(spec -> new NodeProcess(spec, product, war))
             .toList();

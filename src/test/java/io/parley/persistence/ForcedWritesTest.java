@@ -3,12 +3,16 @@ package io.parley.persistence;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.replica.Replica;
+import io.parley.replica.Replicas;
 import io.parley.replica.WriteBatch;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
@@ -26,8 +30,28 @@ class ForcedWritesTest {
   @Test
   void aCommitIsForcedToDiskOnceIfTheSettingAsksForIt() throws IOException {
     try (Database database = Database.h2(folder)) {
-      assertEquals(List.of(WRITE), accesses(database.store()));
-      assertEquals(List.of(WRITE, FORCE), accesses(database.forcingStore()));
+      // The record, and then its frame.
+      assertEquals(List.of(WRITE, WRITE), accesses(database.store()));
+      assertEquals(List.of(WRITE, WRITE, FORCE), accesses(database.forcingStore()));
+    }
+  }
+
+  @Test
+  void aForcedCommitDoesNotChangeTheSizeOfTheFile() throws IOException {
+    try (Database database = Database.h2(folder)) {
+      Replica replica =
+          Replica.open(
+              "a", database.forcingStore(), 1, Replicas.MAX_AHEAD, new SplittableRandom(1));
+      Set<Long> sizes = new HashSet<>();
+      for (int i = 0; i < 100; i++) {
+        Replicas.write(replica, batch -> batch.append("text/plain", new byte[4000]));
+        sizes.add(Files.size(folder.resolve("parley.redo")));
+      }
+      assertEquals(2, sizes.size(), "it grows once: " + sizes);
+      var before = replica.state();
+      database.crash();
+      replica.reload();
+      assertEquals(before, replica.state());
     }
   }
 

@@ -13,6 +13,7 @@ import io.parley.replica.Changes;
 import io.parley.replica.Replica;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -251,13 +252,17 @@ class RedoLogTest {
   void aCommitThatWasCutOffNeverWas() throws Exception {
     write(2);
     var before = replica.state();
+    byte[] whole = Files.readAllBytes(log);
     write();
     database.crash();
+    database.close();
+    // A kill within an append leaves the earlier bytes as they were, and part of the new ones.
     try (FileChannel file = FileChannel.open(log, StandardOpenOption.WRITE)) {
-      file.truncate(file.size() - 1);
+      file.truncate(file.size() - 100).write(ByteBuffer.wrap(whole));
     }
-    replica.reload();
+    open();
     assertEquals(before, replica.state());
+    assertEquals(List.of(), store.health().warnings());
   }
 
   @Test
@@ -276,6 +281,7 @@ class RedoLogTest {
     database.close();
     Files.move(copy, folder.resolve("parley.mv.db"), StandardCopyOption.REPLACE_EXISTING);
     open();
+    assertEquals(Optional.empty(), store.load().current(), "the incarnation has ended");
     assertEquals(before, replica.state());
     write();
   }

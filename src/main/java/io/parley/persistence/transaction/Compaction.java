@@ -25,10 +25,15 @@ final class Compaction {
   private Compaction() {}
 
   /** Takes one step. Nobody may write meanwhile. */
-  static void step(Connection connection) throws SQLException {
+  static void step(Connection connection, DatabaseHealth health) throws SQLException {
     // The database may just have been reopened, and its threads would wait for the lock below.
-    SynchronousStores.require(connection);
-    REWRITE.apply(connection);
+    SynchronousStores.require(connection, health);
+    REWRITE.apply(connection, health);
+  }
+
+  /** Whether the last step failed. An idle node must then try again, or it would stay not ready. */
+  static boolean hasFailed(DatabaseHealth health) {
+    return REWRITE.hasFailed(health);
   }
 
   private static void rewrite(H2Internals h2) throws ReflectiveOperationException {

@@ -17,6 +17,10 @@ public final class DatabaseHealth {
     report(problems, Level.ERROR, subject, text);
   }
 
+  boolean hasProblem(String subject) {
+    return problems.containsKey(subject);
+  }
+
   void solved(String subject) {
     problems.remove(subject);
   }

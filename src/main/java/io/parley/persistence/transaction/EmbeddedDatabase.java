@@ -11,7 +11,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An H2 database that this process keeps in a file.
@@ -19,12 +21,19 @@ import javax.sql.DataSource;
  * @param file must not be opened by this process: the system would release H2's lock
  * @param delayed whether H2 writes commits to the file only on request, instead of at once
  * @param source gives out connections
+ * @param health receives what is wrong with it
  */
-public record EmbeddedDatabase(Path file, boolean delayed, DataSource source) {
+public record EmbeddedDatabase(
+    Path file, boolean delayed, DataSource source, DatabaseHealth health) {
   private static final System.Logger LOG = System.getLogger(EmbeddedDatabase.class.getName());
 
   /** The write delay, in milliseconds, at which H2 never writes by itself. */
   private static final int NEVER = Integer.MAX_VALUE;
+
+  /** H2's file systems, such as "retry:split:28:". A single letter is a drive of Windows. */
+  private static final Pattern PREFIXES = Pattern.compile("^(?:(?:[A-Za-z]{2,}|\\d+):)*");
+
+  private static final Pattern IN_MEMORY = Pattern.compile("(?:^|:)(?:mem|nioMem)(?:FS|LZF):");
 
   private static final String ASK =
       "select database_path(), setting_value from information_schema.settings"
@@ -36,6 +45,11 @@ public record EmbeddedDatabase(Path file, boolean delayed, DataSource source) {
    * @throws IllegalStateException if it does not answer, or may lose commits
    */
   public static Optional<EmbeddedDatabase> of(DataSource dataSource) {
+    return of(dataSource, new DatabaseHealth());
+  }
+
+  /** As {@link #of(DataSource)}, and reports an H2 database that is not durable. */
+  public static Optional<EmbeddedDatabase> of(DataSource dataSource, DatabaseHealth health) {
     try (Connection connection = dataSource.getConnection()) {
       if (!connection.getMetaData().getDatabaseProductName().equals("H2")) {
         return Optional.empty();
@@ -45,18 +59,37 @@ public record EmbeddedDatabase(Path file, boolean delayed, DataSource source) {
         row.next();
         String path = row.getString(1);
         int delay = row.getInt(2);
-        // An in-memory database has no path.
         Optional<EmbeddedDatabase> found =
-            Optional.ofNullable(path)
-                .map(name -> Path.of(name + ".mv.db"))
-                .filter(Files::exists)
-                .map(file -> new EmbeddedDatabase(file, delayed(delay), dataSource));
+            file(path, delay, health)
+                .map(file -> new EmbeddedDatabase(file, delayed(delay), dataSource, health));
         found.ifPresent(EmbeddedDatabase::prepare);
         return found;
       }
     } catch (SQLException e) {
       throw new IllegalStateException("The database does not answer: " + e.getMessage(), e);
     }
+  }
+
+  private static Optional<Path> file(@Nullable String path, int delay, DatabaseHealth health) {
+    if (path == null || IN_MEMORY.matcher(path).find()) {
+      health.warn(
+          "file",
+          "H2 keeps it in memory only, so all data is lost when the server stops. Use a jdbc:h2:file: URL");
+      return Optional.empty();
+    }
+    Path file = Path.of(PREFIXES.matcher(path).replaceFirst("") + ".mv.db");
+    if (Files.exists(file)) {
+      return Optional.of(file);
+    }
+    String elsewhere = "H2 keeps " + path + " outside this machine's files, ";
+    if (delay == 0) {
+      health.warn("file", elsewhere + "so commits are not forced to disk. Use a jdbc:h2:file: URL");
+    } else {
+      health.problem(
+          "file",
+          elsewhere + "so there is no redo log and a kill loses commits. Use a jdbc:h2:file: URL");
+    }
+    return Optional.empty();
   }
 
   private static boolean delayed(int delay) {
@@ -77,9 +110,9 @@ public record EmbeddedDatabase(Path file, boolean delayed, DataSource source) {
     withConnection(
         connection -> {
           if (delayed) {
-            SynchronousStores.require(connection);
+            SynchronousStores.require(connection, health);
           }
-          H2Registry.restore(connection);
+          H2Registry.restore(connection, health);
           forbidReuseOfResults(connection);
         });
   }
@@ -98,7 +131,7 @@ public record EmbeddedDatabase(Path file, boolean delayed, DataSource source) {
   /** See {@link Compaction}. */
   void compact() {
     if (delayed) {
-      withConnection(Compaction::step);
+      withConnection(connection -> Compaction.step(connection, health));
     }
   }
 

@@ -21,8 +21,8 @@ final class H2Registry {
   private H2Registry() {}
 
   /** Puts a connection's database back into the list, if it is open and missing there. */
-  static void restore(Connection connection) throws SQLException {
-    RESTORE.apply(connection);
+  static void restore(Connection connection, DatabaseHealth health) throws SQLException {
+    RESTORE.apply(connection, health);
   }
 
   private static void list(Object database) throws ReflectiveOperationException {

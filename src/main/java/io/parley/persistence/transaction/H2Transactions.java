@@ -65,7 +65,12 @@ public final class H2Transactions implements Transactions {
   }
 
   RedoFiles redo() {
-    return new RedoFiles(database.redo());
+    return new RedoFiles(database.redo(), forced);
+  }
+
+  /** What is wrong with the database. */
+  public DatabaseHealth health() {
+    return database.health();
   }
 
   boolean forced() {

@@ -1,26 +1,21 @@
 package io.parley.persistence.transaction;
 
-import java.lang.System.Logger.Level;
 import java.lang.reflect.InvocationTargetException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Work on {@link H2Internals} that another release of H2 may not allow. Such a failure is logged
- * once. The work is still tried each time, because the failure may have had a passing cause.
+ * Work on {@link H2Internals} that another release of H2 may not allow. The node is not ready while
+ * it fails. The work is still tried each time, because the failure may have had a passing cause.
  * Thread-safe.
  */
 final class H2Workaround {
-  private static final System.Logger LOG = System.getLogger(H2Workaround.class.getName());
-
   interface Work {
     void on(H2Internals h2) throws ReflectiveOperationException;
   }
 
   private final String otherwise;
   private final Work work;
-  private final AtomicBoolean warned = new AtomicBoolean();
 
   /**
    * @param otherwise what the operator must expect without this work
@@ -35,19 +30,21 @@ final class H2Workaround {
    *
    * @throws SQLException if H2 itself fails, as it does while the database is closing
    */
-  void apply(Connection connection) throws SQLException {
+  void apply(Connection connection, DatabaseHealth health) throws SQLException {
     try {
       work.on(H2Internals.of(connection));
+      health.solved(otherwise);
     } catch (InvocationTargetException e) {
       throw new SQLException("H2 has failed: " + e.getCause(), e);
     } catch (ReflectiveOperationException | RuntimeException e) {
-      if (!warned.getAndSet(true)) {
-        LOG.log(
-            Level.WARNING,
-            "A workaround for H2 has failed, perhaps for another release. If that lasts, "
-                + otherwise,
-            e);
-      }
+      health.problem(
+          otherwise,
+          "a workaround for H2 has failed, so %s. Use H2 2.2.224, embedded. Cause: %s"
+              .formatted(otherwise, e));
     }
+  }
+
+  boolean hasFailed(DatabaseHealth health) {
+    return health.hasProblem(otherwise);
   }
 }

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * Runs reads, each with an entity manager of its own that is closed after it: nothing stays
  * managed, and nothing is shared between threads. Every statement sees what is committed.
  *
- * @param redo of a database that may lack commits for a while; reads fail then
+ * @param counter of a database that may lack commits for a while; reads fail then
  */
-public record Reads(EntityManagerFactory factory, @Nullable RedoLog redo) {
+public record Reads(EntityManagerFactory factory, @Nullable CommitCounter counter) {
 
   /** Uses a database that always has what was committed. */
   public Reads(EntityManagerFactory factory) {
@@ -24,7 +24,7 @@ public record Reads(EntityManagerFactory factory, @Nullable RedoLog redo) {
    */
   public <T> T read(String what, Function<EntityManager, T> read) {
     try (EntityManager em = factory.createEntityManager()) {
-      return redo == null ? read.apply(em) : redo.read(em, read);
+      return counter == null ? read.apply(em) : counter.read(em, read);
     } catch (RuntimeException e) {
       throw StoreFailure.of("read " + what, e);
     }

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +18,7 @@ public final class RedoFiles {
 
   private final Path path;
   private final Path older;
+  private final boolean preallocated;
 
   /**
    * Held while forcing a file, which must stay open meanwhile. Take it before this object's lock.
@@ -27,14 +27,16 @@ public final class RedoFiles {
 
   private @Nullable RedoFile file;
   private byte[] secret = {};
-  private volatile long last;
+  private long last;
+  private boolean damaged;
 
   /**
    * The folder must exist.
    *
    * @param path the older file has the same name with ".old" appended
    */
-  RedoFiles(Path path) {
+  RedoFiles(Path path, boolean preallocated) {
+    this.preallocated = preallocated;
     this.path = path;
     this.older = older(path);
   }
@@ -43,22 +45,43 @@ public final class RedoFiles {
     return path.resolveSibling(path.getFileName() + ".old");
   }
 
-  /** See {@link RedoFile#read}. */
-  synchronized void read(byte[] ofDatabase, long after, Consumer<byte[]> reader)
-      throws IOException {
-    long number = after;
+  Path path() {
+    return path;
+  }
+
+  /** Replays the files that exist. */
+  synchronized void read(RedoReplay replay) throws IOException {
     for (Path part : List.of(older, path)) {
       if (Files.exists(part)) {
-        number = RedoFile.read(part, ofDatabase, number, reader);
+        replay.read(part);
       }
     }
-    last = number;
+    damaged = replay.damage().isPresent();
+  }
+
+  /** Moves a damaged log aside, because it may hold the only copy of later commits. */
+  private void keepDamaged() throws IOException {
+    if (damaged) {
+      String suffix = ".damaged-" + System.currentTimeMillis();
+      for (Path part : List.of(older, path)) {
+        if (Files.exists(part)) {
+          Files.move(part, part.resolveSibling(part.getFileName() + suffix));
+        }
+      }
+      damaged = false;
+    }
+  }
+
+  /** Whether the open file was deleted, so that its records would end with the process. */
+  synchronized boolean isDeleted() {
+    return file != null && Files.notExists(path);
   }
 
   /** Starts a new log after a commit and discards all earlier records. */
   synchronized void begin(byte[] ofDatabase, long number) throws IOException {
     close();
-    file = RedoFile.create(path, ofDatabase);
+    keepDamaged();
+    file = RedoFile.create(path, ofDatabase, number + 1, preallocated);
     Files.deleteIfExists(older);
     forceFolder();
     secret = ofDatabase;
@@ -101,11 +124,6 @@ public final class RedoFiles {
     }
   }
 
-  /** The number of the last record, or of the database's last commit if there is no record. */
-  long last() {
-    return last;
-  }
-
   /** Whether the database's file has all that was appended. */
   synchronized boolean isEmpty() {
     return bytes() == 0 && !Files.exists(older);
@@ -121,11 +139,16 @@ public final class RedoFiles {
     synchronized (forcing) {
       synchronized (this) {
         if (!Files.exists(older)) {
-          open().force();
-          Files.move(path, older, StandardCopyOption.ATOMIC_MOVE);
-          close();
-          file = RedoFile.create(path, secret);
-          forceFolder();
+          try (RedoFile full = open()) {
+            file = null;
+            full.force();
+            if (Files.exists(path)) {
+              Files.move(path, older, StandardCopyOption.ATOMIC_MOVE);
+            }
+            file = RedoFile.create(path, secret, last + 1, preallocated);
+            forceFolder();
+            full.continued(last + 1);
+          }
         }
       }
     }
@@ -139,8 +162,9 @@ public final class RedoFiles {
   /** Deletes both files once their records are no longer needed. */
   synchronized void delete() throws IOException {
     close();
-    Files.deleteIfExists(path);
+    keepDamaged();
     dropOlder();
+    Files.deleteIfExists(path);
   }
 
   /** Whether it takes records. */

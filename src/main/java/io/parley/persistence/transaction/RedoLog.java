@@ -1,18 +1,18 @@
 package io.parley.persistence.transaction;
 
+import io.parley.persistence.transaction.CommitCounter.Position;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManager;
-import jakarta.persistence.LockModeType;
 import java.io.IOException;
-import java.security.SecureRandom;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * the number of its last commit. That number shows which commits it lacks after a crash, or after
  * it closed itself and was reopened.
  *
- * <p>Only the writer may call it, except {@link #relieve} and {@link #read}.
+ * <p>The database also notes that a log is open, so a missing log is not taken for a clean stop.
  */
-public final class RedoLog {
+public final class RedoLog implements Durability {
   /** The maximum age of the log's records. */
   private static final long SHORTEN_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -36,46 +36,13 @@ public final class RedoLog {
   /** Beyond this size H2 is not keeping up, so commits wait for it. */
   private static final long MAX_BYTES = 256L << 20;
 
-  /**
-   * The position stored in the database.
-   *
-   * @param secret in hexadecimal digits; generated once, so that no other database's commits are
-   *     replayed here
-   * @param number how many commits it has had
-   */
-  record Position(String secret, long number) {
-    private static final int SECRET_BYTES = 32;
+  /** Linux changes it each time the machine starts. */
+  private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
-    static Position first() {
-      byte[] secret = new byte[SECRET_BYTES];
-      new SecureRandom().nextBytes(secret);
-      return new Position(HexFormat.of().formatHex(secret), 0);
-    }
+  /** In place of a boot id, if there is none or if every commit is forced to disk. */
+  private static final String ANY_BOOT = "any";
 
-    static Position parse(String text) {
-      String[] parts = text.split(":", 2);
-      return new Position(parts[0], Long.parseLong(parts[1]));
-    }
-
-    Position next() {
-      return new Position(secret, number + 1);
-    }
-
-    byte[] key() {
-      return HexFormat.of().parseHex(secret);
-    }
-
-    /** The stored form. */
-    String text() {
-      return secret + ":" + number;
-    }
-
-    @Override
-    public String toString() {
-      return "commit " + number;
-    }
-  }
-
+  private final CommitCounter counter;
   private final H2Transactions database;
   private final RedoFiles files;
   private final BiConsumer<EntityManager, byte[]> redo;
@@ -83,8 +50,8 @@ public final class RedoLog {
   /** Null after a failure, when the position is unknown. */
   private @Nullable Position position;
 
-  /** How many recoveries have begun and ended: odd while one is under way. */
-  private final AtomicInteger recoveries = new AtomicInteger();
+  /** Whether the database has received all that can be replayed. */
+  private boolean replayed;
 
   private volatile long shortened;
 
@@ -94,88 +61,99 @@ public final class RedoLog {
   /**
    * @param redo replays a commit from its record
    */
-  public RedoLog(H2Transactions database, BiConsumer<EntityManager, byte[]> redo) {
+  public RedoLog(
+      H2Transactions database, CommitCounter counter, BiConsumer<EntityManager, byte[]> redo) {
+    this.counter = counter;
     this.database = database;
     this.files = database.redo();
     this.redo = redo;
     this.shortened = database.nanoTime();
   }
 
-  /**
-   * Replays the commits that the database lacks. Call it before any read and after each failure.
-   */
+  @Override
   public void recover() {
     position = null;
+    replayed = false;
     files.close();
     database.prepare();
-    recoveries.incrementAndGet();
-    try {
-      Position[] at = new Position[1];
-      database.runInMemory(em -> at[0] = find(em));
-      files.read(
-          at[0].key(),
-          at[0].number(),
-          record -> {
-            database.runInMemory(
-                em -> {
-                  redo.accept(em, record);
-                  advance(em, at[0]);
-                });
-            at[0] = at[0].next();
-          });
-      position = at[0];
-    } catch (IOException e) {
-      throw failure(e);
-    } finally {
-      recoveries.incrementAndGet();
-    }
+    position = counter.recover(this::replay);
+    replayed = true;
     // On a full disk, the database at least stays readable.
     if (database.hasRoom()) {
       begin();
     }
   }
 
-  /** Waits for a commit that is still under way. */
-  private static Position find(EntityManager em) {
-    SettingRow row = em.find(SettingRow.class, SettingRow.COMMIT, LockModeType.PESSIMISTIC_WRITE);
-    if (row == null) {
-      row = new SettingRow(SettingRow.COMMIT, Position.first().text());
-      em.persist(row);
+  private Position replay() {
+    Position[] at = new Position[1];
+    database.runInMemory(em -> at[0] = CommitCounter.find(em));
+    RedoReplay replay =
+        new RedoReplay(
+            at[0].key(),
+            at[0].number(),
+            record -> {
+              database.runInMemory(
+                  em -> {
+                    redo.accept(em, record);
+                    CommitCounter.advance(em, at[0]);
+                  });
+              at[0] = at[0].next();
+            });
+    try {
+      files.read(replay);
+    } catch (IOException e) {
+      throw failure(e);
     }
-    return Position.parse(row.content);
+    database.runInMemory(em -> reportLoss(em, replay, at[0]));
+    return at[0];
   }
 
-  private static void advance(EntityManager em, Position from) {
-    int updated =
-        Statements.update(
-            em,
-            "update parley_setting set content = ? where name = ? and content = ?",
-            from.next().text(),
-            SettingRow.COMMIT,
-            from.text());
-    if (updated != 1) {
-      throw lacking(from.number());
+  private void reportLoss(EntityManager em, RedoReplay replay, Position reached) {
+    Optional<String> openedIn = SettingRow.content(em, SettingRow.REDO_OPEN);
+    if (replay.damage().isPresent()) {
+      counter.lost(em, replay.damage().get() + "; it is kept as *.damaged-*");
+    } else if (openedIn.isPresent() && !replay.ended()) {
+      counter.lost(em, files.path() + " is missing, although the node did not stop cleanly");
+    } else if (counter.missingAt(reached) > 0) {
+      counter.lost(em, "it went back to " + reached + ", together with its redo log");
+    } else if (openedIn.filter(id -> !id.equals(ANY_BOOT) && !id.equals(bootId())).isPresent()) {
+      counter.lost(
+          em,
+          "the node did not stop cleanly, its machine has restarted or changed since, and"
+              + " parley.db.sync was off");
+    } else if (replay.torn()) {
+      // Most likely a kill during a write, which loses nothing. But it could be a truncation.
+      SettingRow.delete(em, SettingRow.CURRENT_ORIGIN);
     }
   }
 
-  private static StoreException lacking(long number) {
-    return new StoreException(
-        "The database has closed itself, and lacks commits up to " + number, null);
+  private static String bootId() {
+    try {
+      return Files.readAllLines(BOOT_ID).stream().findFirst().orElse(ANY_BOOT);
+    } catch (IOException e) {
+      return ANY_BOOT;
+    }
   }
 
-  /**
-   * Commits in one transaction, and returns when no crash can undo it.
-   *
-   * @param record passed to {@code redo} if the commit is lost
-   */
-  public void commit(Consumer<EntityManager> work, byte[] record) {
+  @Override
+  public void commit(Consumer<EntityManager> work) {
+    database.run(
+        em -> {
+          counter.check(em);
+          work.accept(em);
+        });
+  }
+
+  @Override
+  public void commit(Consumer<EntityManager> work, Supplier<byte[]> described) {
+    byte[] record = described.get();
     Position before = begin();
     Position after = before.next();
     position = null;
     database.runInMemory(
         em -> {
           work.accept(em);
-          advance(em, before);
+          CommitCounter.advance(em, before);
         });
     try {
       files.append(after.number(), record);
@@ -186,6 +164,7 @@ public final class RedoLog {
       throw failure(e);
     }
     position = after;
+    counter.acknowledge(after);
   }
 
   /** Prepares the files for another commit. A failure here commits nothing. */
@@ -196,17 +175,38 @@ public final class RedoLog {
     }
     Position at = Objects.requireNonNull(position);
     if (!files.isOpen()) {
-      database.store(this::check, true);
+      database.store(counter::check, true);
       try {
         files.begin(at.key(), at.number());
         stored = 0;
       } catch (IOException e) {
         throw new StoreException("The redo log cannot be created: " + e.getMessage(), e);
       }
+      markOpen();
     } else if (files.bytes() > MAX_BYTES) {
       shorten();
     }
     return at;
+  }
+
+  /** Runs once the file exists, and before it takes a record. */
+  private void markOpen() {
+    String boot = database.forced() ? ANY_BOOT : bootId();
+    try {
+      database.runInMemory(
+          em -> {
+            SettingRow.delete(em, SettingRow.REDO_OPEN);
+            Statements.update(
+                em,
+                "insert into parley_setting (name, content) values (?, ?)",
+                SettingRow.REDO_OPEN,
+                boot);
+          });
+      database.store(counter::check, true);
+    } catch (RuntimeException e) {
+      files.close();
+      throw e;
+    }
   }
 
   private static InDoubtException failure(IOException e) {
@@ -219,13 +219,20 @@ public final class RedoLog {
    *
    * @throws StoreException if something could not be written, or if the database lacks commits
    */
+  @Override
   public void relieve() {
     database.prepare();
+    if (files.isDeleted()) {
+      shorten();
+      database
+          .health()
+          .warn("redo", files.path() + " was deleted while in use, and has been replaced");
+    }
     boolean open = files.isOpen();
-    if (open && files.isEmpty()) {
+    if (open && files.isEmpty() && !Compaction.hasFailed(database.health())) {
       return;
     }
-    if (open) {
+    if (open && !database.forced()) {
       try {
         files.force();
       } catch (IOException e) {
@@ -236,17 +243,17 @@ public final class RedoLog {
     if (open && database.nanoTime() - shortened > SHORTEN_NANOS) {
       shorten();
     } else if (bytes - stored > STORE_BYTES) {
-      database.store(this::check, false);
+      database.store(counter::check, false);
       stored = bytes;
     } else {
-      database.runInMemory(this::check);
+      database.runInMemory(counter::check);
     }
   }
 
   private synchronized void shorten() {
     try {
       files.turn();
-      database.storeCompacted(this::check);
+      database.storeCompacted(counter::check);
       files.dropOlder();
       stored = 0;
       shortened = database.nanoTime();
@@ -256,45 +263,22 @@ public final class RedoLog {
   }
 
   /**
-   * Reads from a database that has all commits.
-   *
-   * @throws StoreException if it lacked commits at any time during the read
-   */
-  public <T> T read(EntityManager em, Function<EntityManager, T> read) {
-    int before = recoveries.get();
-    T found = read.apply(em);
-    check(em);
-    if (before % 2 != 0 || before != recoveries.get()) {
-      throw new StoreException("The database is replaying its redo log; try again", null);
-    }
-    return found;
-  }
-
-  /**
-   * Checks that the database has all commits.
-   *
-   * @throws StoreException if it has closed itself, and was opened again without the last ones
-   */
-  public void check(EntityManager em) {
-    // Read this before the query, because more commits may arrive meanwhile.
-    long last = files.last();
-    long number =
-        SettingRow.content(em, SettingRow.COMMIT)
-            .map(Position::parse)
-            .map(Position::number)
-            .orElse(0L);
-    if (number < last) {
-      throw lacking(last);
-    }
-  }
-
-  /**
    * Makes the database write its file and deletes the log. Keeps the log if commits are missing.
    */
+  @Override
   public void end() {
     position = null;
+    if (!replayed) {
+      return;
+    }
     try {
-      database.store(this::check, true);
+      database.requireRoom();
+      database.runInMemory(
+          em -> {
+            counter.check(em);
+            SettingRow.delete(em, SettingRow.REDO_OPEN);
+          });
+      database.store(counter::check, true);
       files.delete();
     } catch (IOException e) {
       throw new StoreException("The redo log cannot be deleted: " + e.getMessage(), e);

@@ -18,14 +18,21 @@ public class SettingRow {
   /** {@code CheckpointTotals}. */
   public static final String CHECKPOINT_TOTALS = "checkpoint.totals";
 
-  /** The last commit that {@link RedoLog} knows to be here. */
+  /** The position of the {@link CommitCounter}. */
   static final String COMMIT = "commit.number";
 
   /** A random mark that {@link H2Transactions} changes whenever it has the file written. */
   static final String STORED = "file.stored";
 
+  /** Present from the start of a {@link RedoLog} to its clean end. */
+  static final String REDO_OPEN = "redo.open";
+
+  /** The {@link PostgresLease}. */
+  static final String LEASE = "node.lease";
+
   /** The stores' internal settings, hidden from callers of {@code StoredSettings}. */
-  public static final Set<String> OWN = Set.of(CURRENT_ORIGIN, CHECKPOINT_TOTALS, COMMIT, STORED);
+  public static final Set<String> OWN =
+      Set.of(CURRENT_ORIGIN, CHECKPOINT_TOTALS, COMMIT, STORED, REDO_OPEN, LEASE);
 
   public @Id String name;
 
@@ -45,5 +52,10 @@ public class SettingRow {
             em, "select content from parley_setting where name = ?", row -> row.getString(1), name)
         .stream()
         .findFirst();
+  }
+
+  /** Deletes a setting, and returns whether it existed. */
+  static boolean delete(EntityManager em, String name) {
+    return Statements.update(em, "delete from parley_setting where name = ?", name) > 0;
   }
 }

@@ -1,6 +1,7 @@
 package io.parley.persistence.transaction;
 
 import jakarta.persistence.EntityManager;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -29,13 +30,14 @@ public final class Statements {
   /** Runs an insert, update or delete, and returns the number of changed rows. */
   public static int update(EntityManager em, String sql, Object... parameters) {
     return em.unwrap(Session.class)
-        .doReturningWork(
-            connection -> {
-              try (PreparedStatement statement = connection.prepareStatement(sql)) {
-                bind(statement, parameters);
-                return statement.executeUpdate();
-              }
-            });
+        .doReturningWork(connection -> update(connection, sql, parameters));
+  }
+
+  static int update(Connection connection, String sql, Object... parameters) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      bind(statement, parameters);
+      return statement.executeUpdate();
+    }
   }
 
   /** Reads all rows of a query, which must bound their number. */

@@ -21,7 +21,7 @@ final class SynchronousStores {
   private SynchronousStores() {}
 
   /** Ends the threads of a connection's database, if it has any. */
-  static void require(Connection connection) throws SQLException {
-    END_THREADS.apply(connection);
+  static void require(Connection connection, DatabaseHealth health) throws SQLException {
+    END_THREADS.apply(connection, health);
   }
 }

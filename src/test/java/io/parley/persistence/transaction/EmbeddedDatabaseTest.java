@@ -15,6 +15,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -69,8 +70,11 @@ class EmbeddedDatabaseTest {
               }
             });
     try (Connection connection = connect(Address.h2(folder))) {
-      workaround.apply(connection);
-      workaround.apply(connection);
+      DatabaseHealth health = new DatabaseHealth();
+      workaround.apply(connection, health);
+      assertTrue(health.problems().get(0).contains("passing"), health.problems()::toString);
+      workaround.apply(connection, health);
+      assertEquals(List.of(), health.problems());
     }
     assertEquals(2, tries.get());
   }

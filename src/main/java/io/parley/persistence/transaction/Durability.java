@@ -1,0 +1,34 @@
+package io.parley.persistence.transaction;
+
+import jakarta.persistence.EntityManager;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Makes the writer's commits durable, and notices when the database has lost some. Only the writer
+ * may call it, except {@link #relieve}.
+ */
+public sealed interface Durability permits DirectCommits, RedoLog {
+  /** Restores lost commits, or reports them. Call it before any read and after each failure. */
+  void recover();
+
+  /**
+   * Commits in one transaction, and returns when no crash can undo it.
+   *
+   * @param record describes the commit, so that it can be replayed
+   */
+  void commit(Consumer<EntityManager> work, Supplier<byte[]> record);
+
+  /** Commits work that cannot be replayed, which may be slower. */
+  void commit(Consumer<EntityManager> work);
+
+  /**
+   * Does the regular maintenance. Call it every second, from any thread.
+   *
+   * @throws RuntimeException if something could not be written, or if the database lacks commits
+   */
+  void relieve();
+
+  /** Call it after the last write. */
+  void end();
+}

@@ -1,0 +1,72 @@
+package io.parley.persistence.transaction;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Optional;
+import javax.sql.DataSource;
+
+/**
+ * What a PostgreSQL database says about itself before it is migrated.
+ *
+ * @param fresh whether Parley's tables are yet to be created
+ */
+public record PostgresDatabase(
+    String name, String encoding, boolean standby, boolean readOnly, boolean fresh) {
+  private static final String ASK =
+      "select current_database(), current_setting('server_encoding'), pg_is_in_recovery(),"
+          + " current_setting('transaction_read_only') = 'on',"
+          + " to_regclass(quote_ident(current_schema()) || '.parley_setting') is null";
+
+  private static final String AS_UTF8 = "ENCODING 'UTF8' LOCALE 'C' TEMPLATE template0";
+
+  /** The database behind a data source; empty for another product. */
+  public static Optional<PostgresDatabase> of(DataSource source) {
+    try (Connection connection = source.getConnection()) {
+      if (!connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+        return Optional.empty();
+      }
+      try (Statement statement = connection.createStatement();
+          ResultSet row = statement.executeQuery(ASK)) {
+        row.next();
+        return Optional.of(
+            new PostgresDatabase(
+                row.getString(1),
+                row.getString(2),
+                row.getBoolean(3),
+                row.getBoolean(4),
+                row.getBoolean(5)));
+      }
+    } catch (SQLException e) {
+      throw new IllegalStateException("The database does not answer: " + e.getMessage(), e);
+    }
+  }
+
+  /** Throws an {@link IllegalStateException} with the cause if a node must not start on it. */
+  public void check(DatabaseHealth health) {
+    if (readOnly) {
+      throw new IllegalStateException(
+          "The database %s is read-only: %s"
+              .formatted(
+                  name,
+                  standby
+                      ? "its server is a standby. Promote it, or point parley.db.url at the primary"
+                      : "default_transaction_read_only is on for the server, database or role"));
+    }
+    if (encoding.equals("UTF8")) {
+      return;
+    }
+    if (fresh) {
+      throw new IllegalStateException(
+          "The encoding of the database %s: got %s, want UTF8. Create it with %s"
+              .formatted(name, encoding, AS_UTF8));
+    }
+    health.warn(
+        "encoding",
+        ("the encoding of %s is %s, not UTF8, so commits with names outside ASCII can fail. To"
+                + " convert it, stop the node, run pg_dump -Fc -E UTF8, create a database with %s,"
+                + " pg_restore into that, and point parley.db.url at it")
+            .formatted(name, encoding, AS_UTF8));
+  }
+}
