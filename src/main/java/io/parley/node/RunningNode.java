@@ -75,7 +75,7 @@ final class RunningNode implements AutoCloseable {
   final LogReader logReader;
   final NamedCellReader cellReader;
   final Metrics metrics;
-  private final HazelcastTransport transport;
+  final HazelcastTransport transport;
   final Writer writer;
   final EventLog log;
   final CellService cells;
@@ -110,7 +110,12 @@ final class RunningNode implements AutoCloseable {
             });
     NodeDatabase database =
         NodeDatabase.open(dataSource, factory, transaction, settings.get(Settings.DB_SYNC));
-    return new RunningNode(settings, clock, database, executor);
+    try {
+      return new RunningNode(settings, clock, database, executor);
+    } catch (RuntimeException | Error e) {
+      end("the store", database::close);
+      throw e;
+    }
   }
 
   private RunningNode(
@@ -173,7 +178,9 @@ final class RunningNode implements AutoCloseable {
             new StoredClusterEvents(factory, database.notes()),
             clock,
             executor,
-            settings.get(Settings.READY_CAUGHT_UP));
+            settings.get(Settings.READY_CAUGHT_UP),
+            database::problems,
+            database::warnings);
     this.verifier = new Verifier(store, writer, executor);
     StorageLimits limits = StorageLimits.of(settings);
     this.log = new EventLog(writer, store, limits);
@@ -282,7 +289,7 @@ final class RunningNode implements AutoCloseable {
     end("the Hazelcast member", transport::close);
     end("the journal", monitor::stopped);
     end("the writer", () -> writer.stop(STOP_DEADLINE));
-    end("the store", () -> database.store().end());
+    end("the store", database::close);
     LOG.log(
         System.Logger.Level.INFO,
         "Parley node {0} has stopped",

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Checks this node and its peers once a second and caches the result for any number of readers.
@@ -38,6 +39,8 @@ public final class NodeMonitor {
   private final PeerWatch peers = new PeerWatch();
   private final CatchUp catchUp = new CatchUp();
   private final boolean awaitsCatchUp;
+  private final Supplier<List<String>> storeProblems;
+  private final Supplier<List<String>> storeWarnings;
   private final SerialTask looking;
   private Digest digest = Digest.EMPTY;
   private Hash stateDigest = Digest.EMPTY.stateDigest();
@@ -57,7 +60,11 @@ public final class NodeMonitor {
       StoredClusterEvents events,
       NodeClock clock,
       Executor executor,
-      boolean awaitsCatchUp) {
+      boolean awaitsCatchUp,
+      Supplier<List<String>> storeProblems,
+      Supplier<List<String>> storeWarnings) {
+    this.storeProblems = storeProblems;
+    this.storeWarnings = storeWarnings;
     this.awaitsCatchUp = awaitsCatchUp;
     this.writer = writer;
     this.transport = transport;
@@ -145,6 +152,7 @@ public final class NodeMonitor {
   public List<String> problems() {
     List<String> problems = ReadinessProblems.of(writer, transport, database, clock);
     catchingUp().filter(text -> awaitsCatchUp).ifPresent(problems::add);
+    problems.addAll(storeProblems.get());
     return problems;
   }
 
@@ -152,6 +160,7 @@ public final class NodeMonitor {
   public List<String> warnings() {
     List<String> warnings = ReadinessProblems.warnings(writer.status(), transport);
     catchingUp().filter(text -> !awaitsCatchUp).ifPresent(warnings::add);
+    warnings.addAll(storeWarnings.get());
     return warnings;
   }
 
