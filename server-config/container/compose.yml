@@ -5,6 +5,7 @@
 #   docker compose up --build
 #
 # Then https://localhost:8443/parley/, whose certificate the node has signed itself; the password of admin is in .env.
+# The nodes advertise addresses for clients in this network. A Java client on the host lists the three published ports instead.
 
 name: parley
 
@@ -51,6 +52,7 @@ services:
     environment:
       <<: *environment
       PARLEY_DB_URL: jdbc:postgresql://db1/parley
+      PARLEY_HTTP_ADVERTISED: https://n1:8443
     ports: ["127.0.0.1:8443:8443"]
     depends_on: [db1]
   n2:
@@ -59,6 +61,7 @@ services:
     environment:
       <<: *environment
       PARLEY_DB_URL: jdbc:postgresql://db2/parley
+      PARLEY_HTTP_ADVERTISED: https://n2:8443
     ports: ["127.0.0.1:8543:8443"]
     depends_on: [db2]
   n3:
@@ -67,6 +70,7 @@ services:
     environment:
       <<: *environment
       PARLEY_DB_URL: jdbc:postgresql://db3/parley
+      PARLEY_HTTP_ADVERTISED: https://n3:8443
     ports: ["127.0.0.1:8643:8443"]
     depends_on: [db3]
   db1:

@@ -1,14 +1,16 @@
 # Three nodes in Kubernetes, each with an H2 database on a volume of its own. First, in the namespace:
 #
 #   kubectl create secret generic parley --from-file=cluster=<(openssl rand -hex 24 | tr -d '\n') --from-file=admin=<(openssl rand -hex 12 | tr -d '\n')
-#   kubectl create secret tls parley-tls --cert=tls.crt --key=tls.key      # for parley and parley.NAMESPACE.svc; or by cert-manager
+#   kubectl create secret tls parley-tls --cert=tls.crt --key=tls.key      # or by cert-manager
 #   kubectl apply -f kubernetes.yml
+#
+# The certificate is for parley, parley.NAMESPACE.svc and *.parley-nodes.NAMESPACE.svc, where NAMESPACE is yours.
 #
 # Others reach it at https://parley:8443/parley/. Its pods are renewed one by one, by kubectl rollout restart statefulset/parley: after
 # another certificate or setting, too. Another cluster secret takes three such rounds, with these lines in the key "cluster": the old and the
 # new one; the new and the old one; the new one. With the new one at once, old and new pods would be two clusters.
 
-# The names by which the nodes find one another, before they are ready.
+# The names by which the nodes find one another, before they are ready, and by which a client reaches one particular node.
 apiVersion: v1
 kind: Service
 metadata:
@@ -20,8 +22,9 @@ spec:
   selector: {app.kubernetes.io/name: parley}
   ports:
     - {name: nodes, port: 5701}
+    - {name: https, port: 8443}
 ---
-# For clients: any node that is ready.
+# For clients: any node that is ready. The Java client learns each node's own address from here.
 apiVersion: v1
 kind: Service
 metadata:
@@ -102,8 +105,15 @@ spec:
           env:
             - {name: HEAP, value: 512m}
             - {name: PARLEY_HAZELCAST_MEMBERS, value: "dns:parley-nodes"}
-            # The names by which clients call it; NAMESPACE is yours.
-            - {name: PARLEY_HTTP_HOSTS, value: "parley,parley.NAMESPACE.svc"}
+            - name: POD
+              valueFrom:
+                fieldRef: {fieldPath: metadata.name}
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef: {fieldPath: metadata.namespace}
+            # The names by which clients call any node, and the address of this one.
+            - {name: PARLEY_HTTP_HOSTS, value: "parley,parley.$(NAMESPACE).svc"}
+            - {name: PARLEY_HTTP_ADVERTISED, value: "https://$(POD).parley-nodes.$(NAMESPACE).svc:8443"}
             - {name: PARLEY_DB_SYNC, value: "true"}
             - name: PARLEY_CLUSTER_SECRET
               valueFrom:

@@ -1,15 +1,15 @@
 #!/usr/bin/env bash
-# Appends of 200 bytes by the callers of one client to three nodes, beside publishes to a stream of NATS JetStream with three replicas.
+# Appends of 200 bytes by the callers of one client to three nodes, beside plain HTTP and a stream of NATS JetStream with three replicas.
 #
-#   bash src/jmh/client.sh [seconds of warming, 60] [seconds of each measurement, 10]
+#   bash src/jmh/client.sh [seconds of warming, 90] [seconds of each measurement, 6]
 #
 # Clients and servers share the processors. The comparison needs nats-server (in Debian under that name), and the ports 24221 to 24226.
 source "$(dirname "$0")/nodes.sh"
-seconds=${2:-10}
+seconds=${2:-6}
 
 start_nodes
 printf '%s\n\n' "$machine"
-java -XX:+UseSerialGC -cp target/parley-client.jar src/jmh/java/io/parley/bench/ClientAppends.java "${1:-60}" "$seconds" \
+java -XX:+UseSerialGC -cp target/parley-client.jar src/jmh/java/io/parley/bench/ClientAppends.java "${1:-90}" "$seconds" \
   http://127.0.0.1:18080 http://127.0.0.1:18081 http://127.0.0.1:18082 < "$cluster/admin-password"
 stop_all
 

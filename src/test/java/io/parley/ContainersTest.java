@@ -3,6 +3,7 @@ package io.parley;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
@@ -74,5 +75,20 @@ class ContainersTest {
         variable ->
             settings.contains("`" + variable.toLowerCase(Locale.ROOT).replace('_', '.') + "`"));
     assertEquals(Set.of(), unknown);
+  }
+
+  @Test
+  void eachPodAdvertisesItsNameInTheHeadlessService() throws IOException {
+    String manifests = Files.readString(FOLDER.resolve("kubernetes.yml"));
+    Object service = ((Map<?, ?>) objects(manifests).get(4).get("spec")).get("serviceName");
+    int advertised =
+        manifests.indexOf(
+            "PARLEY_HTTP_ADVERTISED, value: \"https://$(POD)."
+                + service
+                + ".$(NAMESPACE).svc:8443");
+    assertTrue(advertised > 0);
+    // Kubernetes expands only variables that are defined earlier.
+    String earlier = manifests.substring(0, advertised);
+    assertTrue(earlier.contains("name: POD\n") && earlier.contains("name: NAMESPACE\n"));
   }
 }

@@ -3,10 +3,16 @@ package io.parley.bench;
 import io.parley.client.Codec;
 import io.parley.client.EventLog;
 import io.parley.client.Parley;
+import io.parley.client.ReplicationLevel;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -24,6 +30,7 @@ public final class ClientAppends {
   private static final int[] CALLERS = {1, 16, 64, 256};
 
   private static final String PAYLOAD = "x".repeat(200);
+  private static final String LENGTH = "Content-Length: ";
 
   private ClientAppends() {}
 
@@ -41,31 +48,86 @@ public final class ClientAppends {
             .login("admin", password)
             .connect()) {
       EventLog log = parley.log();
-      run(log, CALLERS[CALLERS.length - 1], Long.parseLong(args[0]));
-      System.out.println("| Callers | Appends/s | Median | 99th percentile |");
-      System.out.println("| ---: | ---: | ---: | ---: |");
+      EventLog safe = log.withLevel(ReplicationLevel.MAJORITY);
+      Callable<?> append = () -> log.append(PAYLOAD, Codec.text());
+      int most = CALLERS[CALLERS.length - 1];
+      long warming = Long.parseLong(args[0]);
       long seconds = Long.parseLong(args[1]);
+      // Many callers share so few requests that the code for a request would stay cold.
+      run(append, most, warming / 3);
+      run(append, 1, warming - warming / 3);
+      System.out.println("| Through | Callers | Appends/s | Median | 99th percentile |");
+      System.out.println("| --- | ---: | ---: | ---: | ---: |");
+      try (Socket socket = new Socket(nodes.get(0).getHost(), nodes.get(0).getPort())) {
+        Callable<?> plain = plainAppend(socket, nodes.get(0), password);
+        run(plain, 1, seconds);
+        print("Plain HTTP, no key", plain, 1, seconds);
+      }
       for (int callers : CALLERS) {
-        long[] times = run(log, callers, seconds);
-        System.out.printf(
-            "| %d | %,d | %.1f ms | %.1f ms |%n",
-            callers,
-            times.length / seconds,
-            times[times.length / 2] / 1e6,
-            times[(int) (times.length * 0.99)] / 1e6);
+        print("Client", append, callers, seconds);
+      }
+      for (int callers : new int[] {1, most}) {
+        print("Client, majority", () -> safe.append(PAYLOAD, Codec.text()), callers, seconds);
       }
     }
   }
 
+  private static void print(String name, Callable<?> append, int callers, long seconds)
+      throws InterruptedException, ExecutionException {
+    long[] times = run(append, callers, seconds);
+    System.out.printf(
+        "| %s | %d | %,d | %.1f ms | %.1f ms |%n",
+        name,
+        callers,
+        times.length / seconds,
+        times[times.length / 2] / 1e6,
+        times[(int) (times.length * 0.99)] / 1e6);
+  }
+
+  /** An append on a bare socket, which costs the caller next to nothing. */
+  private static Callable<?> plainAppend(Socket socket, URI node, String password)
+      throws IOException {
+    String login =
+        Base64.getEncoder().encodeToString(("admin:" + password).getBytes(StandardCharsets.UTF_8));
+    byte[] request =
+        String.join(
+                "\r\n",
+                "POST /parley/api/v1/log/entries HTTP/1.1",
+                "Host: " + node.getAuthority(),
+                "Authorization: Basic " + login,
+                "Content-Type: text/plain",
+                LENGTH + PAYLOAD.length(),
+                "",
+                PAYLOAD)
+            .getBytes(StandardCharsets.UTF_8);
+    BufferedReader in =
+        new BufferedReader(
+            new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
+    return () -> {
+      socket.getOutputStream().write(request);
+      String status = in.readLine();
+      if (status == null || !status.startsWith("HTTP/1.1 201")) {
+        throw new IOException("status: got " + status + ", want 201");
+      }
+      long length = 0;
+      for (String line = in.readLine(); !line.isEmpty(); line = in.readLine()) {
+        if (line.startsWith(LENGTH)) {
+          length = Long.parseLong(line.substring(LENGTH.length()));
+        }
+      }
+      return in.skip(length);
+    };
+  }
+
   /** Returns the latencies in nanoseconds, in ascending order. */
-  private static long[] run(EventLog log, int callers, long seconds)
+  private static long[] run(Callable<?> append, int callers, long seconds)
       throws InterruptedException, ExecutionException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     Callable<long[]> caller =
         () -> {
           LongStream.Builder times = LongStream.builder();
           for (long now = System.nanoTime(); now - end < 0; ) {
-            log.append(PAYLOAD, Codec.text());
+            append.call();
             long answered = System.nanoTime();
             times.add(answered - now);
             now = answered;

@@ -32,6 +32,9 @@ record AtLeastOnce(
         .exceptionallyCompose(
             failure -> {
               Throwable cause = Calls.cause(failure);
+              if (cause instanceof NotReplicatedException) {
+                return CompletableFuture.failedFuture(cause);
+              }
               UnconfirmedException doubt =
                   cause instanceof UnconfirmedException latest ? latest : earlier;
               if (cause instanceof UnconfirmedException silent) {

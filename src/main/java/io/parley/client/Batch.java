@@ -1,9 +1,11 @@
 package io.parley.client;
 
 import java.io.ByteArrayOutputStream;
-import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Writes that go to a node in one request.
@@ -12,6 +14,10 @@ import java.util.Optional;
  *     retried
  */
 record Batch(List<Line> lines, Optional<String> key) {
+  static Batch of(Line line) {
+    return new Batch(List.of(line), Optional.empty());
+  }
+
   boolean isEmpty() {
     return lines.isEmpty();
   }
@@ -26,15 +32,37 @@ record Batch(List<Line> lines, Optional<String> key) {
     return lines.stream().allMatch(Line::isDone);
   }
 
-  /** The part of the batch to send to this node now. */
-  Batch sentTo(URI node) {
-    return isDoubtful()
-        ? this
-        : new Batch(lines.stream().filter(line -> line.sentTo(node)).toList(), key);
+  boolean hasKeyedUpdates() {
+    return key.isPresent() && lines.get(0).repetition() == Line.Repetition.UPDATE;
+  }
+
+  /** The time until the first of its open writes times out. */
+  Duration timeLeft() {
+    return Duration.ofNanos(
+        lines.stream().filter(line -> !line.isDone()).mapToLong(Line::nanosLeft).min().orElse(0));
+  }
+
+  /**
+   * The part of the batch to send to this node now.
+   *
+   * @param lost takes the writes that can no longer be retried safely
+   */
+  Batch sentTo(Route.Target target, Consumer<Line> lost) {
+    boolean unchanged = isDoubtful();
+    List<Line> sent = new ArrayList<>(lines.size());
+    for (Line line : lines) {
+      if (!line.mayGoTo(target)) {
+        lost.accept(line);
+      } else if (line.sentTo(target) || unchanged) {
+        sent.add(line);
+      }
+    }
+    return new Batch(sent, key);
   }
 
   byte[] body() {
-    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    ByteArrayOutputStream body =
+        new ByteArrayOutputStream(lines.stream().mapToInt(line -> line.json().length).sum());
     lines.forEach(line -> body.writeBytes(line.json()));
     return body.toByteArray();
   }

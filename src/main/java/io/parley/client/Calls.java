@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -8,7 +9,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -30,10 +30,13 @@ final class Calls {
   static final String BEHIND = "urn:parley:problem:behind";
   static final String UNKNOWN_NAME = "urn:parley:problem:unknown-name";
 
+  private static final String WRONG_NODE = "urn:parley:problem:wrong-node";
+  private static final String PARLEY_PROBLEM = "urn:parley:problem:";
   private static final String BASE = "/parley/api/v1/";
   private static final String PROBLEM = "application/problem+json";
   private static final int INTERNAL = 500;
   private static final int OVERLOADED = 503;
+  private static final int TIMEOUT = 408;
   private static final int TOO_MANY = 429;
 
   /**
@@ -43,13 +46,16 @@ final class Calls {
   private final Executor threads = Executors.newCachedThreadPool(Calls::daemon);
 
   private final HttpClient client;
+  private final Exchanges exchanges;
+  private final Directory directory = new Directory();
   private final LocalTransport local;
   private final Supplier<String> authorization;
   private final SessionCursor session = new SessionCursor();
 
   Calls(HttpClient.Builder client, Supplier<String> authorization) {
     this.client = client.executor(threads).build();
-    this.local = new LocalTransport(threads, this::status);
+    this.local = new LocalTransport(threads, (node, timeout) -> status(node, "", timeout));
+    this.exchanges = new Exchanges(this.client, threads);
     this.authorization = authorization;
   }
 
@@ -62,6 +68,10 @@ final class Calls {
   /** Runs the client's own work. */
   Executor threads() {
     return threads;
+  }
+
+  Directory directory() {
+    return directory;
   }
 
   /** Completes after a pause. */
@@ -80,25 +90,43 @@ final class Calls {
     }
   }
 
-  CompletableFuture<HttpResponse<byte[]>> batch(URI node, Batch batch, Duration patience) {
+  CompletableFuture<HttpResponse<byte[]>> batch(
+      Route.Target target, Batch batch, ReplicationLevel level, Duration patience) {
+    URI node = target.address();
     byte[] body = batch.body();
     HttpRequest.Builder request =
-        request(node, "batch", patience)
+        only(target.name(), request(node, "batch", patience))
             .header("Content-Type", "application/x-ndjson")
             .POST(BodyPublishers.ofByteArray(body));
     batch.key().ifPresent(key -> request.header("Idempotency-Key", key));
+    askFor(level, batch::timeLeft, request);
+    // The EJB of an older node would ignore the level.
+    boolean mayBeLocal = target.hasKeys() || !level.needsPeers();
     return authorised(
         request,
         ready ->
-            local.serves(node)
+            mayBeLocal && local.serves(node)
                 ? within(patience, local.send(node, ready, body))
                     .thenCompose(
                         answer ->
                             answer
                                 .map(CompletableFuture::completedFuture)
-                                .orElseGet(
-                                    () -> client.sendAsync(ready, BodyHandlers.ofByteArray())))
-                : client.sendAsync(ready, BodyHandlers.ofByteArray()));
+                                .orElseGet(() -> exchanges.send(ready)))
+                : exchanges.send(ready));
+  }
+
+  /** Lets only this node or origin take the request; any node if the name is empty. */
+  private static HttpRequest.Builder only(String target, HttpRequest.Builder request) {
+    return target.isEmpty() ? request : request.header(Route.TARGET, target);
+  }
+
+  private static void askFor(
+      ReplicationLevel level, Supplier<Duration> left, HttpRequest.Builder request) {
+    if (level.needsPeers()) {
+      request
+          .header(ReplicationLevel.HEADER, level.nodes())
+          .header("Prefer", level.preference(left.get()));
+    }
   }
 
   /**
@@ -116,12 +144,13 @@ final class Calls {
 
   /** Writes to a node that has what this application has seen. */
   CompletableFuture<HttpResponse<byte[]>> call(
-      URI node, SingleCall.Request call, Duration patience) {
-    return inSession(
+      URI node, SingleCall.Request call, ReplicationLevel level, Duration patience) {
+    HttpRequest.Builder request =
         request(node, call.path(), patience)
             .header("Content-Type", call.mediaType())
-            .method(call.method(), call.body()),
-        patience);
+            .method(call.method(), call.body());
+    askFor(level, () -> patience, request);
+    return inSession(request, patience);
   }
 
   private CompletableFuture<HttpResponse<byte[]>> inSession(
@@ -145,8 +174,8 @@ final class Calls {
   }
 
   /** Asks a node for its status, even if the node is behind this session. */
-  CompletableFuture<HttpResponse<byte[]>> status(URI node, Duration patience) {
-    return within(patience, send(request(node, "status", patience)));
+  CompletableFuture<HttpResponse<byte[]>> status(URI node, String target, Duration patience) {
+    return within(patience, send(only(target, request(node, "status", patience))));
   }
 
   /** Records an answer's cursor. Call this before the application gets the answer. */
@@ -176,7 +205,7 @@ final class Calls {
   }
 
   private CompletableFuture<HttpResponse<byte[]>> send(HttpRequest.Builder request) {
-    return send(request, BodyHandlers.ofByteArray());
+    return authorised(request, exchanges::send);
   }
 
   private CompletableFuture<HttpResponse<byte[]>> send(
@@ -225,7 +254,28 @@ final class Calls {
   static Optional<RefusedException> refusal(HttpResponse<byte[]> answer) {
     boolean said =
         answer.headers().firstValue("Content-Type").filter(t -> t.startsWith(PROBLEM)).isPresent();
-    return said ? Optional.of(refusal(answer.statusCode(), json(answer))) : Optional.empty();
+    if (!said) {
+      return Optional.empty();
+    }
+    try {
+      // Gateways send problem documents too, and cannot know what a node has done.
+      return Optional.of(refusal(answer.statusCode(), json(answer)))
+          .filter(refusal -> refusal.type().startsWith(PARLEY_PROBLEM) || isFromBefore(answer));
+    } catch (RuntimeException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  /** Why a request has failed that got a response. */
+  static Exception failure(HttpResponse<byte[]> response) {
+    return refusal(response)
+        .map(Exception.class::cast)
+        .orElseGet(() -> new IOException(response.uri() + " responded " + response.statusCode()));
+  }
+
+  /** Whether a node has refused a request that was meant for another. */
+  static boolean isWrongNode(HttpResponse<byte[]> response) {
+    return refusal(response).filter(refusal -> refusal.type().equals(WRONG_NODE)).isPresent();
   }
 
   static RefusedException refusal(int status, String problem) {
@@ -240,11 +290,9 @@ final class Calls {
 
   /** Whether an answer that is not Parley's says that Parley was not reached. */
   static boolean isFromBefore(HttpResponse<byte[]> answer) {
-    // While a server starts it answers 404 or 403. A proxy's 500, 502 and 504 may hide anything.
-    // Envoy answers 503 also when a node has gone away while it worked.
-    return answer.statusCode() / 100 == 4
-        || (answer.statusCode() == OVERLOADED
-            && answer.headers().firstValue("Server").filter(s -> s.contains("envoy")).isEmpty());
+    // While a server starts it answers 404 or 403. A proxy may send any 5xx, or a
+    // timeout, after it has passed the request on.
+    return answer.statusCode() / 100 == 4 && answer.statusCode() != TIMEOUT;
   }
 
   /** Whether the write may have taken effect despite the refusal. */

@@ -18,6 +18,11 @@ public final class Checkpoints {
     this.nodes = nodes;
   }
 
+  /** The same checkpoints, with another replication level for writes. */
+  public Checkpoints withLevel(ReplicationLevel level) {
+    return new Checkpoints(nodes.withLevel(level));
+  }
+
   /**
    * Opens a checkpoint that expects a state for each of these node ids. Needs the role {@code
    * parley-admin}. After an {@link UnconfirmedException}, use another id: two nodes that open the

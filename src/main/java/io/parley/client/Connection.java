@@ -20,6 +20,7 @@ public final class Connection {
   private @Nullable Supplier<String> authorization;
   private @Nullable SSLContext tls;
   private Duration timeout = Duration.ofSeconds(30);
+  private ReplicationLevel level = ReplicationLevel.ONE;
 
   Connection(URI nearest, List<URI> others) {
     nodes.add(nearest);
@@ -61,6 +62,12 @@ public final class Connection {
     return this;
   }
 
+  /** Sets how many nodes must have each write before it is acknowledged. The default is one. */
+  public Connection level(ReplicationLevel level) {
+    this.level = level;
+    return this;
+  }
+
   /**
    * Creates the client. It contacts no node before the first call.
    *
@@ -76,6 +83,7 @@ public final class Connection {
     if (tls != null) {
       client.sslContext(tls);
     }
-    return new Parley(new Nodes(nodes, new Calls(client, authorization), timeout, CAPACITY));
+    Calls calls = new Calls(client, authorization);
+    return new Parley(new Nodes(nodes, Lanes.from(nodes, calls, level), calls, timeout, CAPACITY));
   }
 }

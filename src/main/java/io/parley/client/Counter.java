@@ -14,6 +14,11 @@ public final class Counter {
     this.name = name;
   }
 
+  /** The same counter, with another replication level for writes. */
+  public Counter withLevel(ReplicationLevel level) {
+    return new Counter(nodes.withLevel(level), name);
+  }
+
   /** Its name. */
   public String name() {
     return name;
@@ -35,7 +40,7 @@ public final class Counter {
                 change > 0 ? "increment" : "decrement",
                 Json.quoted(name),
                 BigInteger.valueOf(change).abs());
-    return nodes.write(line, Line.Repetition.NONE).thenApply(Counter::value);
+    return nodes.write(line, Line.Repetition.UPDATE).thenApply(Counter::value);
   }
 
   /** The value at the node that answers; 0 if nobody has counted yet. */
@@ -53,7 +58,8 @@ public final class Counter {
   /**
    * Reports the current value, if the counter exists, and then its changes. It may skip changes,
    * but never the latest. Callbacks of one {@link Parley} run one at a time, so they must not
-   * block. After a node fails, the value may briefly be an older one.
+   * block. After a node fails, the value may briefly be an older one. It is 0 if all writes to the
+   * counter were lost.
    */
   public Watch watch(Consumer<BigInteger> listener) {
     return nodes
@@ -62,7 +68,9 @@ public final class Counter {
             "counter",
             name,
             "value",
-            event -> listener.accept(new BigInteger(event.text("value"))));
+            event ->
+                listener.accept(
+                    event.map(now -> new BigInteger(now.text("value"))).orElse(BigInteger.ZERO)));
   }
 
   private static BigInteger value(String counter) {

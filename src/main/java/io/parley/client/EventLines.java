@@ -2,7 +2,7 @@ package io.parley.client;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventLines implements Flow.Subscriber<String> {
   private static final String DATA = "data:";
+  private static final String TYPE = "event:";
 
   private final Runnable onBegin;
-  private final Consumer<String> onEvent;
+  private final BiConsumer<String, String> onEvent;
   private final StringBuilder data = new StringBuilder();
   private volatile Flow.@Nullable Subscription subscription;
   private volatile @Nullable CompletableFuture<?> request;
@@ -23,11 +24,13 @@ final class EventLines implements Flow.Subscriber<String> {
   private volatile long heard = System.nanoTime();
   private volatile boolean working;
   private boolean begun;
+  private String type = "";
 
   /**
    * @param onBegin called when the first line has come
+   * @param onEvent gets the type and the data; either may be empty
    */
-  EventLines(Runnable onBegin, Consumer<String> onEvent) {
+  EventLines(Runnable onBegin, BiConsumer<String, String> onEvent) {
     this.onBegin = onBegin;
     this.onEvent = onEvent;
   }
@@ -76,10 +79,12 @@ final class EventLines implements Flow.Subscriber<String> {
       begun = true;
       onBegin.run();
     }
-    if (line.isEmpty() && !data.isEmpty()) {
-      String event = data.toString();
+    if (line.isEmpty() && !(data.isEmpty() && type.isEmpty())) {
+      onEvent.accept(type, data.toString());
       data.setLength(0);
-      onEvent.accept(event);
+      type = "";
+    } else if (line.startsWith(TYPE)) {
+      type = line.substring(TYPE.length()).strip();
     } else if (line.startsWith(DATA)) {
       data.append(line, DATA.length(), line.length());
     }

@@ -32,6 +32,11 @@ public final class EventLog {
     return new EventLog(nodes, true);
   }
 
+  /** The same log, with another replication level for writes. */
+  public EventLog withLevel(ReplicationLevel level) {
+    return new EventLog(nodes.withLevel(level), atLeastOnce);
+  }
+
   /** Appends a value exactly once, even if it takes retries. */
   public <T> Appended append(T value, Codec<? super T> codec) {
     return Outcome.of(appendAsync(value, codec));

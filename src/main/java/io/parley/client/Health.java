@@ -1,7 +1,5 @@
 package io.parley.client;
 
-import java.net.URI;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -19,13 +17,13 @@ final class Health {
   private static final int AT_ONCE = 2;
 
   /** A node counts as silent after this long without an answer. */
-  private static final Duration SILENT = Duration.ofSeconds(2);
+  static final Duration SILENT = Duration.ofSeconds(2);
 
   private static final long SHORTEST_PAUSE = 50;
   private static final int DOUBLINGS = 6;
 
-  private final URI node;
-  private final Calls calls;
+  private final Route route;
+  private final boolean waitsForPeers;
   private final Runnable onFailure;
   private final Runnable onRecovery;
 
@@ -42,18 +40,20 @@ final class Health {
   private boolean closed;
 
   /**
+   * @param waitsForPeers whether a healthy node may be slow to respond; if so, silence only leads
+   *     to a probe
    * @param onFailure called when the node goes down
    * @param onRecovery called when the node is up again
    */
-  Health(URI node, Calls calls, Runnable onFailure, Runnable onRecovery) {
-    this.node = node;
-    this.calls = calls;
+  Health(Route route, boolean waitsForPeers, Runnable onFailure, Runnable onRecovery) {
+    this.route = route;
+    this.waitsForPeers = waitsForPeers;
     this.onFailure = onFailure;
     this.onRecovery = onRecovery;
   }
 
   boolean isUp() {
-    if (isSilent()) {
+    if (!waitsForPeers && isSilent()) {
       fail();
     }
     return !isDown();
@@ -100,6 +100,17 @@ final class Health {
   }
 
   private void watch() {
+    if (waitsForPeers && isSilent()) {
+      var unused =
+          route
+              .probe()
+              .whenComplete(
+                  (ready, failure) -> {
+                    if (failure != null || !ready) {
+                      fail();
+                    }
+                  });
+    }
     boolean up = isUp();
     synchronized (this) {
       watched = up && underWay > 0;
@@ -136,7 +147,8 @@ final class Health {
 
   private void ask() {
     var unused =
-        ready(calls, node)
+        route
+            .probe()
             .whenComplete(
                 (ready, failure) -> {
                   if (failure == null && ready) {
@@ -145,15 +157,6 @@ final class Health {
                     askLater();
                   }
                 });
-  }
-
-  /** Whether a node's status says that it takes writes. The node checks its database to answer. */
-  static CompletableFuture<Boolean> ready(Calls calls, URI node) {
-    return calls.status(node, SILENT).thenApply(Health::isReady);
-  }
-
-  private static boolean isReady(HttpResponse<byte[]> answer) {
-    return answer.statusCode() == 200 && Calls.json(answer).contains("\"ready\":true");
   }
 
   private void recover() {

@@ -103,11 +103,15 @@ final class Json {
   }
 
   private static int endOfString(String json, int begin) {
-    int at = begin + 1;
-    while (json.charAt(at) != '"') {
-      at += json.charAt(at) == '\\' ? 2 : 1;
+    for (int quote = json.indexOf('"', begin + 1); ; quote = json.indexOf('"', quote + 1)) {
+      int backslashes = 0;
+      while (json.charAt(quote - backslashes - 1) == '\\') {
+        backslashes++;
+      }
+      if (backslashes % 2 == 0) {
+        return quote + 1;
+      }
     }
-    return at + 1;
   }
 
   private static int endOfLiteral(String json, int begin) {

@@ -1,16 +1,15 @@
 package io.parley.client;
 
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +29,12 @@ final class Lane {
   /** Longer than hundreds of callers take to get their answers and write again. */
   private static final Duration LINGER = Duration.ofMillis(5);
 
-  private final URI node;
+  private final Route route;
+  private final ReplicationLevel level;
   private final Calls calls;
   private final Consumer<Line> elsewhere;
   private final Health health;
+  private final AtomicBoolean identifying = new AtomicBoolean();
   private final SendQueue queue = new SendQueue();
   private final AtomicLong requests = new AtomicLong();
 
@@ -57,14 +58,20 @@ final class Lane {
    * @param elsewhere takes writes that this node has not taken
    * @param onRecovery called when the node answers again
    */
-  Lane(URI node, Calls calls, Consumer<Line> elsewhere, Runnable onRecovery) {
-    this.node = node;
+  Lane(
+      Route route,
+      Calls calls,
+      ReplicationLevel level,
+      Consumer<Line> elsewhere,
+      Runnable onRecovery) {
+    this.route = route;
+    this.level = level;
     this.calls = calls;
     this.elsewhere = elsewhere;
     this.health =
         new Health(
-            node,
-            calls,
+            route,
+            level.needsPeers(),
             this::handOver,
             () -> {
               giveUpLater(List.copyOf(underWay.values()));
@@ -80,7 +87,11 @@ final class Lane {
   }
 
   URI node() {
-    return node;
+    return route.address();
+  }
+
+  Route route() {
+    return route;
   }
 
   /** Whether new calls may go to the node. */
@@ -95,6 +106,7 @@ final class Lane {
 
   void hasRead() {
     health.well();
+    route.refresh();
   }
 
   /** Takes a write, unless the node is down. */
@@ -106,29 +118,61 @@ final class Lane {
       queue.add(line);
     }
     sendNext();
-    if (!health.isUp()) {
-      // The node went down between the checks, and the handover may have missed this write.
-      handOver();
-    }
+    // The node may have gone down between the checks, and its handover missed this write.
+    handOverIfDown();
     return true;
   }
 
-  private void handOver() {
-    List<Line> free;
-    synchronized (this) {
-      free = queue.takeFree();
+  void handOverIfDown() {
+    if (!health.isUp()) {
+      handOver();
     }
-    free.forEach(elsewhere);
+  }
+
+  private void handOver() {
+    takeFree().forEach(elsewhere);
+  }
+
+  private synchronized List<Line> takeFree() {
+    return queue.takeFree();
+  }
+
+  /** Finds the node before the first write, because a retry must name it. */
+  private void identify() {
+    if (health.isUp() && identifying.compareAndSet(false, true)) {
+      var unused = route.probe().whenComplete((ready, failure) -> identified(failure));
+    }
+  }
+
+  private void identified(@Nullable Throwable failure) {
+    identifying.set(false);
+    if (failure == null) {
+      sendNext();
+      return;
+    }
+    Throwable why = Calls.cause(failure);
+    List<Line> waiting = takeFree();
+    if (why instanceof RefusedException refusal && !Calls.isPassing(refusal)) {
+      waiting.forEach(line -> line.refused(refusal.copy()));
+    } else {
+      health.fail();
+      waiting.forEach(line -> line.notTaken(why));
+      waiting.forEach(elsewhere);
+    }
   }
 
   private void sendNext() {
+    if (route.target() == null) {
+      identify();
+      return;
+    }
     for (Sending one = next(); one != null; one = next()) {
-      send(one.batch(), one.life());
+      send(one.batch(), one.target(), one.life());
     }
   }
 
   /** A batch to send, with the node's current generation. */
-  private record Sending(Batch batch, int life) {}
+  private record Sending(Batch batch, Route.Target target, int life) {}
 
   /** The next batch; null if none may be sent now. */
   private synchronized @Nullable Sending next() {
@@ -137,11 +181,16 @@ final class Lane {
       if (life == Health.NOT_NOW) {
         break;
       }
-      Batch batch = queue.next().sentTo(node);
+      Route.Target target = Objects.requireNonNull(route.target());
+      // On another thread, because the application's callbacks must not run under this lock.
+      Batch batch =
+          queue
+              .next(target.hasKeys())
+              .sentTo(target, lost -> calls.threads().execute(lost::giveUp));
       if (!batch.isEmpty()) {
         begun++;
         linesUnderWay += batch.lines().size();
-        return new Sending(batch, life);
+        return new Sending(batch, target, life);
       }
       health.end(life);
     }
@@ -185,8 +234,9 @@ final class Lane {
     linesUnderWay -= lines;
   }
 
-  private void send(Batch batch, int life) {
-    CompletableFuture<HttpResponse<byte[]>> request = calls.batch(node, batch, PATIENCE);
+  private void send(Batch batch, Route.Target target, int life) {
+    route.refresh();
+    CompletableFuture<HttpResponse<byte[]>> request = calls.batch(target, batch, level, PATIENCE);
     long number = requests.incrementAndGet();
     underWay.put(number, request);
     var unused =
@@ -195,138 +245,19 @@ final class Lane {
               underWay.remove(number);
               hasAnswered(batch.lines().size());
               health.end(life);
-              ended(batch, answer, failure);
+              if (answer != null) {
+                calls.shown(answer);
+              }
+              new BatchOutcomes(this, health).ended(batch, target, answer, failure);
               sendNext();
             });
   }
 
-  private void ended(
-      Batch batch, @Nullable HttpResponse<byte[]> answer, @Nullable Throwable failure) {
-    if (answer != null) {
-      calls.shown(answer);
-    }
-    if (failure instanceof CancellationException) {
-      doubtful(batch, failure);
-    } else if (answer == null) {
-      failed(batch, Objects.requireNonNull(failure));
-    } else if (answer.statusCode() == 200) {
-      List<Answered> answers;
-      try {
-        answers = Answered.all(Calls.json(answer), batch.lines().size());
-      } catch (RuntimeException e) {
-        failed(batch, e);
-        return;
-      }
-      answered(batch, answers);
-    } else {
-      refused(batch, answer);
-    }
-  }
-
-  private void failed(Batch batch, Throwable failure) {
-    health.fail();
-    if (Calls.neverArrived(failure)) {
-      notTaken(batch, failure);
-    } else {
-      doubtful(batch, failure);
-    }
-  }
-
-  private void refused(Batch batch, HttpResponse<byte[]> answer) {
-    RefusedException refusal = Calls.refusal(answer).orElse(null);
-    List<Line> lines = batch.lines();
-    if (refusal == null) {
-      Throwable why = new IOException(node + " answered " + answer.statusCode());
-      health.fail();
-      if (Calls.isFromBefore(answer)) {
-        notTaken(batch, why);
-      } else {
-        doubtful(batch, why);
-      }
-    } else if (Calls.isPassing(refusal)) {
-      health.fail();
-      passing(batch, refusal);
-    } else if (lines.size() == 1 || !Calls.isOfOneLine(refusal) || batch.isDoubtful()) {
-      // Each caller gets its own exception, because the caller's stack trace is added to it.
-      lines.forEach(line -> line.refused(Calls.refusal(answer).orElseThrow()));
-    } else {
-      // One line is invalid, so the node applied none. Retry in halves to isolate it.
-      lines.forEach(line -> line.part(lines.size(), refusal));
-      keep(lines);
-      if (!health.isUp()) {
-        handOver();
-      }
-    }
-  }
-
-  private void answered(Batch batch, List<Answered> answers) {
-    for (int i = 0; i < answers.size(); i++) {
-      if (answers.get(i).refusal() == null) {
-        // Record all results first, so that a slow callback cannot time out the others.
-        batch.lines().get(i).said(answers.get(i).body());
-      }
-    }
-    boolean well = true;
-    for (int i = 0; i < answers.size(); i++) {
-      Line line = batch.lines().get(i);
-      RefusedException refusal = answers.get(i).refusal();
-      if (refusal == null) {
-        line.done(answers.get(i).body());
-      } else if (Calls.isPassing(refusal)) {
-        well = false;
-        passing(new Batch(List.of(line), batch.key()), refusal);
-      } else {
-        line.refused(refusal);
-      }
-    }
-    if (well) {
-      health.well();
-    } else {
-      health.fail();
-    }
-  }
-
-  private void passing(Batch batch, RefusedException refusal) {
-    if (Calls.isDoubtful(refusal)) {
-      doubtful(batch, refusal);
-    } else {
-      notTaken(batch, refusal);
-    }
-  }
-
-  /** Handles a batch that the node may have taken. */
-  private void doubtful(Batch batch, Throwable why) {
-    List<Line> again = batch.lines().stream().filter(line -> line.doubt(why)).toList();
-    if (batch.key().isPresent()) {
-      repeat(batch);
-    } else {
-      keep(again);
-    }
-  }
-
-  /**
-   * Handles a batch that the node did not take this time. An earlier attempt may have succeeded.
-   */
-  private void notTaken(Batch batch, Throwable why) {
-    batch.lines().forEach(line -> line.notTaken(why));
-    if (batch.isDoubtful()) {
-      repeat(batch);
-      return;
-    }
-    for (Line line : batch.lines()) {
-      if (line.isDoubtful()) {
-        keep(List.of(line));
-      } else {
-        elsewhere.accept(line);
-      }
-    }
-  }
-
-  private synchronized void repeat(Batch batch) {
+  synchronized void repeat(Batch batch) {
     queue.repeat(batch);
   }
 
-  private synchronized void keep(List<Line> lines) {
+  synchronized void keep(List<Line> lines) {
     queue.addFirst(lines);
   }
 

@@ -1,6 +1,5 @@
 package io.parley.client;
 
-import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -14,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class Line {
   /** How a node recognizes a retried write. */
   enum Repetition {
-    /** No key: a retry may count twice. */
-    NONE,
+    /** A counter or register: by the key of its request, which older nodes do not take. */
+    UPDATE,
     /** By a key of its own. */
     OWN_KEY,
     /** By the key of the request that it goes with. */
@@ -24,10 +23,11 @@ final class Line {
 
   private final byte[] json;
   private final Repetition repetition;
+  private final long deadline;
   private final CompletableFuture<String> answer = new CompletableFuture<>();
 
   /** The node that has or may have the write. */
-  private volatile @Nullable URI node;
+  private volatile Route.@Nullable Target node;
 
   private volatile boolean doubtful;
 
@@ -39,35 +39,42 @@ final class Line {
   /** The node's answer, recorded before the application gets it. */
   private volatile @Nullable String said;
 
+  private volatile @Nullable NotReplicatedException belowLevel;
+
   /**
    * @param json the write, including the line break
    */
-  Line(byte[] json, Repetition repetition) {
+  Line(byte[] json, Repetition repetition, Duration timeout) {
+    this.deadline = System.nanoTime() + timeout.toNanos();
     this.json = json;
     this.repetition = repetition;
   }
 
-  boolean sharesKey() {
-    return repetition == Repetition.SHARED_KEY;
+  Repetition repetition() {
+    return repetition;
+  }
+
+  long nanosLeft() {
+    return deadline - System.nanoTime();
   }
 
   byte[] json() {
     return json;
   }
 
-  /** The body of the answer; fails with a {@link ParleyException} after this time at the latest. */
-  CompletableFuture<String> answer(Duration timeout) {
+  /** The body of the answer; fails with a {@link ParleyException} at the timeout at the latest. */
+  CompletableFuture<String> answer() {
     CompletableFuture<String> ended = new CompletableFuture<>();
     var unused =
         answer
-            .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
+            .orTimeout(nanosLeft(), TimeUnit.NANOSECONDS)
             .whenComplete(
                 (body, failure) -> {
                   if (failure == null) {
                     ended.complete(body);
                   } else if (failure instanceof TimeoutException) {
                     // Application callbacks must not block the single timeout thread.
-                    var unusedLater = CompletableFuture.runAsync(() -> endLate(ended));
+                    var unusedLater = CompletableFuture.runAsync(() -> complete(ended));
                   } else {
                     ended.completeExceptionally(failure);
                   }
@@ -75,20 +82,22 @@ final class Line {
     return ended;
   }
 
-  private void endLate(CompletableFuture<String> ended) {
+  private void complete(CompletableFuture<String> ended) {
     String body = said;
     if (body == null) {
       ended.completeExceptionally(late());
+    } else if (belowLevel != null) {
+      ended.completeExceptionally(belowLevel);
     } else {
       ended.complete(body);
     }
   }
 
   private ParleyException late() {
-    URI taker = node;
+    Route.Target taker = node;
     return taker == null
         ? new UnavailableException("no node has taken the write in time", trouble)
-        : new UnconfirmedException(taker, trouble);
+        : new UnconfirmedException(taker.address(), trouble);
   }
 
   boolean isDone() {
@@ -109,19 +118,42 @@ final class Line {
    * Assigns the write to a node. Returns false if it has ended: a write reported as not taken must
    * never be sent.
    */
-  boolean sentTo(URI address) {
-    node = address;
+  boolean sentTo(Route.Target target) {
+    node = target;
     return !answer.isDone();
   }
 
+  /**
+   * Whether the target knows the key of an earlier attempt. A new incarnation may have lost the
+   * key, while its peers have the write.
+   */
+  boolean mayGoTo(Route.Target target) {
+    Route.Target taker = node;
+    return !doubtful
+        || taker == null
+        || taker.name().equals(target.name())
+        || taker.name().equals(Route.nodeOf(target.name()));
+  }
+
+  /** Ends a write whose outcome will stay unknown. */
+  void giveUp() {
+    answer.completeExceptionally(late());
+  }
+
   /** Records the node's answer. {@link #done} follows, perhaps after other work. */
-  void said(String body) {
+  void said(String body, @Nullable NotReplicatedException belowLevel) {
+    this.belowLevel = belowLevel;
     said = body;
   }
 
-  /** Completes the write with the body of the answer. */
-  void done(String body) {
-    answer.complete(body);
+  /** Completes the write with the recorded answer. */
+  void done() {
+    complete(answer);
+  }
+
+  /** Records that no earlier attempt has taken effect. */
+  void clearDoubt() {
+    doubtful = false;
   }
 
   void refused(RefusedException why) {
@@ -145,14 +177,16 @@ final class Line {
   /**
    * Records that the node may have taken the write.
    *
+   * @param keyed whether its request had a key
    * @return whether it can be sent to that node again; if not, it has ended
    */
-  boolean doubt(Throwable why) {
+  boolean doubt(Throwable why, boolean keyed) {
     trouble = why;
     doubtful = true;
-    if (repetition == Repetition.NONE) {
-      answer.completeExceptionally(late());
+    boolean again = keyed || repetition == Repetition.OWN_KEY;
+    if (!again) {
+      giveUp();
     }
-    return repetition != Repetition.NONE;
+    return again;
   }
 }

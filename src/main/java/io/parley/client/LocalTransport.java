@@ -20,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 import javax.net.ssl.SSLSession;
@@ -34,6 +35,31 @@ final class LocalTransport {
 
   /** How often an address is checked again: Parley may be deployed after the application. */
   private static final Duration RECHECK = Duration.ofSeconds(10);
+
+  /** The HTTP header for each part of the EJB's call and answer. */
+  private static final Map<String, String> CALL_HEADERS =
+      Map.of(
+          "authorization",
+          "Authorization",
+          "key",
+          "Idempotency-Key",
+          "target",
+          Route.TARGET,
+          "nodes",
+          ReplicationLevel.HEADER,
+          "prefer",
+          "Prefer");
+
+  private static final Map<String, String> RESPONSE_HEADERS =
+      Map.of(
+          "mediaType",
+          "Content-Type",
+          "cursor",
+          SessionCursor.HEADER,
+          "nodes",
+          ReplicationLevel.HEADER,
+          "servedBy",
+          Route.SERVED_BY);
 
   private final Executor threads;
   private final BiFunction<URI, Duration, CompletableFuture<HttpResponse<byte[]>>> status;
@@ -87,11 +113,9 @@ final class LocalTransport {
     Map<String, String> call = new HashMap<>();
     call.put("origin", origins.getOrDefault(node, ""));
     call.put("body", new String(body, StandardCharsets.UTF_8));
-    request
-        .headers()
-        .firstValue("Authorization")
-        .ifPresent(value -> call.put("authorization", value));
-    request.headers().firstValue("Idempotency-Key").ifPresent(value -> call.put("key", value));
+    CALL_HEADERS.forEach(
+        (part, header) ->
+            request.headers().firstValue(header).ifPresent(value -> call.put(part, value)));
     return CompletableFuture.supplyAsync(
         () -> {
           Map<String, String> answer = Map.of();
@@ -127,16 +151,13 @@ final class LocalTransport {
       implements HttpResponse<byte[]> {
     static LocalResponse of(HttpRequest request, Map<String, String> answer) {
       Function<String, String> part = name -> Objects.requireNonNull(answer.get(name), name);
+      Map<String, List<String>> headers = new HashMap<>();
+      RESPONSE_HEADERS.forEach(
+          (name, header) -> headers.put(header, Stream.ofNullable(answer.get(name)).toList()));
       return new LocalResponse(
           request,
           Integer.parseInt(part.apply("status")),
-          HttpHeaders.of(
-              Map.of(
-                  "Content-Type",
-                  List.of(part.apply("mediaType")),
-                  SessionCursor.HEADER,
-                  List.of(part.apply("cursor"))),
-              (name, value) -> true),
+          HttpHeaders.of(headers, (name, value) -> true),
           part.apply("body").getBytes(StandardCharsets.UTF_8));
     }
 

@@ -6,12 +6,14 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /**
  * Chooses the node for each call: the first one that is up, in the order in which they were named.
@@ -32,30 +34,58 @@ final class Nodes {
 
   static final Duration PAUSE = Duration.ofMillis(100);
 
+  /**
+   * A call's time is divided among this many nodes, or among the given addresses if those are more.
+   */
+  private static final int TURNS = 3;
+
+  private final List<URI> addresses;
   private final Calls calls;
-  private final List<Lane> lanes;
+  private final Lanes lanes;
   private final Duration timeout;
   private final Semaphore room;
   private final int capacity;
-
   private final Watches watches;
-  private volatile boolean closed;
+  private final AtomicBoolean closed;
 
-  /** Writes that wait for any node to come up. */
-  private final Queue<Line> parked = new ConcurrentLinkedQueue<>();
+  /** Each level has its own lanes, so that writes that wait for peers hold up no others. */
+  private final Map<ReplicationLevel, Lanes> levels;
 
   /**
    * @param timeout the longest that a call may take
    * @param capacity bytes that may wait
    */
-  Nodes(List<URI> nodes, Calls calls, Duration timeout, int capacity) {
+  Nodes(List<URI> addresses, Lanes lanes, Calls calls, Duration timeout, int capacity) {
+    this.addresses = addresses;
     this.calls = calls;
+    this.lanes = lanes;
     this.timeout = timeout;
     this.capacity = capacity;
     this.room = new Semaphore(capacity);
-    this.lanes =
-        nodes.stream().map(node -> new Lane(node, calls, this::dispatch, this::unpark)).toList();
     this.watches = new Watches(calls, this::choose);
+    this.closed = new AtomicBoolean();
+    this.levels = new ConcurrentHashMap<>(Map.of(lanes.level(), lanes));
+  }
+
+  private Nodes(Nodes client, Lanes lanes) {
+    this.addresses = client.addresses;
+    this.calls = client.calls;
+    this.lanes = lanes;
+    this.timeout = client.timeout;
+    this.capacity = client.capacity;
+    this.room = client.room;
+    this.watches = client.watches;
+    this.closed = client.closed;
+    this.levels = client.levels;
+  }
+
+  /** The same client with another level for its writes. */
+  Nodes withLevel(ReplicationLevel level) {
+    Lanes ofLevel = levels.computeIfAbsent(level, added -> Lanes.from(addresses, calls, added));
+    if (isClosed()) {
+      ofLevel.close();
+    }
+    return new Nodes(this, ofLevel);
   }
 
   /** What the application watches. */
@@ -66,27 +96,37 @@ final class Nodes {
   /** The first node that is up, moving on by one node per failure. */
   private URI choose(int failures) {
     List<Lane> choice = choice();
-    return choice.get(failures % choice.size()).node();
+    Route route = choice.get(failures % choice.size()).route();
+    route.refresh();
+    return route.address();
   }
 
   /** All nodes, the nearest first. */
-  List<URI> addresses() {
-    return lanes.stream().map(Lane::node).toList();
+  List<Lane> lanes() {
+    return lanes.all();
   }
 
-  /** Whether a node says that it takes writes; waits some seconds for that. */
-  boolean isReady(URI node) {
-    return Health.ready(calls, node).exceptionally(failure -> false).join();
-  }
-
-  /** A client for only one node, for writes that no other node may get. */
-  Nodes only(URI node) {
-    return new Nodes(List.of(node), calls, timeout, capacity);
+  /**
+   * A client for only one node, for writes that no other node may get.
+   *
+   * @param node its id; empty for whichever responds at the address
+   * @param address where it was last seen, perhaps from another machine
+   */
+  Nodes only(String node, URI address) {
+    List<URI> search =
+        node.isEmpty()
+            ? List.of(address)
+            : Stream.concat(Stream.of(address), addresses.stream()).toList();
+    return new Nodes(
+        search, Lanes.only(node, search, calls, lanes.level()), calls, timeout, capacity);
   }
 
   private List<Lane> choice() {
-    List<Lane> up = lanes.stream().filter(Lane::isUp).toList();
-    return up.isEmpty() ? lanes : up;
+    return lanes.choice();
+  }
+
+  private int turns() {
+    return Math.min(lanes().size(), Math.max(TURNS, addresses.size()));
   }
 
   /** Writes a line; fails at once if the queue is full. */
@@ -96,10 +136,10 @@ final class Nodes {
 
   /** Like {@link #write}, but each node gets only a part of the time to confirm it. */
   CompletableFuture<String> writeAtLeastOnce(String json, Line.Repetition repetition) {
-    if (lanes.size() == 1) {
+    if (turns() == 1) {
       return write(json, repetition);
     }
-    long turn = Math.min(READ.toNanos(), timeout.toNanos() / lanes.size());
+    long turn = Math.min(READ.toNanos(), timeout.toNanos() / turns());
     return new AtLeastOnce(
             patience -> write(json, repetition, patience),
             this::avoid,
@@ -109,14 +149,15 @@ final class Nodes {
   }
 
   private void avoid(URI node) {
-    lanes.stream().filter(lane -> lane.node().equals(node)).forEach(Lane::failedToAnswer);
+    lanes().stream().filter(lane -> lane.node().equals(node)).forEach(Lane::failedToAnswer);
   }
 
   /** Makes a call that only one node may take. */
   CompletableFuture<HttpResponse<byte[]>> call(SingleCall.Request request) {
-    return closed
+    return isClosed()
         ? CompletableFuture.failedFuture(new UnavailableException("it was closed", null))
-        : new SingleCall(calls, request, this::choice, System.nanoTime() + timeout.toNanos())
+        : new SingleCall(
+                calls, request, lanes.level(), this::choice, System.nanoTime() + timeout.toNanos())
             .make();
   }
 
@@ -124,7 +165,7 @@ final class Nodes {
       String json, Line.Repetition repetition, Duration patience) {
     byte[] bytes = (json + "\n").getBytes(StandardCharsets.UTF_8);
     int size = Math.min(bytes.length + OVERHEAD, capacity);
-    if (closed) {
+    if (isClosed()) {
       return CompletableFuture.failedFuture(new UnavailableException("it was closed", null));
     }
     if (!room.tryAcquire(size)) {
@@ -132,32 +173,11 @@ final class Nodes {
           new UnavailableException(
               "more than " + capacity + " bytes wait to be written already", null));
     }
-    Line line = new Line(bytes, repetition);
-    CompletableFuture<String> answer = line.answer(patience);
+    Line line = new Line(bytes, repetition, patience);
+    CompletableFuture<String> answer = line.answer();
     var unused = answer.whenComplete((body, failure) -> room.release(size));
-    dispatch(line);
+    lanes.dispatch(line);
     return answer;
-  }
-
-  private void dispatch(Line line) {
-    if (line.isDone() || lanes.stream().anyMatch(lane -> lane.offer(line))) {
-      return;
-    }
-    // Drop timed-out writes from the head, because they still hold their bytes.
-    for (Line head = parked.peek(); head != null && head.isDone(); head = parked.peek()) {
-      parked.remove(head);
-    }
-    parked.add(line);
-    unpark();
-  }
-
-  private void unpark() {
-    while (!parked.isEmpty() && lanes.stream().anyMatch(Lane::isUp)) {
-      Line line = parked.poll();
-      if (line != null && !line.isDone() && lanes.stream().noneMatch(lane -> lane.offer(line))) {
-        parked.add(line);
-      }
-    }
   }
 
   /** Encodes a name as a path segment or a parameter value. */
@@ -211,7 +231,7 @@ final class Nodes {
     Lane lane = choice.get(attempt % choice.size());
     int round = Math.min(attempt / choice.size(), MAX_DOUBLINGS);
     // A silent node must leave time for the others. Later rounds allow more, for slow links.
-    long turn = Math.min(READ.toNanos() << round, timeout.toNanos() / lanes.size());
+    long turn = Math.min(READ.toNanos() << round, timeout.toNanos() / turns());
     long left = end - System.nanoTime();
     Duration patience = Duration.ofNanos(Math.max(1_000_000, Math.min(turn, left)));
     return calls
@@ -246,13 +266,13 @@ final class Nodes {
   }
 
   boolean isClosed() {
-    return closed;
+    return closed.get();
   }
 
   /** Stops accepting writes. */
   void close() {
-    closed = true;
-    lanes.forEach(Lane::close);
+    closed.set(true);
+    levels.values().forEach(Lanes::close);
     watches.close();
   }
 }

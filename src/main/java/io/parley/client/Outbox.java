@@ -1,10 +1,12 @@
 package io.parley.client;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 
 /**
@@ -30,9 +32,15 @@ public final class Outbox implements Runnable, AutoCloseable {
   /** How long to wait for outstanding answers after closing. */
   private static final Duration LAST_ANSWERS = Duration.ofSeconds(5);
 
+  private static final String AUTO_COMMIT =
+      "parley_outbox: the connection is in auto-commit mode, so a rollback cannot undo the append;"
+          + " pass the transaction's connection to append, or use a data source that joins it";
+
   private final OutboxTable table;
   private final Nodes nodes;
   private final CountDownLatch closed = new CountDownLatch(1);
+  private final AtomicBoolean warned = new AtomicBoolean();
+  private volatile boolean strict;
 
   Outbox(DataSource database, Nodes nodes) {
     this.table = new OutboxTable(database);
@@ -40,17 +48,58 @@ public final class Outbox implements Runnable, AutoCloseable {
   }
 
   /**
-   * Appends a value only if the calling thread's transaction commits. Without a transaction,
-   * appends at once.
-   *
-   * @throws IllegalStateException if the database does not take it
+   * Makes this outbox refuse appends on a connection in auto-commit mode, and returns it. Otherwise
+   * such an append is published whatever becomes of the caller's work, and the first logs a
+   * warning.
+   */
+  public Outbox strict() {
+    strict = true;
+    return this;
+  }
+
+  /**
+   * As {@link #append(Connection, Object, Codec)}, on a connection of the outbox's data source.
+   * That must join the calling thread's transaction, as a JTA data source does.
    */
   public <T> void append(T value, Codec<? super T> codec) {
-    try {
-      table.add(UUID.randomUUID().toString(), codec.mediaType(), codec.encode(value));
+    try (Connection connection = table.database().getConnection()) {
+      append(connection, value, codec);
     } catch (SQLException e) {
-      throw new IllegalStateException("parley_outbox: " + e.getMessage(), e);
+      throw failure(e);
     }
+  }
+
+  /**
+   * Appends a value only if this connection's transaction commits. The connection stays open.
+   *
+   * @throws IllegalStateException if the database does not take it, or if the outbox is {@link
+   *     #strict} and the connection is in auto-commit mode
+   */
+  public <T> void append(Connection connection, T value, Codec<? super T> codec) {
+    OutboxTable.Row row =
+        new OutboxTable.Row(
+            UUID.randomUUID().toString(),
+            System.currentTimeMillis(),
+            codec.mediaType(),
+            codec.encode(value));
+    try {
+      OutboxTable.add(connection, row, this::onAutoCommit);
+    } catch (SQLException e) {
+      throw failure(e);
+    }
+  }
+
+  private void onAutoCommit() {
+    if (strict) {
+      throw new IllegalStateException(AUTO_COMMIT);
+    }
+    if (!warned.getAndSet(true)) {
+      LOG.log(System.Logger.Level.WARNING, AUTO_COMMIT);
+    }
+  }
+
+  private static IllegalStateException failure(SQLException cause) {
+    return new IllegalStateException("parley_outbox: " + cause.getMessage(), cause);
   }
 
   /**

@@ -5,14 +5,20 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Sends an outbox's rows to nodes during one run. Not thread-safe. */
+/**
+ * Sends an outbox's rows to nodes during one run. A row names its node as {@code address#id},
+ * because an address may lead to other nodes later, or from another machine. Older clients on the
+ * same table write only the address, and ignore the id. Not thread-safe.
+ */
 final class OutboxSender {
   private static final System.Logger LOG = System.getLogger(Outbox.class.getName());
 
@@ -28,6 +34,9 @@ final class OutboxSender {
   /** How long to skip a node that is not ready. Asking a dead node takes seconds. */
   private static final Duration ABSENCE = Duration.ofSeconds(10);
 
+  /** How long a stored row is retried for its level. After a day, a retry would append it again. */
+  private static final Duration LEVEL_RETRIES = Duration.ofHours(12);
+
   private final OutboxTable table;
   private final Nodes nodes;
 
@@ -38,6 +47,7 @@ final class OutboxSender {
   private final Map<String, String> underWay = new HashMap<>();
 
   private final Map<String, Long> resting = new HashMap<>();
+  private final Set<String> reportedUnreachable = new HashSet<>();
   private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
 
   /** Ids of rows that a node took and that are still in the table. */
@@ -54,7 +64,7 @@ final class OutboxSender {
   }
 
   /** How a row ended; without a failure, the node has taken it. */
-  private record Answer(String id, @Nullable Throwable failure) {}
+  private record Answer(String id, long written, @Nullable Throwable failure) {}
 
   /**
    * Does what can be done now without waiting for an answer.
@@ -81,6 +91,10 @@ final class OutboxSender {
       String id = answer.id();
       if (answer.failure() == null) {
         taken.add(id);
+      } else if (answer.failure() instanceof NotReplicatedException stored
+          && System.currentTimeMillis() - answer.written() > LEVEL_RETRIES.toMillis()) {
+        LOG.log(System.Logger.Level.WARNING, "Append {0}: {1}", id, stored.getMessage());
+        taken.add(id);
       } else if (answer.failure() instanceof RefusedException refusal
           && Calls.isOfOneLine(refusal)) {
         refused.put(id, refusal.getMessage());
@@ -89,7 +103,7 @@ final class OutboxSender {
         if (!isResting(node)) {
           LOG.log(
               System.Logger.Level.WARNING,
-              "{0} has not taken an append, and gets it again: {1}",
+              "{0} has not acknowledged an append, and gets it again: {1}",
               node,
               answer.failure().getMessage());
         }
@@ -130,12 +144,14 @@ final class OutboxSender {
     if (free.isEmpty()) {
       return false;
     }
-    for (URI address : nodes.addresses()) {
-      String node = address.toString();
-      if (isResting(node)) {
+    for (Lane lane : nodes.lanes()) {
+      Route route = lane.route();
+      if (isResting(name(route))) {
         continue;
       }
-      if (!nodes.isReady(address)) {
+      boolean ready = route.probe().exceptionally(failure -> false).join();
+      String node = name(route);
+      if (!ready) {
         rest(node, ABSENCE);
       } else if (table.claimed(node) < MAX_OF_NODE) {
         table.claim(free, node);
@@ -150,21 +166,71 @@ final class OutboxSender {
     return false;
   }
 
+  private static String name(Route route) {
+    return route.node().isEmpty()
+        ? route.address().toString()
+        : route.address().resolve("#" + route.node()).toString();
+  }
+
+  private Nodes client(String node) {
+    String id = Objects.requireNonNullElse(URI.create(node).getFragment(), "");
+    return nodes.only(id, URI.create(node.split("#", 2)[0]));
+  }
+
+  /** Starts a search for a node that has not responded yet. Other nodes may know its address. */
+  private void search(String node, Lane lane) {
+    if (lane.isUp()) {
+      // A lane that is down goes on probing by itself.
+      var unused =
+          lane.route()
+              .probe()
+              .exceptionally(
+                  failure -> {
+                    lane.failedToAnswer();
+                    return false;
+                  });
+    } else {
+      nodes.lanes().forEach(other -> other.route().refresh());
+      if (reportedUnreachable.add(node)) {
+        LOG.log(
+            System.Logger.Level.WARNING,
+            "Appends wait for {0}, which is unreachable from here",
+            node);
+      }
+    }
+  }
+
   private boolean send(String node) throws SQLException {
     if (isResting(node)) {
       return false;
+    }
+    Nodes client = single.computeIfAbsent(node, this::client);
+    Lane lane = client.lanes().get(0);
+    if (lane.route().target() == null) {
+      search(node, lane);
+      return false;
+    }
+    if (!node.contains("#") && !lane.route().node().isEmpty()) {
+      // An older client's claim. All senders must agree on its node before one sends.
+      table.reclaim(node, name(lane.route()));
+      single.remove(node);
+      client.close();
+      return true;
     }
     List<OutboxTable.Row> rows = table.of(node, Set.copyOf(underWay.keySet()), PAGE);
     for (OutboxTable.Row row : rows) {
       underWay.put(row.id(), node);
       Codec<byte[]> codec = Codec.of(row.mediaType(), bytes -> bytes, bytes -> bytes);
       var unused =
-          new EventLog(single.computeIfAbsent(node, address -> nodes.only(URI.create(address))))
+          new EventLog(client)
               .appendAsync(row.payload(), codec, row.id())
               .whenComplete(
                   (appended, failure) ->
                       answers.add(
-                          new Answer(row.id(), failure == null ? null : Calls.cause(failure))));
+                          new Answer(
+                              row.id(),
+                              row.written(),
+                              failure == null ? null : Calls.cause(failure))));
     }
     return !rows.isEmpty();
   }

@@ -19,17 +19,21 @@ record OutboxTable(DataSource database) {
   private static final int MAX_REASON = 1000;
 
   /** An append that only one node may get. */
-  record Row(String id, String mediaType, byte[] payload) {}
+  record Row(String id, long written, String mediaType, byte[] payload) {}
 
-  void add(String id, String mediaType, byte[] payload) throws SQLException {
-    try (Connection connection = database.getConnection();
-        PreparedStatement insert =
-            connection.prepareStatement(
-                "INSERT INTO parley_outbox (id, written, media_type, payload) VALUES (?, ?, ?, ?)")) {
-      insert.setString(1, id);
-      insert.setLong(2, System.currentTimeMillis());
-      insert.setString(3, mediaType);
-      insert.setBytes(4, payload);
+  /** Inserts a row. If it would be committed at once, {@code onAutoCommit} runs first. */
+  static void add(Connection connection, Row row, Runnable onAutoCommit) throws SQLException {
+    try (PreparedStatement insert =
+        connection.prepareStatement(
+            "INSERT INTO parley_outbox (id, written, media_type, payload) VALUES (?, ?, ?, ?)")) {
+      // Only now, because some pools join the transaction with the first statement.
+      if (connection.getAutoCommit()) {
+        onAutoCommit.run();
+      }
+      insert.setString(1, row.id());
+      insert.setLong(2, row.written());
+      insert.setString(3, row.mediaType());
+      insert.setBytes(4, row.payload());
       insert.executeUpdate();
     }
   }
@@ -64,7 +68,7 @@ record OutboxTable(DataSource database) {
                 "SELECT id FROM parley_outbox WHERE node = ? AND refused IS NULL ORDER BY written");
         PreparedStatement one =
             connection.prepareStatement(
-                "SELECT media_type, payload FROM parley_outbox WHERE id = ?")) {
+                "SELECT media_type, payload, written FROM parley_outbox WHERE id = ?")) {
       select.setString(1, node);
       select.setMaxRows(without.size() + max);
       List<Row> rows = new ArrayList<>();
@@ -78,7 +82,7 @@ record OutboxTable(DataSource database) {
           // Another sender may have removed it.
           if (row.next()) {
             byte[] payload = row.getBytes(2);
-            rows.add(new Row(id, row.getString(1), payload));
+            rows.add(new Row(id, row.getLong(3), row.getString(1), payload));
             bytes += payload.length;
           }
         }
@@ -93,6 +97,11 @@ record OutboxTable(DataSource database) {
   /** Claims rows for a node, unless another sender has claimed them meanwhile. */
   void claim(Collection<String> ids, String node) throws SQLException {
     change("UPDATE parley_outbox SET node = ? WHERE id = ? AND node IS NULL", node, ids);
+  }
+
+  /** Replaces a claim in all rows that still have it. */
+  void reclaim(String before, String after) throws SQLException {
+    change("UPDATE parley_outbox SET node = ? WHERE node = ?", after, List.of(before));
   }
 
   /** Marks a row as refused. */
@@ -120,6 +129,9 @@ record OutboxTable(DataSource database) {
         change.addBatch();
       }
       change.executeBatch();
+      if (!connection.getAutoCommit()) {
+        connection.commit();
+      }
     }
   }
 

@@ -23,11 +23,12 @@ import java.util.concurrent.CompletableFuture;
  *   <li>{@link RefusedException}: the node refused the call; nothing has changed.
  *   <li>{@link UnavailableException}: no node took the call; nothing has changed.
  *   <li>{@link UnconfirmedException}: a node got the write but did not confirm it.
+ *   <li>{@link NotReplicatedException}: the write is stored, but at too few nodes so far.
  * </ul>
  *
- * <p>The client retries an append until its node answers. The entry is still stored only once,
- * because it carries a key that the node remembers for a day. Other writes are retried only if the
- * node certainly did not take them.
+ * <p>The client retries a write to the log, a counter or a register until its node responds. It
+ * takes effect only once, because it names that node and carries a key that the node remembers for
+ * a day. Writes without a key are retried only if the node certainly did not take them.
  */
 public final class Parley implements AutoCloseable {
   private final Nodes nodes;
@@ -38,7 +39,8 @@ public final class Parley implements AutoCloseable {
 
   /**
    * Starts building a client from node addresses such as {@code https://n1:8443}. List the nearest
-   * node first. The others are for failover.
+   * node first. The others are for failover, as are the addresses that nodes advertise. An address
+   * may be a load balancer's.
    */
   public static Connection at(URI nearest, URI... others) {
     return new Connection(nearest, List.of(others));

@@ -13,6 +13,11 @@ public final class RefusedException extends ParleyException {
     this.type = type;
   }
 
+  /** Each caller needs its own exception, because the caller's stack trace is added to it. */
+  RefusedException copy() {
+    return new RefusedException(status, type, String.valueOf(getMessage()));
+  }
+
   /** The HTTP status, such as 412. */
   public int status() {
     return status;

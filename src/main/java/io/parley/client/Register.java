@@ -25,6 +25,11 @@ public final class Register<T> {
     this.codec = codec;
   }
 
+  /** The same register, with another replication level for writes. */
+  public Register<T> withLevel(ReplicationLevel level) {
+    return new Register<>(nodes.withLevel(level), name, codec);
+  }
+
   /** Its name. */
   public String name() {
     return name;
@@ -92,7 +97,7 @@ public final class Register<T> {
                 Base64.getEncoder().encodeToString(codec.encode(value)),
                 Json.quoted(codec.mediaType()),
                 condition);
-    return nodes.write(line, Line.Repetition.NONE).thenApply(Register::stamp);
+    return nodes.write(line, Line.Repetition.UPDATE).thenApply(Register::stamp);
   }
 
   /** Deletes the register. Succeeds even if it does not exist. */
@@ -103,23 +108,20 @@ public final class Register<T> {
   /** As {@link #delete}, without waiting. The result is the stamp of the deletion. */
   public CompletableFuture<String> deleteAsync() {
     return nodes
-        .write("{\"op\":\"delete\",\"name\":" + Json.quoted(name) + "}", Line.Repetition.NONE)
+        .write("{\"op\":\"delete\",\"name\":" + Json.quoted(name) + "}", Line.Repetition.UPDATE)
         .thenApply(Register::stamp);
   }
 
-  /** As {@link Counter#watch}; empty: it was deleted. */
+  /** As {@link Counter#watch}; empty: it was deleted, or its writes were lost. */
   public Watch watch(Consumer<Optional<Stored<T>>> listener) {
-    return nodes.watches().add("register", name, "stamp", event -> listener.accept(shown(event)));
+    return nodes
+        .watches()
+        .add("register", name, "stamp", event -> listener.accept(event.map(this::shown)));
   }
 
-  private Optional<Stored<T>> shown(JsonObject event) {
-    return event.has("deleted")
-        ? Optional.empty()
-        : Optional.of(
-            new Stored<>(
-                codec.decode(event.payload()),
-                event.text("stamp"),
-                Instant.parse(event.text("timestamp"))));
+  private Stored<T> shown(JsonObject event) {
+    return new Stored<>(
+        codec.decode(event.payload()), event.text("stamp"), Instant.parse(event.text("timestamp")));
   }
 
   private static String stamp(String written) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The writes that wait for one node. Appends go in separate requests, so that one key covers a
+ * The writes that wait for one node. Each kind goes in separate requests, so that one key covers a
  * whole request. The node then looks up and stores one key instead of hundreds. Not thread-safe.
  */
 final class SendQueue {
@@ -18,12 +18,15 @@ final class SendQueue {
   private static final int MAX_BYTES = 1 << 20;
 
   private final Deque<Line> appends = new ArrayDeque<>();
-  private final Deque<Line> others = new ArrayDeque<>();
+  private final Deque<Line> updates = new ArrayDeque<>();
+  private final Deque<Line> ownKeys = new ArrayDeque<>();
+  private final List<Deque<Line>> kinds = List.of(appends, updates, ownKeys);
 
   /** Batches that the node may have taken. They are retried unchanged. */
   private final Deque<Batch> again = new ArrayDeque<>();
 
-  private boolean othersFirst;
+  /** The index of the kind that was sent last. */
+  private int turn;
 
   void add(Line line) {
     of(line).addLast(line);
@@ -42,19 +45,22 @@ final class SendQueue {
   }
 
   private Deque<Line> of(Line line) {
-    return line.sharesKey() ? appends : others;
+    return switch (line.repetition()) {
+      case SHARED_KEY -> appends;
+      case UPDATE -> updates;
+      case OWN_KEY -> ownKeys;
+    };
   }
 
   boolean isEmpty() {
     again.removeIf(Batch::isDone);
-    dropDone(appends);
-    dropDone(others);
-    return again.isEmpty() && appends.isEmpty() && others.isEmpty();
+    kinds.forEach(SendQueue::dropDone);
+    return again.isEmpty() && size() == 0;
   }
 
   /** How many writes wait, not counting batches to retry. */
   int size() {
-    return appends.size() + others.size();
+    return appends.size() + updates.size() + ownKeys.size();
   }
 
   /** Whether a batch waits for a retry. */
@@ -69,15 +75,25 @@ final class SendQueue {
   }
 
   /** Removes the next batch. The queue must not be empty. */
-  Batch next() {
+  Batch next(boolean keyForUpdates) {
     if (!again.isEmpty()) {
       return again.remove();
     }
-    boolean other = appends.isEmpty() || (othersFirst && !others.isEmpty());
-    othersFirst = !other;
-    return other
-        ? new Batch(take(others), Optional.empty())
-        : new Batch(take(appends), Optional.of(UUID.randomUUID().toString()));
+    do {
+      turn = (turn + 1) % kinds.size();
+    } while (kinds.get(turn).isEmpty());
+    List<Line> lines = take(kinds.get(turn));
+    Line.Repetition kind = lines.get(0).repetition();
+    boolean keyed =
+        kind == Line.Repetition.SHARED_KEY || (kind == Line.Repetition.UPDATE && keyForUpdates);
+    return new Batch(lines, keyed ? Optional.of(newKey()) : Optional.empty());
+  }
+
+  /**
+   * Starts with the time, so that the node adds keys at one end of its index instead of all over.
+   */
+  private static String newKey() {
+    return Long.toHexString(System.currentTimeMillis()) + "-" + UUID.randomUUID();
   }
 
   private static List<Line> take(Deque<Line> waiting) {
@@ -97,9 +113,8 @@ final class SendQueue {
 
   /** Removes the writes that the node cannot have taken. */
   List<Line> takeFree() {
-    List<Line> free = new ArrayList<>(appends);
-    appends.clear();
-    others.removeIf(line -> !line.isDoubtful() && free.add(line));
+    List<Line> free = new ArrayList<>();
+    kinds.forEach(kind -> kind.removeIf(line -> !line.isDoubtful() && free.add(line)));
     return free;
   }
 }

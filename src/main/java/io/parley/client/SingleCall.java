@@ -16,7 +16,8 @@ import java.util.function.Supplier;
  * @param choice the nodes to try in the next round
  * @param end the deadline, by {@link System#nanoTime}
  */
-record SingleCall(Calls calls, Request request, Supplier<List<Lane>> choice, long end) {
+record SingleCall(
+    Calls calls, Request request, ReplicationLevel level, Supplier<List<Lane>> choice, long end) {
   /** What is sent; the path is relative to the API. */
   record Request(String method, String path, String mediaType, HttpRequest.BodyPublisher body) {}
 
@@ -31,7 +32,7 @@ record SingleCall(Calls calls, Request request, Supplier<List<Lane>> choice, lon
   private CompletableFuture<HttpResponse<byte[]>> to(List<Lane> lanes, boolean behind) {
     Lane lane = lanes.get(0);
     return calls
-        .call(lane.node(), request, Duration.ofNanos(Math.max(1, end - System.nanoTime())))
+        .call(lane.node(), request, level, Duration.ofNanos(Math.max(1, end - System.nanoTime())))
         .handle(Read::new)
         .thenCompose(
             read ->
@@ -51,7 +52,10 @@ record SingleCall(Calls calls, Request request, Supplier<List<Lane>> choice, lon
     } else {
       calls.shown(answer);
       if (read.isOver()) {
-        return Optional.of(read.outcome());
+        return Optional.of(
+            NotReplicatedException.of(answer)
+                .map(CompletableFuture::<HttpResponse<byte[]>>failedFuture)
+                .orElseGet(read::outcome));
       }
       notTaken =
           Calls.refusal(answer)

@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -11,16 +12,29 @@ public final class Watch implements AutoCloseable {
   private final String kind;
   private final String name;
   private final String identity;
-  private final Consumer<JsonObject> listener;
+  private final Consumer<Optional<JsonObject>> listener;
   private String last = "";
   private long stream;
+
+  /** Whether the listener holds a value. */
+  private boolean present;
+
+  /** Whether the stream has shown the value since its start or its last reset. */
+  private boolean shown;
+
   private volatile boolean closed;
 
   /**
    * @param kind the parameter that names the value, and the member that its events have
    * @param identity the member that differs after each change
+   * @param listener gets each event, or nothing if the value is gone
    */
-  Watch(Watches all, String kind, String name, String identity, Consumer<JsonObject> listener) {
+  Watch(
+      Watches all,
+      String kind,
+      String name,
+      String identity,
+      Consumer<Optional<JsonObject>> listener) {
     this.all = all;
     this.kind = kind;
     this.name = name;
@@ -37,14 +51,26 @@ public final class Watch implements AutoCloseable {
    *
    * @param number the stream's number; an abandoned stream may deliver late
    */
-  void accept(long number, JsonObject event) {
-    if (closed || !event.has(kind) || !event.text(kind).equals(name) || number < stream) {
+  void accept(long number, String type, JsonObject event) {
+    if (closed || number < stream) {
       return;
     }
-    stream = number;
-    if (!event.text(identity).equals(last)) {
-      last = event.text(identity);
-      listener.accept(event);
+    if (number > stream || type.equals("reset")) {
+      stream = number;
+      shown = false;
+    }
+    if (event.has(kind) && event.text(kind).equals(name)) {
+      shown = true;
+      if (!event.text(identity).equals(last)) {
+        last = event.text(identity);
+        present = !event.has("deleted");
+        listener.accept(present ? Optional.of(event) : Optional.empty());
+      }
+    } else if (type.equals("synced") && present && !shown) {
+      // All current values have come, so this one's writes are lost or have not reached the node.
+      last = "";
+      present = false;
+      listener.accept(Optional.empty());
     }
   }
 

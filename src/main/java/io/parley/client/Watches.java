@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -67,7 +68,8 @@ final class Watches {
   }
 
   /** Adds a {@link Watch} that reports one value to {@code listener}. */
-  synchronized Watch add(String kind, String name, String identity, Consumer<JsonObject> listener) {
+  synchronized Watch add(
+      String kind, String name, String identity, Consumer<Optional<JsonObject>> listener) {
     requireName(name);
     Watch watch = new Watch(this, kind, name, identity, listener);
     watches.add(watch);
@@ -152,7 +154,7 @@ final class Watches {
       }
       query = query();
       long number = ++streams;
-      lines = new EventLines(() -> begun(number), event -> tell(number, event));
+      lines = new EventLines(() -> begun(number), (type, event) -> tell(number, type, event));
       if (before == null) {
         before = stream;
       } else {
@@ -185,20 +187,20 @@ final class Watches {
   }
 
   /** Delivers an event. One failing listener must not end the stream for the others. */
-  private void tell(long number, String event) {
+  private void tell(long number, String type, String event) {
     List<Watch> told;
     synchronized (this) {
       failures = 0;
       told = List.copyOf(watches);
     }
-    JsonObject members = Json.members(event.strip());
+    JsonObject members = Json.members(event.isBlank() ? "{}" : event.strip());
     synchronized (telling) {
       for (Watch watch : told) {
         try {
           if (closed) {
             return;
           }
-          watch.accept(number, members);
+          watch.accept(number, type, members);
         } catch (RuntimeException e) {
           LOG.log(System.Logger.Level.WARNING, "A watch's listener failed", e);
         }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.parley.it.Eventually;
+import io.parley.it.Ports;
 import jakarta.transaction.UserTransaction;
 import java.net.URI;
 import java.sql.Connection;
@@ -19,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Parley work in an application's transaction takes effect with that transaction, exactly once. */
 class ApplicationTransactionsTest {
   /** The schema as the classes document it. */
-  private static final String OUTBOX =
+  static final String OUTBOX =
       "CREATE TABLE parley_outbox (id VARCHAR(36) PRIMARY KEY, written BIGINT NOT NULL,"
           + " media_type VARCHAR(200) NOT NULL, payload BYTEA NOT NULL, node VARCHAR(500),"
           + " refused VARCHAR(1000))";
@@ -49,10 +50,10 @@ class ApplicationTransactionsTest {
   @ValueSource(longs = {1, 2, 3})
   void whatWasCommittedIsAppendedOnceAndWhatWasTakenBackIsNot(long seed) throws Exception {
     try (ApplicationDatabase database = new ApplicationDatabase("outbox" + seed, OUTBOX);
-        UnreliableNode one = new UnreliableNode(seed, 40);
+        UnreliableNode one = new UnreliableNode(seed, 40).named("n1");
         UnreliableNode other = new UnreliableNode(-seed, 40);
         Parley parley =
-            Parley.at(URI.create("http://127.0.0.1:1"), one.uri(), other.uri())
+            Parley.at(URI.create("http://127.0.0.1:" + Ports.reserved()), one.uri(), other.uri())
                 .login("test", "test")
                 .timeout(Eventually.DEADLINE)
                 .connect()) {

@@ -31,4 +31,10 @@ class JsonTest {
     assertEquals(List.of("1", "\"2,\"", "null"), Json.items("[1,\"2,\" , null]"));
     assertEquals("\u20ac/\n", Json.text("\"\\u20AC\\/\\n\""));
   }
+
+  @Test
+  void onlyAnUnescapedQuoteEndsAString() {
+    List<String> strings = List.of("\"\"", "\"\\\\\"", "\"\\\"\"", "\"\\\\\\\",\"");
+    assertEquals(strings, Json.items("[" + String.join(",", strings) + "]"));
+  }
 }

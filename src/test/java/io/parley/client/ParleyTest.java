@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.it.Eventually;
 import io.parley.it.Tier;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.math.BigInteger;
+import java.net.URI;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -33,11 +35,22 @@ class ParleyTest {
 
   private static Parley connect(Duration timeout, UnreliableNode... nodes) {
     return Parley.at(
-            nodes[0].uri(),
-            Stream.of(nodes).skip(1).map(UnreliableNode::uri).toArray(java.net.URI[]::new))
+            nodes[0].uri(), Stream.of(nodes).skip(1).map(UnreliableNode::uri).toArray(URI[]::new))
         .login("test", "test")
         .timeout(timeout)
         .connect();
+  }
+
+  static Parley connect(URI first, URI... others) {
+    return Parley.at(first, others).login("test", "test").timeout(Eventually.DEADLINE).connect();
+  }
+
+  /** Freezes a node that the client knows. One that has never responded gets no write at all. */
+  private static void freezeInUse(UnreliableNode node, Parley parley) {
+    while (node.entries().isEmpty()) {
+      parley.counter("first contact").add(1);
+    }
+    node.freeze();
   }
 
   private interface Scenario {
@@ -81,6 +94,7 @@ class ParleyTest {
     try (UnreliableNode one = new UnreliableNode(seed, 40);
         UnreliableNode other = new UnreliableNode(-seed, 40);
         Parley parley = connect(timeout, one, other)) {
+      (seed % 2 == 0 ? one : other).named("n1");
       Map<String, CompletableFuture<?>> appends = new HashMap<>();
       Map<String, CompletableFuture<?>> counts = new HashMap<>();
       for (int i = 0; i < WRITES; i++) {
@@ -136,7 +150,7 @@ class ParleyTest {
     try (UnreliableNode frozen = new UnreliableNode(1, 0);
         UnreliableNode other = new UnreliableNode(1, 0);
         Parley parley = connect(Eventually.DEADLINE, frozen, other)) {
-      frozen.freeze();
+      freezeInUse(frozen, parley);
       CompletableFuture<Appended> old = parley.log().appendAsync("old", Codec.text());
       List<CompletableFuture<Appended>> later = new ArrayList<>();
       for (int i = 0; i < 50; i++) {
@@ -220,7 +234,7 @@ class ParleyTest {
           }
           try (UnreliableNode silent = new UnreliableNode(1, 0);
               Parley parley = connect(timeout, silent)) {
-            silent.freeze();
+            freezeInUse(silent, parley);
             UnconfirmedException doubt =
                 assertThrows(UnconfirmedException.class, () -> parley.counter("x").add(1));
             assertEquals(silent.uri(), doubt.node());
@@ -277,6 +291,21 @@ class ParleyTest {
   }
 
   @Test
+  void aLoneCallerStartsNoThreadPerWrite() throws IOException {
+    try (UnreliableNode node = new UnreliableNode(1, 0);
+        Parley parley = connect(node.uri())) {
+      // On a kept connection, the fake node's responses wait for delayed acknowledgements.
+      node.closeEachConnection();
+      long before = ManagementFactory.getThreadMXBean().getTotalStartedThreadCount();
+      for (int i = 0; i < 200; i++) {
+        parley.log().append("x", Codec.text());
+      }
+      long started = ManagementFactory.getThreadMXBean().getTotalStartedThreadCount() - before;
+      assertTrue(started < 150, "threads started: " + started);
+    }
+  }
+
+  @Test
   void manyCallersShareRequests() throws IOException {
     try (UnreliableNode node = new UnreliableNode(1, 0);
         Parley parley = connect(Eventually.DEADLINE, node)) {
@@ -294,7 +323,7 @@ class ParleyTest {
     try (UnreliableNode frozen = new UnreliableNode(1, 0);
         UnreliableNode other = new UnreliableNode(1, 0);
         Parley parley = connect(Eventually.DEADLINE, frozen, other)) {
-      frozen.freeze();
+      freezeInUse(frozen, parley);
       parley.log().atLeastOnce().append("urgent", Codec.text());
       assertEquals(Set.of("urgent"), Set.copyOf(other.entries()));
       assertThrows(

@@ -2,6 +2,7 @@ package io.parley.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -14,22 +15,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A fake node for client tests. It applies a keyed append once and fails in every way a client can
- * notice. A seed determines its behaviour.
+ * notice. A seed determines its behaviour. Until it is {@link #named}, it acts as a node of
+ * protocol 7.
  */
-final class UnreliableNode implements AutoCloseable {
+public final class UnreliableNode implements AutoCloseable {
   private static final String PROBLEM = "application/problem+json";
 
   /** The ways a request can fail, with or without taking effect. */
-  private enum Fault {
+  enum Fault {
     NONE,
     LOST_BEFORE,
     LOST_AFTER,
@@ -39,7 +43,11 @@ final class UnreliableNode implements AutoCloseable {
     NOT_DEPLOYED,
     SOME_BUSY,
     FAILED_AFTER,
-    LOST_BEHIND_ENVOY
+    LOST_BEHIND_ENVOY,
+    LOST_BEHIND_PROXY,
+    LOST_BEHIND_GATEWAY,
+    /** Never chosen at random. */
+    WIPED_AFTER
   }
 
   private final HttpServer server;
@@ -57,21 +65,86 @@ final class UnreliableNode implements AutoCloseable {
   private volatile CountDownLatch frozen = new CountDownLatch(0);
   private volatile boolean stalling;
   private volatile long nanosPerLine;
+  private final List<String> levels = new CopyOnWriteArrayList<>();
+  private final AtomicInteger incarnation = new AtomicInteger(1);
+  private volatile String id;
+  private volatile boolean current;
+  private volatile String members = "";
+  private volatile boolean reachesLevels = true;
+  private volatile boolean keepsConnections = true;
+  private volatile boolean closed;
+  private volatile @Nullable String events;
+  private Fault next = Fault.NONE;
 
   /**
    * @param faults the percentage of requests that fail
    */
-  UnreliableNode(long seed, int faults) throws IOException {
+  public UnreliableNode(long seed, int faults) throws IOException {
     this.random = new Random(seed);
     this.faults = faults;
     this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    id = "n" + server.getAddress().getPort();
     server.createContext("/parley/api/v1/", this::answer);
     server.setExecutor(threads);
     server.start();
   }
 
-  URI uri() {
+  public URI uri() {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+  }
+
+  /** Makes it a node that checks targets and takes keys for all writes. */
+  UnreliableNode named(String node) {
+    id = node;
+    current = true;
+    return this;
+  }
+
+  void downgrade() {
+    current = false;
+  }
+
+  void join(List<UnreliableNode> nodes, boolean advertised) {
+    members =
+        nodes.stream()
+            .map(
+                node ->
+                    "{\"node\":\"%s\"%s}"
+                        .formatted(
+                            node.id, advertised ? ",\"address\":\"" + node.uri() + "\"" : ""))
+            .collect(Collectors.joining(","));
+  }
+
+  /** Loses its keys. The entries stay, as they would at its peers. */
+  synchronized void wipe() {
+    keys.clear();
+    incarnation.incrementAndGet();
+  }
+
+  synchronized void failNext(Fault fault) {
+    next = fault;
+  }
+
+  void reachLevels(boolean reached) {
+    reachesLevels = reached;
+  }
+
+  /** The level and the preference of each request that had a level. */
+  public List<String> levels() {
+    return List.copyOf(levels);
+  }
+
+  /** Sets the whole body of each watch stream. */
+  void stream(String body) {
+    events = body;
+  }
+
+  void closeEachConnection() {
+    keepsConnections = false;
+  }
+
+  boolean isClosed() {
+    return closed;
   }
 
   /** Stops answering. The node handles waiting requests when it thaws. */
@@ -111,17 +184,23 @@ final class UnreliableNode implements AutoCloseable {
 
   @Override
   public void close() {
+    closed = true;
     thaw();
     server.stop(0);
     threads.shutdownNow();
   }
 
   private synchronized Fault fault() {
+    Fault ordered = next;
+    next = Fault.NONE;
+    if (ordered != Fault.NONE) {
+      return ordered;
+    }
     Fault[] all = Fault.values();
-    return random.nextInt(100) < faults ? all[1 + random.nextInt(all.length - 1)] : Fault.NONE;
+    return random.nextInt(100) < faults ? all[1 + random.nextInt(all.length - 2)] : Fault.NONE;
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  void answer(HttpExchange exchange) throws IOException {
     String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
     asked.incrementAndGet();
     if (stalling && exchange.getRequestMethod().equals("GET")) {
@@ -135,27 +214,74 @@ final class UnreliableNode implements AutoCloseable {
       Thread.currentThread().interrupt();
       return;
     }
+    if (!keepsConnections) {
+      exchange.getResponseHeaders().set("Connection", "close");
+    }
+    if (current) {
+      exchange.getResponseHeaders().set("Parley-Served-By", origin());
+      String target = exchange.getRequestHeaders().getFirst("Parley-Target");
+      if (target != null && !target.equals(id) && !target.equals(origin())) {
+        exchange.getResponseHeaders().set("Connection", "close");
+        send(exchange, 421, PROBLEM, problem("wrong-node"));
+        return;
+      }
+    }
     if (exchange.getRequestURI().getPath().endsWith("/watch")) {
       String event = "data: {\"counter\":\"entries\",\"value\":\"%d\"}\n\n";
-      send(exchange, 200, "text/event-stream", event.formatted(entries().size()));
+      send(
+          exchange,
+          200,
+          "text/event-stream",
+          events != null ? events : event.formatted(entries().size()));
       return;
     }
     if (!exchange.getRequestURI().getPath().endsWith("/batch")) {
-      send(exchange, 200, "application/json", "{\"ready\":true,\"root\":\"r\",\"value\":\"7\"}");
+      send(exchange, success(exchange), "application/json", status());
       return;
     }
+    batch(exchange, body);
+  }
+
+  private String origin() {
+    return "%s~%016x".formatted(id, incarnation.get());
+  }
+
+  /** Also serves as a counter and as a submitted state. */
+  private String status() {
+    return "{\"ready\":true,\"root\":\"r\",\"value\":\"7\",\"node\":\"%s\",\"origin\":\"%s\"%s}"
+        .formatted(
+            id,
+            origin(),
+            current ? ",\"features\":[\"keys\",\"target\"],\"nodes\":[" + members + "]" : "");
+  }
+
+  private int success(HttpExchange exchange) {
+    Headers request = exchange.getRequestHeaders();
+    if (!request.containsKey("Parley-Nodes")) {
+      return 200;
+    }
+    levels.add(request.getFirst("Parley-Nodes") + " " + request.getFirst("Prefer"));
+    exchange.getResponseHeaders().set("Parley-Nodes", id + ", n9");
+    return reachesLevels ? 200 : 202;
+  }
+
+  private void batch(HttpExchange exchange, String body) throws IOException {
     List<String> lines = body.lines().toList();
     if (lines.stream().anyMatch(line -> line.contains("poison"))) {
       send(exchange, 400, PROBLEM, problem("invalid-request"));
       return;
     }
     String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
+    if (key != null && !current && !lines.stream().allMatch(line -> line.contains("\"append\""))) {
+      send(exchange, 400, PROBLEM, problem("invalid-request"));
+      return;
+    }
     if (key != null && !lines.equals(requests.computeIfAbsent(key, first -> lines))) {
       send(exchange, 409, PROBLEM, problem("merge-conflict"));
       return;
     }
     switch (fault()) {
-      case NONE -> send(exchange, 200, "application/json", done(lines, key, false));
+      case NONE -> send(exchange, success(exchange), "application/json", done(lines, key, false));
       case SOME_BUSY -> send(exchange, 200, "application/json", done(lines, key, true));
       case LOST_BEFORE -> exchange.close();
       case LOST_AFTER -> {
@@ -163,10 +289,11 @@ final class UnreliableNode implements AutoCloseable {
         exchange.close();
       }
       case BUSY -> send(exchange, 503, PROBLEM, problem("replication"));
-      case UNCONFIRMED_BEFORE -> send(exchange, 503, PROBLEM, problem("unconfirmed"));
+      case UNCONFIRMED_BEFORE ->
+          send(exchange, current ? 500 : 503, PROBLEM, problem("unconfirmed"));
       case UNCONFIRMED_AFTER -> {
         done(lines, key, false);
-        send(exchange, 503, PROBLEM, problem("unconfirmed"));
+        send(exchange, current ? 500 : 503, PROBLEM, problem("unconfirmed"));
       }
       case FAILED_AFTER -> {
         done(lines, key, false);
@@ -176,6 +303,19 @@ final class UnreliableNode implements AutoCloseable {
         done(lines, key, false);
         exchange.getResponseHeaders().set("Server", "envoy");
         send(exchange, 503, "text/plain", "upstream connect error or disconnect");
+      }
+      case LOST_BEHIND_PROXY -> {
+        done(lines, key, false);
+        send(exchange, 503, "text/html", "<h1>Service Unavailable</h1>");
+      }
+      case LOST_BEHIND_GATEWAY -> {
+        done(lines, key, false);
+        send(exchange, 503, PROBLEM, "{\"title\":\"Service Unavailable\"}");
+      }
+      case WIPED_AFTER -> {
+        done(lines, key, false);
+        wipe();
+        exchange.close();
       }
       case NOT_DEPLOYED -> send(exchange, 404, "text/html", "<h1>Not Found</h1>");
     }
@@ -207,7 +347,7 @@ final class UnreliableNode implements AutoCloseable {
       items.add(
           """
           {"status":201,"body":{"origin":"n1~0000000000000001","sequence":%d,\
-          "timestamp":"2026-01-01T00:00:00.000000Z","name":"x","value":"7"}}\
+          "timestamp":"2026-01-01T00:00:00.000000Z","name":"x","stamp":"s","value":"7"}}\
           """
               .formatted(sequence));
     }

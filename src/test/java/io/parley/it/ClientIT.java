@@ -9,12 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.api.stream.FeedCursor;
 import io.parley.client.Checkpoint;
 import io.parley.client.Codec;
+import io.parley.client.Counter;
 import io.parley.client.CursorStore;
 import io.parley.client.Entry;
 import io.parley.client.Lag;
 import io.parley.client.LogConsumer;
+import io.parley.client.NotReplicatedException;
 import io.parley.client.Parley;
 import io.parley.client.RefusedException;
+import io.parley.client.Register;
+import io.parley.client.ReplicationLevel;
 import io.parley.client.UnconfirmedException;
 import io.parley.client.Watch;
 import io.parley.crdt.Origin;
@@ -36,6 +40,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -184,6 +189,64 @@ class ClientIT extends ClusterTest {
       Lag later = parley.log().lag(parley.log().read(end, 1).next());
       assertEquals(2, later.entries());
       assertTrue(later.age().toNanos() > 0);
+    }
+  }
+
+  @Test
+  void aLostResponseBehindABalancerDoublesNoWrite() throws Exception {
+    for (int first = 0; first < 2; first++) {
+      String name = "balanced-" + System.nanoTime();
+      List<URI> nodes =
+          Stream.of(first, 1 - first, 2).map(i -> URI.create(cluster.server(i).url())).toList();
+      try (LossyBalancer balancer = new LossyBalancer(nodes);
+          Parley parley =
+              Parley.at(balancer.uri())
+                  .login(Admin.NAME, Admin.password())
+                  .timeout(Eventually.DEADLINE)
+                  .connect()) {
+        Register<String> register = parley.register(name, Codec.text());
+        long entries = parley.log().lag("").entries();
+        for (Runnable write :
+            List.<Runnable>of(
+                () -> parley.log().append(name, Codec.text()),
+                () -> parley.counter(name).add(5),
+                () -> register.create("once"))) {
+          balancer.loseNextResponse();
+          write.run();
+          assertTrue(balancer.hasLostIt());
+        }
+        cluster.awaitEqual();
+        assertEquals(entries + 1, parley.log().lag("").entries());
+        assertEquals(BigInteger.valueOf(5), parley.counter(name).value());
+        balancer.loseNextResponse();
+        assertEquals(
+            412, assertThrows(RefusedException.class, () -> register.create("twice")).status());
+      }
+    }
+  }
+
+  @Test
+  void aWriteReachesItsLevelOrSaysWhereItIs() throws Exception {
+    String name = "level-" + System.nanoTime();
+    try (Parley writer = connect(0);
+        Parley reader = connect(1)) {
+      Counter counter = writer.counter(name);
+      counter.withLevel(ReplicationLevel.of(3).within(Duration.ofSeconds(25))).add(1);
+      assertEquals(BigInteger.ONE, reader.counter(name).value());
+      ReplicationLevel tooMany = ReplicationLevel.of(4).within(Duration.ofSeconds(1));
+      NotReplicatedException stored =
+          assertThrows(NotReplicatedException.class, () -> counter.withLevel(tooMany).add(1));
+      assertTrue(stored.nodes().contains("n1"), stored.getMessage());
+      assertEquals(BigInteger.TWO, counter.value());
+    }
+  }
+
+  @Test
+  void aWriteWithAWrongPasswordIsRefused() {
+    try (Parley parley =
+        Parley.at(URI.create(cluster.server(0).url())).login("client-unknown", "wrong").connect()) {
+      assertEquals(
+          401, assertThrows(RefusedException.class, () -> parley.counter("x").add(1)).status());
     }
   }
 

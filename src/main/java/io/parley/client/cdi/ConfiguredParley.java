@@ -1,6 +1,7 @@
 package io.parley.client.cdi;
 
 import io.parley.client.Parley;
+import io.parley.client.ReplicationLevel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -17,6 +18,7 @@ final class ConfiguredParley {
   private static final String USER = "parley.client.user";
   private static final String PASSWORD = "parley.client.password";
   private static final String FILE = "parley.client.password-file";
+  private static final String LEVEL = "parley.client.level";
 
   private ConfiguredParley() {}
 
@@ -26,7 +28,10 @@ final class ConfiguredParley {
    * @throws IllegalArgumentException naming what is missing or wrong
    */
   static Parley connect() {
-    Config config = ConfigProvider.getConfig();
+    return connect(ConfigProvider.getConfig());
+  }
+
+  static Parley connect(Config config) {
     URI[] nodes =
         Arrays.stream(required(config, NODES, "addresses such as https://n1:8443").split(",", -1))
             .map(String::strip)
@@ -34,7 +39,20 @@ final class ConfiguredParley {
             .toArray(URI[]::new);
     return Parley.at(nodes[0], Arrays.copyOfRange(nodes, 1, nodes.length))
         .login(required(config, USER, "the name of a user"), password(config))
+        .level(level(config))
         .connect();
+  }
+
+  private static ReplicationLevel level(Config config) {
+    try {
+      return config
+          .getOptionalValue(LEVEL, String.class)
+          .map(String::strip)
+          .map(ReplicationLevel::parse)
+          .orElse(ReplicationLevel.ONE);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("parley.client." + e.getMessage(), e);
+    }
   }
 
   private static String password(Config config) {

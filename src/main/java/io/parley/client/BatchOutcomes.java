@@ -1,0 +1,158 @@
+package io.parley.client;
+
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what becomes of each write when its request has ended: it completes, returns to its lane,
+ * or goes to another node.
+ */
+record BatchOutcomes(Lane lane, Health health) {
+  private static final int INVALID = 400;
+  private static final int LIMIT_REACHED = 507;
+
+  void ended(
+      Batch batch,
+      Route.Target target,
+      @Nullable HttpResponse<byte[]> answer,
+      @Nullable Throwable failure) {
+    if (failure instanceof CancellationException) {
+      doubtful(batch, failure);
+    } else if (answer == null) {
+      failed(batch, Objects.requireNonNull(failure));
+    } else if (answer.statusCode() == 200 || NotReplicatedException.of(answer).isPresent()) {
+      List<Answered> answers;
+      try {
+        answers = Answered.all(Calls.json(answer), batch.lines().size());
+      } catch (RuntimeException e) {
+        failed(batch, e);
+        return;
+      }
+      lane.route().hit();
+      answered(batch, answers, answer);
+    } else {
+      refused(batch, target, answer);
+    }
+  }
+
+  private void failed(Batch batch, Throwable failure) {
+    health.fail();
+    if (Calls.neverArrived(failure)) {
+      notTaken(batch, failure);
+    } else {
+      doubtful(batch, failure);
+    }
+  }
+
+  private void refused(Batch batch, Route.Target target, HttpResponse<byte[]> answer) {
+    RefusedException refusal = Calls.refusal(answer).orElse(null);
+    List<Line> lines = batch.lines();
+    if (refusal == null) {
+      health.fail();
+      if (Calls.isFromBefore(answer)) {
+        notTaken(batch, Calls.failure(answer));
+      } else {
+        doubtful(batch, Calls.failure(answer));
+      }
+    } else if (Calls.isWrongNode(answer)) {
+      if (!lane.route().missed(target, answer)) {
+        health.fail();
+      }
+      notTaken(batch, refusal);
+    } else if (Calls.isPassing(refusal)) {
+      health.fail();
+      passing(batch, refusal);
+    } else if (refusesKey(batch, answer)) {
+      lane.route().withoutKeys(target);
+      notTaken(batch, refusal);
+    } else if (lines.size() == 1 || !maySucceedInPart(batch, refusal) || batch.isDoubtful()) {
+      lines.forEach(line -> line.refused(refusal.copy()));
+    } else {
+      // The node applied no line. Retry in halves to isolate the cause.
+      lines.forEach(line -> line.part(lines.size(), refusal));
+      lane.keep(lines);
+      lane.handOverIfDown();
+    }
+  }
+
+  /** Whether an older node got the batch, as happens behind a balancer during an upgrade. */
+  private static boolean refusesKey(Batch batch, HttpResponse<byte[]> answer) {
+    return batch.hasKeyedUpdates()
+        && !batch.isDoubtful()
+        && answer.statusCode() == INVALID
+        && Route.servedBy(answer).isEmpty();
+  }
+
+  /** A keyed batch is one commit, which may replace only so many bytes. */
+  private static boolean maySucceedInPart(Batch batch, RefusedException refusal) {
+    return Calls.isOfOneLine(refusal)
+        || (batch.hasKeyedUpdates() && refusal.status() == LIMIT_REACHED);
+  }
+
+  private void answered(Batch batch, List<Answered> answers, HttpResponse<byte[]> response) {
+    for (int i = 0; i < answers.size(); i++) {
+      if (answers.get(i).refusal() == null) {
+        // Record all results first, so that a slow callback cannot time out the others.
+        Line line = batch.lines().get(i);
+        line.said(answers.get(i).body(), NotReplicatedException.of(response).orElse(null));
+      }
+    }
+    if (answers.stream().anyMatch(one -> one.refusal() != null && Calls.isPassing(one.refusal()))) {
+      health.fail();
+    } else {
+      health.well();
+    }
+    for (int i = 0; i < answers.size(); i++) {
+      Line line = batch.lines().get(i);
+      RefusedException refusal = answers.get(i).refusal();
+      if (refusal == null) {
+        line.done();
+        continue;
+      }
+      if (batch.key().isPresent()) {
+        // The node repeats the results of a key, so this is the result of every attempt.
+        line.clearDoubt();
+      }
+      if (Calls.isPassing(refusal)) {
+        passing(Batch.of(line), refusal);
+      } else {
+        line.refused(refusal);
+      }
+    }
+  }
+
+  private void passing(Batch batch, RefusedException refusal) {
+    if (Calls.isDoubtful(refusal)) {
+      doubtful(batch, refusal);
+    } else {
+      notTaken(batch, refusal);
+    }
+  }
+
+  /** Handles a batch that the node may have taken. */
+  private void doubtful(Batch batch, Throwable why) {
+    boolean keyed = batch.key().isPresent();
+    List<Line> again = batch.lines().stream().filter(line -> line.doubt(why, keyed)).toList();
+    if (keyed) {
+      lane.repeat(batch);
+    } else {
+      lane.keep(again);
+    }
+  }
+
+  /**
+   * Handles a batch that the node did not take this time. An earlier attempt may have succeeded.
+   */
+  private void notTaken(Batch batch, Throwable why) {
+    batch.lines().forEach(line -> line.notTaken(why));
+    if (batch.isDoubtful()) {
+      lane.repeat(batch);
+    } else {
+      lane.keep(batch.lines());
+      lane.handOverIfDown();
+    }
+  }
+}

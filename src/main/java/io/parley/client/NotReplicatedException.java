@@ -1,0 +1,33 @@
+package io.parley.client;
+
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A write is stored, but did not reach its {@link ReplicationLevel} in time. It keeps replicating,
+ * so do not write it again.
+ */
+public final class NotReplicatedException extends ParleyException {
+  private static final long serialVersionUID = 1;
+  private static final int ACCEPTED = 202;
+
+  private final String nodes;
+
+  private NotReplicatedException(String nodes) {
+    super("the write is stored at " + nodes + ", but did not reach its level in time", null);
+    this.nodes = nodes;
+  }
+
+  /** The exception for a response that says that too few nodes have the write. */
+  static Optional<NotReplicatedException> of(HttpResponse<byte[]> response) {
+    return response.statusCode() == ACCEPTED
+        ? response.headers().firstValue(ReplicationLevel.HEADER).map(NotReplicatedException::new)
+        : Optional.empty();
+  }
+
+  /** The ids of the nodes that are known to have the write. */
+  public List<String> nodes() {
+    return List.of(nodes.split(",\\s*"));
+  }
+}

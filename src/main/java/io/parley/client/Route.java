@@ -1,0 +1,192 @@
+package io.parley.client;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The way to one node. An address may lead to several nodes, but only one knows a write's key. So a
+ * route stays with the first node that it finds, and changes its address to follow it. Thread-safe.
+ */
+final class Route {
+  static final String TARGET = "Parley-Target";
+  static final String SERVED_BY = "Parley-Served-By";
+
+  /** How often a route in use asks for the members and their addresses. */
+  private static final Duration REFRESH = Duration.ofMinutes(1);
+
+  /**
+   * Where a request goes.
+   *
+   * @param name the origin that alone may take it; the id of a node too old to check that
+   * @param hasKeys whether the node takes idempotency keys for counters and registers
+   */
+  record Target(URI address, String name, boolean hasKeys) {}
+
+  private final Calls calls;
+  private final Directory directory;
+  private final List<URI> given;
+  private final Runnable onProbed;
+
+  private volatile String node;
+  private volatile @Nullable Target target;
+  private @Nullable CompletableFuture<Boolean> probing;
+  private volatile long nextRefresh = System.nanoTime();
+
+  /** Requests in a row that have reached other nodes. */
+  private int misses;
+
+  private boolean hasMissed;
+
+  /**
+   * @param node the node's id; empty for whichever responds first
+   * @param given the addresses to try first, at least one
+   * @param onProbed called when the directory may have changed
+   */
+  Route(Calls calls, String node, List<URI> given, Runnable onProbed) {
+    this.calls = calls;
+    this.directory = calls.directory();
+    this.node = node;
+    this.given = given;
+    this.onProbed = onProbed;
+  }
+
+  /** The node's id; empty while it is unknown. */
+  String node() {
+    return node;
+  }
+
+  /** Null until a probe has found the node. */
+  @Nullable Target target() {
+    return target;
+  }
+
+  URI address() {
+    Target now = target;
+    return now == null ? given.get(0) : now.address();
+  }
+
+  /** Probes in the background, unless that was done lately. */
+  void refresh() {
+    if (System.nanoTime() - nextRefresh >= 0) {
+      var unused = probe();
+    }
+  }
+
+  /** Searches for the node. The result says whether it is ready; it fails if it is not found. */
+  CompletableFuture<Boolean> probe() {
+    CompletableFuture<Boolean> result = new CompletableFuture<>();
+    synchronized (this) {
+      if (probing != null && !probing.isDone()) {
+        return probing;
+      }
+      probing = result;
+      nextRefresh = System.nanoTime() + REFRESH.toNanos();
+    }
+    var unused =
+        search(node.isEmpty() ? given : directory.candidates(node, given))
+            .whenComplete(
+                (ready, failure) -> {
+                  onProbed.run();
+                  if (failure == null) {
+                    result.complete(ready);
+                  } else {
+                    result.completeExceptionally(failure);
+                  }
+                });
+    return result;
+  }
+
+  private CompletableFuture<Boolean> search(List<URI> addresses) {
+    CompletableFuture<Boolean> first = ask(addresses.get(0), 1);
+    return addresses.size() == 1
+        ? first
+        : first.exceptionallyCompose(failure -> search(addresses.subList(1, addresses.size())));
+  }
+
+  private CompletableFuture<Boolean> ask(URI address, int attempt) {
+    return calls
+        .status(address, node, Health.SILENT)
+        .thenCompose(
+            response -> {
+              if (response.statusCode() == 200) {
+                JsonObject status = Calls.object(response);
+                if (adopt(address, status)) {
+                  return CompletableFuture.completedFuture(status.json("ready").equals("true"));
+                }
+              } else if (Calls.isWrongNode(response)) {
+                servedBy(response).ifPresent(origin -> directory.found(nodeOf(origin), address));
+              } else {
+                return CompletableFuture.failedFuture(Calls.failure(response));
+              }
+              return attempt < directory.attempts(node, address)
+                  ? ask(address, attempt + 1)
+                  : CompletableFuture.failedFuture(
+                      new IOException(address + " does not lead to node " + node));
+            });
+  }
+
+  /** Uses this address from now on, if the status is that of this route's node. */
+  private synchronized boolean adopt(URI address, JsonObject status) {
+    String found = status.has("node") ? status.text("node") : "";
+    if (node.isEmpty()) {
+      node = found;
+    }
+    directory.listed(status, address);
+    directory.found(found, address);
+    if (!found.equals(node)) {
+      return false;
+    }
+    List<String> features =
+        status.has("features")
+            ? Json.items(status.json("features")).stream().map(Json::text).toList()
+            : List.of();
+    String name = features.contains("target") ? status.text("origin") : found;
+    target = new Target(address, name, features.contains("keys"));
+    misses = 0;
+    return true;
+  }
+
+  /** Records that a request has reached the node. */
+  synchronized void hit() {
+    misses = 0;
+  }
+
+  /**
+   * Records that another node, or another incarnation of this one, has refused a request.
+   *
+   * @return whether to try again at once
+   */
+  synchronized boolean missed(Target tried, HttpResponse<byte[]> response) {
+    String origin = servedBy(response).orElse(tried.name());
+    directory.found(nodeOf(origin), tried.address());
+    if (nodeOf(origin).equals(node)) {
+      target = new Target(tried.address(), origin, tried.hasKeys());
+    } else if (!hasMissed) {
+      // The address is shared, and the node may have one of its own.
+      hasMissed = true;
+      nextRefresh = System.nanoTime();
+    }
+    return misses++ < directory.attempts(node, tried.address());
+  }
+
+  /** Sends keys only with appends until the next probe, because an older node has responded. */
+  synchronized void withoutKeys(Target tried) {
+    target = new Target(tried.address(), tried.name(), false);
+  }
+
+  /** The origin that has responded; older nodes do not name it. */
+  static Optional<String> servedBy(HttpResponse<byte[]> response) {
+    return response.headers().firstValue(SERVED_BY);
+  }
+
+  static String nodeOf(String origin) {
+    int incarnation = origin.lastIndexOf('~');
+    return incarnation < 0 ? origin : origin.substring(0, incarnation);
+  }
+}

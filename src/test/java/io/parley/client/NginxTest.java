@@ -1,0 +1,101 @@
+package io.parley.client;
+
+import static io.parley.client.ParleyTest.connect;
+import static io.parley.it.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.parley.client.UnreliableNode.Fault;
+import io.parley.it.Ports;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The client behind the shipped nginx configuration, without TLS. */
+class NginxTest {
+  @TempDir private Path folder;
+  private Process nginx;
+
+  private URI proxy(UnreliableNode node) throws IOException {
+    Optional<Path> program =
+        Stream.concat(
+                Stream.of(System.getenv("PATH").split(File.pathSeparator)), Stream.of("/usr/sbin"))
+            .map(directory -> Path.of(directory, "nginx"))
+            .filter(Files::isExecutable)
+            .findFirst();
+    assumeTrue(program.isPresent(), "nginx is not installed");
+    int port = Ports.reserved();
+    String site =
+        Files.readString(Path.of("server-config/nginx/parley.conf"))
+            .replaceAll("(?m)^ *server [0-9.:]+;", "server " + node.uri().getAuthority() + ";")
+            .replaceAll("(?m)^ *listen .*", "listen 127.0.0.1:" + port + ";")
+            .replaceAll("(?m)^ *ssl_.*", "");
+    Files.writeString(
+        folder.resolve("nginx.conf"),
+        """
+        daemon off; master_process off; pid nginx.pid; error_log stderr;
+        events {}
+        http {
+          access_log off;
+          client_body_temp_path tmp; proxy_temp_path tmp; fastcgi_temp_path tmp; uwsgi_temp_path tmp; scgi_temp_path tmp;
+          %s
+        }
+        """
+            .formatted(site));
+    Path log = folder.resolve("log");
+    nginx =
+        new ProcessBuilder(program.get().toString(), "-p", folder + "/", "-c", "nginx.conf")
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    // nginx writes this file once it listens.
+    eventually(
+        "nginx starts",
+        () -> Files.exists(folder.resolve("nginx.pid")) || !nginx.isAlive(),
+        over -> over);
+    assertTrue(nginx.isAlive(), Files.readString(log));
+    return URI.create("http://127.0.0.1:" + port);
+  }
+
+  @AfterEach
+  void stop() throws InterruptedException {
+    if (nginx != null) {
+      nginx.destroyForcibly().waitFor();
+    }
+  }
+
+  @Test
+  void theNextNodeTakesTheWritesOfAStoppedOne() throws IOException {
+    UnreliableNode stopped = new UnreliableNode(1, 0);
+    try (UnreliableNode other = new UnreliableNode(1, 0);
+        Parley parley = connect(proxy(stopped), other.uri())) {
+      stopped.closeEachConnection();
+      parley.counter("before").add(1);
+      stopped.close();
+      parley.counter("after").add(1);
+      assertEquals(1, other.entries().stream().filter("after"::equals).count());
+    } finally {
+      stopped.close();
+    }
+  }
+
+  @Test
+  void aWriteThatWasPassedOnIsUnconfirmed() throws IOException {
+    try (UnreliableNode node = new UnreliableNode(1, 0);
+        Parley parley = connect(proxy(node))) {
+      node.failNext(Fault.LOST_AFTER);
+      assertThrows(UnconfirmedException.class, () -> parley.counter("count").add(1));
+      assertEquals(List.of("count"), node.entries());
+    }
+  }
+}

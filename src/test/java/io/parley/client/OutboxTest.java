@@ -1,0 +1,156 @@
+package io.parley.client;
+
+import static io.parley.client.ParleyTest.connect;
+import static io.parley.it.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.parley.access.Logged;
+import io.parley.client.UnreliableNode.Fault;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An outbox publishes committed rows only, and each at one node. */
+class OutboxTest {
+  private final List<Thread> senders = new ArrayList<>();
+  private ApplicationDatabase database;
+
+  @BeforeEach
+  void createTable() throws SQLException {
+    database =
+        new ApplicationDatabase("outbox" + System.nanoTime(), ApplicationTransactionsTest.OUTBOX);
+  }
+
+  @AfterEach
+  void stop() throws InterruptedException {
+    for (Thread sender : senders) {
+      sender.join();
+    }
+    database.close();
+  }
+
+  /** Sends until the client is closed. */
+  private void send(EventLog log) {
+    Thread sender = new Thread(log.outbox(database.source()), "sender");
+    senders.add(sender);
+    sender.start();
+  }
+
+  private long rows() {
+    return database.number("SELECT count(*) FROM parley_outbox");
+  }
+
+  private void awaitSent() {
+    eventually("all rows are sent", this::rows, rows -> rows == 0);
+  }
+
+  private void update(String assignment) throws SQLException {
+    try (Connection connection = database.source().getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.executeUpdate("UPDATE parley_outbox SET " + assignment);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "true, false", "false, true"})
+  void twoOutboxesBehindABalancerAppendEachRowOnce(boolean advertised, boolean olderClaims)
+      throws Exception {
+    try (Balancer balancer = new Balancer(false, advertised);
+        Parley one = connect(balancer.uri());
+        Parley other = connect(balancer.uri())) {
+      List<String> entries = IntStream.range(100, 300).mapToObj(i -> "entry " + i).toList();
+      Outbox outbox = one.log().outbox(database.source());
+      entries.forEach(entry -> outbox.append(entry, Codec.text()));
+      if (olderClaims) {
+        update("node = '" + balancer.uri() + "'");
+      }
+      IntStream.range(0, 3).forEach(i -> balancer.node(i).failNext(Fault.LOST_AFTER));
+      send(one.log());
+      send(other.log());
+      awaitSent();
+      assertEquals(entries, balancer.entries());
+    }
+  }
+
+  /** As when each server calls its own node 127.0.0.1. */
+  @Test
+  void aRowFollowsItsNodeWhenItsAddressLeadsToAnother() throws Exception {
+    try (Balancer cluster = new Balancer(false, true);
+        Parley parley = connect(cluster.node(0).uri())) {
+      parley.log().outbox(database.source()).append("a", Codec.text());
+      update("node = '" + cluster.node(0).uri() + "#n2'");
+      send(parley.log());
+      awaitSent();
+      assertEquals(List.of("a"), cluster.node(1).entries());
+      assertEquals(List.of("a"), cluster.entries());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRowStaysUntilItsLevelIsReachedOrItsKeyGetsOld(boolean reached) throws Exception {
+    try (UnreliableNode node = new UnreliableNode(1, 0).named("n1");
+        Parley parley = connect(node.uri())) {
+      node.reachLevels(false);
+      parley.log().outbox(database.source()).append("a", Codec.text());
+      send(parley.log().withLevel(ReplicationLevel.ALL));
+      eventually("it is retried", node::levels, levels -> levels.size() > 1);
+      assertEquals(1, rows());
+      if (reached) {
+        node.reachLevels(true);
+      } else {
+        update("written = 0");
+      }
+      awaitSent();
+      assertEquals(List.of("a"), node.entries());
+    }
+  }
+
+  @Test
+  void aStrictOutboxPublishesOnlyWithACommit() throws Exception {
+    try (UnreliableNode node = new UnreliableNode(1, 0);
+        Parley parley = connect(node.uri());
+        Connection connection = database.source().getConnection()) {
+      Outbox outbox = parley.log().outbox(database.source()).strict();
+      assertThrows(
+          IllegalStateException.class,
+          () -> outbox.append(connection, "auto-commit", Codec.text()));
+      connection.setAutoCommit(false);
+      assertThrows(
+          IllegalStateException.class, () -> outbox.append("another connection", Codec.text()));
+      outbox.append(connection, "rolled back", Codec.text());
+      connection.rollback();
+      outbox.append(connection, "committed", Codec.text());
+      connection.commit();
+      database.transaction().begin();
+      outbox.append("managed", Codec.text());
+      database.transaction().commit();
+      send(parley.log());
+      awaitSent();
+      assertEquals(List.of("committed", "managed"), node.entries().stream().sorted().toList());
+    }
+  }
+
+  @Test
+  void autoCommitWorksByDefaultWithOneWarning() throws Exception {
+    try (Logged logged = new Logged();
+        UnreliableNode node = new UnreliableNode(1, 0);
+        Parley parley = connect(node.uri())) {
+      Outbox outbox = parley.log().outbox(database.source());
+      outbox.append("a", Codec.text());
+      outbox.append("b", Codec.text());
+      assertEquals(2, rows());
+      assertEquals(1, logged.lines().stream().filter(text -> text.contains("auto-commit")).count());
+    }
+  }
+}

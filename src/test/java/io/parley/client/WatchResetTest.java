@@ -1,0 +1,62 @@
+package io.parley.client;
+
+import static io.parley.client.ParleyTest.connect;
+import static io.parley.it.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+
+/** A watcher keeps no value that its node does not have. */
+class WatchResetTest {
+  private static final String SYNCED = "event: synced\nid: cursor\n\n";
+  private static final String RESET = "event: reset\ndata: {\"reset\":true}\n\n";
+  private static final String REGISTER =
+      """
+      data: {"register":"r","text":"a","mediaType":"text/plain","stamp":"s","timestamp":"2026-01-01T00:00:00Z"}
+
+      """;
+
+  private static String counter(int value) {
+    return "data: {\"counter\":\"c\",\"value\":\"" + value + "\"}\n\n";
+  }
+
+  @Test
+  void aResetDropsOnlyValuesThatDoNotComeAgain() throws IOException {
+    try (UnreliableNode node = new UnreliableNode(1, 0);
+        Parley parley = connect(node.uri())) {
+      node.stream(
+          SYNCED
+              + counter(5)
+              + RESET
+              + counter(5)
+              + SYNCED
+              + counter(6)
+              + RESET
+              + SYNCED
+              + counter(1));
+      List<Integer> told = new CopyOnWriteArrayList<>();
+      parley.counter("c").watch(value -> told.add(value.intValue()));
+      eventually("the last value", () -> told, values -> values.contains(1));
+      assertEquals(List.of(5, 6, 0, 1), told.stream().limit(4).toList());
+    }
+  }
+
+  @Test
+  void aRegisterThatTheNextStreamOmitsIsGone() throws IOException {
+    try (UnreliableNode node = new UnreliableNode(1, 0);
+        Parley parley = connect(node.uri())) {
+      node.stream(REGISTER + SYNCED);
+      List<Optional<String>> told = new CopyOnWriteArrayList<>();
+      parley.register("r", Codec.text()).watch(now -> told.add(now.map(Stored::value)));
+      eventually("the value", told::size, size -> size > 0);
+      node.stream(SYNCED);
+      int before = node.asked();
+      eventually("more streams", node::asked, asked -> asked > before + 4);
+      assertEquals(List.of(Optional.of("a"), Optional.empty()), told);
+    }
+  }
+}
