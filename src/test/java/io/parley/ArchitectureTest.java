@@ -79,6 +79,9 @@ class ArchitectureTest {
   /** Starts servers, so it cannot use their libraries. */
   private static final String RUN = "io.parley.run..";
 
+  /** The JDK reads neither tar nor xz. */
+  private static final String UNPACKS_POSTGRES = "io.parley.run.PostgresBinaries";
+
   /** Applications bundle this package in their own WAR. */
   private static final String CLIENT = "io.parley.client..";
 
@@ -168,11 +171,23 @@ class ArchitectureTest {
       classes()
           .that()
           .resideInAPackage(RUN)
+          .and()
+          .doNotHaveFullyQualifiedName(UNPACKS_POSTGRES)
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
               "java..", "javax.xml..", "org.w3c.dom..", "org.xml.sax..", NULLNESS, RUN)
           .allowEmptyShould(true);
+
+  @ArchTest
+  static final ArchRule whatUnpacksPostgresUsesOnlyItsArchive =
+      classes()
+          .that()
+          .haveFullyQualifiedName(UNPACKS_POSTGRES)
+          .should()
+          .onlyDependOnClassesThat()
+          .resideInAnyPackage(
+              "java..", "io.zonky..", "org.apache.commons.compress..", "org.tukaani.xz", RUN);
 
   @ArchTest
   static final ArchRule nothingUsesWhatStartsServers =

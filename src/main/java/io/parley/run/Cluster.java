@@ -31,10 +31,11 @@ public final class Cluster {
   private final Path curlHome;
   private final boolean ownAdmin;
   private final List<NodeProcess> nodes;
+  private final List<LocalPostgres> databases;
   private boolean stopping;
 
   private Cluster(RunSettings settings, ServerProduct product, Path war, Path directory)
-      throws IOException {
+      throws IOException, RunFailure {
     this.settings = settings;
     this.curlHome = directory.toAbsolutePath();
     String members =
@@ -68,12 +69,16 @@ public final class Cluster {
       shared.put("parley.admin-password-file", password.toString());
       Secrets.curl(directory.resolve(".curlrc"), "admin", password);
     }
+    this.databases = startDatabases(settings, directory);
     this.nodes =
         IntStream.range(0, settings.nodes())
             .mapToObj(
                 index -> {
                   String id = "n" + (index + 1);
                   Map<String, String> own = new HashMap<>(shared);
+                  if (!databases.isEmpty()) {
+                    own.putAll(databases.get(index).settings());
+                  }
                   own.putIfAbsent(
                       "parley.http.advertised",
                       "http://127.0.0.1:" + settings.ports(index).get(0).number());
@@ -81,6 +86,30 @@ public final class Cluster {
                 })
             .map(spec -> new NodeProcess(spec, product, war))
             .toList();
+  }
+
+  /** Starts a PostgreSQL server for each node; none for H2. */
+  private static List<LocalPostgres> startDatabases(RunSettings settings, Path directory)
+      throws RunFailure {
+    List<LocalPostgres> started = new ArrayList<>();
+    if (settings.database() == Database.POSTGRESQL) {
+      try {
+        PostgresBinaries binaries =
+            PostgresBinaries.in(directory.toAbsolutePath().normalize().resolve("postgresql"));
+        Path password = Secrets.file(directory.resolve("postgresql-password"));
+        for (int node = 1; node <= settings.nodes(); node++) {
+          LocalPostgres server =
+              LocalPostgres.start(binaries, directory.resolve("n" + node), password);
+          started.add(server);
+          System.out.println(
+              "Database of n" + node + ": " + server.settings().get("parley.db.url"));
+        }
+      } catch (IOException | UnsupportedOperationException e) {
+        started.forEach(LocalPostgres::stop);
+        throw new RunFailure(e.getMessage() + " (" + RunSettings.DATABASE + "=postgresql)");
+      }
+    }
+    return started;
   }
 
   /**
@@ -102,15 +131,17 @@ public final class Cluster {
       if (lock == null) {
         throw new RunFailure("another run command uses " + directory + "; end it first");
       }
-      ServerProduct product = product(settings.server(), Path.of(arguments[0]));
+      ServerProduct product =
+          product(settings.server(), settings.database(), Path.of(arguments[0]));
       product.configure(Path.of(arguments[1]));
       new Cluster(settings, product, Path.of(arguments[2]), directory).run();
     }
   }
 
-  private static ServerProduct product(String name, Path home) throws RunFailure {
+  private static ServerProduct product(String name, Database database, Path home)
+      throws RunFailure {
     try {
-      return ServerProduct.of(name, Installation.of(home));
+      return ServerProduct.of(name, Installation.of(home).on(database));
     } catch (IllegalArgumentException e) {
       throw new RunFailure(e.getMessage() + " (" + RunSettings.SERVER + "=" + name + ")");
     }
@@ -287,9 +318,14 @@ public final class Cluster {
     return stopping;
   }
 
-  /** Ends every node: asks, waits, then kills. */
   private synchronized void stop() {
     stopping = true;
+    stopNodes();
+    databases.forEach(LocalPostgres::stop);
+  }
+
+  /** Ends every node: asks, waits, then kills. */
+  private void stopNodes() {
     List<Process> alive =
         nodes.stream().filter(NodeProcess::isAlive).map(NodeProcess::process).toList();
     if (alive.isEmpty()) {

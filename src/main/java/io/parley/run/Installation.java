@@ -27,6 +27,10 @@ public record Installation(Path home, Path javaHome, Database database, boolean 
     return new Installation(home, Path.of(System.getProperty("java.home")), Database.H2, true);
   }
 
+  Installation on(Database other) {
+    return new Installation(home, javaHome, other, dedicated);
+  }
+
   /** Part of the name of a server's configuration; empty for the usual one. */
   String suffix() {
     return (dedicated ? "" : "-shared") + database.suffix();

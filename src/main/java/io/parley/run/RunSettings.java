@@ -15,6 +15,7 @@ import java.util.TreeSet;
  * What the run command takes as system properties, {@code parley.run.*}.
  *
  * @param server the product that the nodes run on, one of {@link ServerProduct#NAMES}
+ * @param database what each node stores its data in
  * @param nodes how many servers, 1 to {@value #MAX_NODES}
  * @param httpPort the HTTP port of the first node
  * @param managementPort the management port of the first node
@@ -26,6 +27,7 @@ import java.util.TreeSet;
  */
 record RunSettings(
     String server,
+    Database database,
     int nodes,
     int httpPort,
     int managementPort,
@@ -36,6 +38,7 @@ record RunSettings(
     SortedMap<String, String> passedOn) {
 
   static final String SERVER = "parley.run.server";
+  static final String DATABASE = "parley.run.database";
   static final String NODES = "parley.run.nodes";
   static final String HTTP_PORT = "parley.run.http.port";
   static final String MANAGEMENT_PORT = "parley.run.management.port";
@@ -52,7 +55,16 @@ record RunSettings(
   private static final Duration MAX_DEADLINE = Duration.ofHours(1);
 
   private static final List<String> KNOWN =
-      List.of(SERVER, NODES, HTTP_PORT, MANAGEMENT_PORT, PORT_STEP, HAZELCAST_PORT, DEADLINE, DEMO);
+      List.of(
+          SERVER,
+          DATABASE,
+          NODES,
+          HTTP_PORT,
+          MANAGEMENT_PORT,
+          PORT_STEP,
+          HAZELCAST_PORT,
+          DEADLINE,
+          DEMO);
 
   /** The settings that differ between nodes and so cannot be set for all at once. */
   private static final List<String> PER_NODE =
@@ -71,6 +83,12 @@ record RunSettings(
               + server
               + "\", want one of "
               + String.join(", ", ServerProduct.NAMES));
+    }
+    for (String name : List.of("parley.db.user", "parley.db.password")) {
+      if (database == Database.POSTGRESQL && passedOn.containsKey(name)) {
+        throw new IllegalArgumentException(
+            name + ": the run command sets it for PostgreSQL, want it left out");
+      }
     }
     inRange(NODES, nodes, 1, MAX_NODES);
     inRange(HTTP_PORT, httpPort, 1, MAX_PORT);
@@ -114,6 +132,7 @@ record RunSettings(
     }
     return new RunSettings(
         properties.getProperty(SERVER, "wildfly").strip(),
+        database(properties),
         number(properties, NODES, 3),
         number(properties, HTTP_PORT, 8080),
         number(properties, MANAGEMENT_PORT, 9990),
@@ -173,6 +192,16 @@ record RunSettings(
 
   private static Port port(long number, String purpose, String setting) {
     return new Port((int) Math.min(number, Integer.MAX_VALUE), purpose, setting);
+  }
+
+  private static Database database(Properties properties) {
+    String id = properties.getProperty(DATABASE, Database.H2.id());
+    for (Database database : Database.values()) {
+      if (database.id().equals(id)) {
+        return database;
+      }
+    }
+    throw new IllegalArgumentException(DATABASE + ": got \"" + id + "\", want h2 or postgresql");
   }
 
   private static int number(Properties properties, String name, int byDefault) {

@@ -1,12 +1,14 @@
 package io.parley.postgres;
 
 import io.parley.it.Eventually;
+import io.parley.run.PostgresBinaries;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -14,6 +16,7 @@ import java.util.Comparator;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.opentest4j.TestAbortedException;
 
 /**
  * A private PostgreSQL server for a test. As in production, it flushes its log to disk at each
@@ -64,23 +67,25 @@ public final class PostgresServer implements Closeable {
    * @throws IOException if it does not start for any other reason
    */
   public static PostgresServer create() throws IOException {
-    PostgresServer server = new PostgresServer(PostgresBinaries.in(FOLDER));
+    PostgresServer server = new PostgresServer(binaries());
     try {
       Path password = server.directory.resolve("password");
       Files.writeString(password, PASSWORD);
-      server.binaries.run(
-          "initdb",
-          "--pgdata=" + server.data(),
-          "--username=" + USER,
-          "--pwfile=" + password,
-          "--auth=scram-sha-256",
-          "--encoding=UTF8",
-          "--locale=C");
+      server.binaries.initialize(server.data(), USER, password);
       server.start();
       return server;
     } catch (IOException | RuntimeException e) {
       server.close();
       throw e;
+    }
+  }
+
+  /** The programs. Skips the test if they do not run on this machine. */
+  public static PostgresBinaries binaries() throws IOException {
+    try {
+      return PostgresBinaries.in(FOLDER);
+    } catch (UnsupportedOperationException e) {
+      throw new TestAbortedException(e.getMessage(), e);
     }
   }
 
@@ -154,6 +159,26 @@ public final class PostgresServer implements Closeable {
     }
     // A guard must not outlive its server: another process may reuse the process id.
     guard.destroyForcibly();
+  }
+
+  /** Restarts the server, and copies its data meanwhile, like a standby that then falls behind. */
+  public void copyToStandby() throws IOException {
+    stop(Stop.FAST);
+    try (var files = Files.walk(data())) {
+      for (Path file : files.toList()) {
+        Path copy = directory.resolve("standby").resolve(data().relativize(file));
+        Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
+    start();
+  }
+
+  /** Aborts the server, and starts the copy on the same port. */
+  public void failOver() throws IOException {
+    stop(Stop.IMMEDIATE);
+    Files.move(data(), Files.createTempDirectory(directory, "lost").resolve("data"));
+    Files.move(directory.resolve("standby"), data());
+    start();
   }
 
   private void signal(String name) throws IOException {

@@ -62,6 +62,18 @@ class RunSettingsTest {
   }
 
   @Test
+  void theDatabaseIsH2UnlessPostgresqlIsNamed() {
+    assertEquals(Database.H2, RunSettings.from(new Properties()).database());
+    assertEquals(
+        Database.POSTGRESQL,
+        RunSettings.from(properties("parley.run.database", "postgresql")).database());
+    assertRefused(
+        "parley.run.database: got \"mysql\", want h2 or postgresql",
+        "parley.run.database",
+        "mysql");
+  }
+
+  @Test
   void aNameThatDoesNotExistIsRefused() {
     assertTrue(
         assertThrows(

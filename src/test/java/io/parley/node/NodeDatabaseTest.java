@@ -1,0 +1,101 @@
+package io.parley.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.persistence.Address;
+import io.parley.persistence.Database;
+import io.parley.persistence.LocalTransactions;
+import io.parley.postgres.PostgresServer;
+import io.parley.postgres.SharedPostgres;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which databases a node starts on. */
+@ExtendWith(SharedPostgres.class)
+class NodeDatabaseTest {
+  private final List<AutoCloseable> opened = new ArrayList<>();
+
+  @AfterEach
+  void close() throws Exception {
+    for (AutoCloseable each : opened) {
+      each.close();
+    }
+  }
+
+  private NodeDatabase open(Address address) {
+    var pool = Database.pool(address);
+    opened.add(0, pool);
+    var factory = LocalTransactions.open(pool);
+    opened.add(0, factory);
+    return NodeDatabase.open(pool, factory, new LocalTransactions(factory), false);
+  }
+
+  private static Address address(String name) {
+    PostgresServer server = SharedPostgres.server();
+    return new Address(server.url(name), server.user(), server.password());
+  }
+
+  private void assertRefused(String name, String cause) {
+    String message =
+        assertThrows(IllegalStateException.class, () -> open(address(name))).getMessage();
+    assertTrue(message.contains(cause), message);
+  }
+
+  @Test
+  void aReadOnlyDatabaseIsRefused() throws SQLException {
+    String name = SharedPostgres.server().createDatabase();
+    open(address(name)).close();
+    SharedPostgres.server()
+        .execute("alter database " + name + " set default_transaction_read_only = on");
+    assertRefused(name, "is read-only");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SQL_ASCII", "LATIN1"})
+  void anotherEncodingIsRefusedUnlessTheTablesExist(String encoding) throws SQLException {
+    SharedPostgres.server()
+        .execute("create database \"%1$s\" encoding '%1$s' template template0".formatted(encoding));
+    assertRefused(encoding, "got " + encoding + ", want UTF8");
+    // A refusal must not create the tables.
+    assertRefused(encoding, "want UTF8");
+    Database.at(address(encoding)).close();
+    NodeDatabase existing = open(address(encoding));
+    assertEquals(List.of(), existing.problems());
+    assertTrue(existing.warnings().get(0).contains("pg_dump"), existing.warnings()::toString);
+  }
+
+  @Test
+  void aDatabaseInUseIsRefusedUntilItsNodeStops() throws SQLException {
+    String name = SharedPostgres.server().createDatabase();
+    NodeDatabase first = open(address(name));
+    var timer = Executors.newSingleThreadScheduledExecutor();
+    var beats = timer.scheduleWithFixedDelay(first::relieve, 0, 50, TimeUnit.MILLISECONDS);
+    try {
+      assertRefused(name, "another node is using it");
+    } finally {
+      beats.cancel(false);
+      timer.shutdown();
+    }
+    assertEquals(List.of(), first.problems());
+    first.close();
+    assertEquals(List.of(), open(address(name)).problems());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mem", "memFS", "nioMemLZF"})
+  void aDatabaseInMemoryOpensWithAWarning(String kind) {
+    NodeDatabase database = open(new Address("jdbc:h2:" + kind + ":warned", "sa", ""));
+    assertEquals(List.of(), database.problems());
+    assertTrue(database.warnings().get(0).contains("in memory only"));
+  }
+}

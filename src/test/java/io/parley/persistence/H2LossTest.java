@@ -1,0 +1,171 @@
+package io.parley.persistence;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.crdt.Origin;
+import io.parley.released.Folders;
+import io.parley.released.Released;
+import io.parley.replica.Replica;
+import io.parley.replica.Replicas;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a node finds in its H2 folder after a kill. */
+class H2LossTest {
+  private final SplittableRandom random = new SplittableRandom(1);
+  @TempDir private Path folder;
+  private Database database;
+  private JpaStore store;
+  private Replica replica;
+
+  private Origin open() {
+    return open(Address.h2(folder));
+  }
+
+  private Origin open(Address address) {
+    database = Database.at(address);
+    store = database.store();
+    replica = Replica.open("n1", store, random.nextLong(), Replicas.MAX_AHEAD, random);
+    return replica.state().current();
+  }
+
+  @AfterEach
+  void close() {
+    database.close();
+  }
+
+  private void append(int count) {
+    for (int i = 0; i < count; i++) {
+      Replicas.write(replica, batch -> batch.append("text/plain", new byte[200]));
+    }
+  }
+
+  private void assertWarning(String part) {
+    String warnings = store.health().warnings().toString();
+    assertTrue(warnings.contains(part), warnings);
+  }
+
+  private void assertWhole(long entries) {
+    assertEquals(entries, replica.state().entries());
+    assertEquals(List.of(), store.health().warnings());
+    assertEquals(List.of(), store.health().problems());
+  }
+
+  /** Leaves one entry in the database's file, and 20 only in the log. */
+  private Origin write() {
+    Origin origin = open();
+    append(1);
+    database.execute("checkpoint");
+    append(20);
+    return origin;
+  }
+
+  private void kill() {
+    database.crash();
+    database.close();
+  }
+
+  private Path log() {
+    return folder.resolve("parley.redo");
+  }
+
+  @Test
+  void aDamagedLogIsReportedAndKeptAndEndsTheIncarnationForGood() throws IOException {
+    Origin origin = write();
+    kill();
+    byte[] damaged = Files.readAllBytes(log());
+    damaged[damaged.length - 100] ^= 1;
+    Files.write(log(), damaged);
+    assertNotEquals(origin, open());
+    assertEquals(20, replica.state().entries());
+    assertWarning("parley.redo has a damaged record");
+    kill();
+    assertNotEquals(origin, open());
+    try (var kept = Files.newDirectoryStream(folder, "parley.redo.damaged-*")) {
+      assertArrayEquals(damaged, Files.readAllBytes(kept.iterator().next()));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, Integer.MAX_VALUE})
+  void aMissingLogIsReported(int delay) throws IOException {
+    Origin origin = write();
+    kill();
+    Files.delete(log());
+    assertNotEquals(origin, open(Address.h2(folder, delay)));
+    assertWarning("is missing");
+  }
+
+  @Test
+  void aLogThatIsDeletedWhileInUseIsReplaced() throws IOException {
+    Origin origin = write();
+    Files.delete(log());
+    store.relieve();
+    assertWarning("was deleted");
+    append(1);
+    kill();
+    assertEquals(origin, open());
+    assertWhole(22);
+  }
+
+  @Test
+  void anUnforcedLogIsNotTrustedAfterTheMachineHasRestarted() {
+    Origin origin = write();
+    database.execute("update parley_setting set content = 'other boot' where name = 'redo.open'");
+    database.execute("checkpoint");
+    kill();
+    assertNotEquals(origin, open());
+    assertWarning("parley.db.sync");
+  }
+
+  @Test
+  void aCleanStopIsNoLoss() {
+    Origin origin = write();
+    store.end();
+    kill();
+    assertEquals(origin, open());
+    assertWhole(21);
+  }
+
+  @Test
+  void aStartThatFailsBeforeTheReplayKeepsTheLog() {
+    Origin origin = write();
+    database.crash();
+    database.store().end();
+    kill();
+    assertEquals(origin, open());
+    assertWhole(21);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aReleasedFolderRaisesNoAlarm(Released release) throws IOException {
+    Folders.unpack(release.file("h2.zip"), folder);
+    Origin origin = open(new Address(Address.h2(folder.resolve("data")).url(), "sa", "sa"));
+    assertTrue(replica.state().version(origin) > 0, "the incarnation continues");
+    assertEquals(List.of(), store.health().warnings());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"async:", "split:", "retry:", "file:split:16:async:"})
+  void everyFileSystemOfH2IsDurable(String prefix) {
+    Address address = new Address(Address.h2(folder).url().replace("file:", prefix), "sa", "");
+    Origin origin = open(address);
+    append(50);
+    kill();
+    assertEquals(origin, open(address));
+    assertWhole(50);
+  }
+}
