@@ -3,12 +3,14 @@ package io.parley.api;
 import io.parley.api.guard.PendingResponse;
 import io.parley.api.http.Paths;
 import io.parley.api.session.ReplicationLevel;
+import io.parley.checkpoint.StateHead;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -36,13 +38,22 @@ public class AsyncResponses {
 
   <T> void when(
       CompletionStage<T> stage, UriInfo uri, Duration wait, Function<T, Response> answer) {
-    when(stage, current, Paths.of(uri), wait, answer);
+    when(stage, current, Paths.of(uri), wait, answer, done -> List.of());
+  }
+
+  /** For a write that a node holds only once it has the bytes of a state. */
+  <T> void whenStored(
+      CompletionStage<T> stage,
+      UriInfo uri,
+      Function<T, Response> answer,
+      Function<T, StateHead> state) {
+    when(stage, current, Paths.of(uri), WAIT, answer, done -> List.of(state.apply(done)));
   }
 
   /** For {@link DirectCalls}, which have no JAX-RS context. */
   <T> void when(
       CompletionStage<T> stage, HttpServletRequest request, Function<T, Response> answer) {
-    when(stage, request, request.getRequestURI(), WAIT, answer);
+    when(stage, request, request.getRequestURI(), WAIT, answer, done -> List.of());
   }
 
   private <T> void when(
@@ -50,7 +61,8 @@ public class AsyncResponses {
       HttpServletRequest request,
       String path,
       Duration wait,
-      Function<T, Response> answer) {
+      Function<T, Response> answer,
+      Function<T, List<StateHead>> states) {
     // The level was validated before the call began.
     Optional<ReplicationLevel> level = ReplicationLevel.of(request);
     if (level.isEmpty() || request.getMethod().equals("GET")) {
@@ -59,11 +71,11 @@ public class AsyncResponses {
     }
     // Only a request thread builds the answer: it can be large.
     new PendingResponse<>(
-            stage.thenCompose(done -> replication.of(level.get())),
+            stage.thenCompose(done -> replication.of(level.get(), states.apply(done))),
             held -> held.in(answer.apply(stage.toCompletableFuture().join())),
             path,
             wait,
-            false)
+            true)
         .keep(request);
   }
 }

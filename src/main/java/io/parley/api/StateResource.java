@@ -74,13 +74,14 @@ public class StateResource {
             headers,
             node.settings().get(LimitSettings.MAX_STATE),
             LimitSettings.MAX_STATE.name());
-    responses.when(
+    responses.whenStored(
         node.checkpoints()
             .uploads()
             .submit(
                 AccessControl.callerOf(request).name(), id, owner, logicalTime, stated, limited),
         uri,
-        this::submitted);
+        this::submitted,
+        done -> new StateHead(done.header().size(), done.header().root()));
   }
 
   private Response submitted(Checkpoints.Submitted submitted) {

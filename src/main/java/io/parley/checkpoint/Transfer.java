@@ -53,6 +53,7 @@ public final class Transfer {
   private final Random random;
   private final TransferCounters counters = new TransferCounters();
   private final ChunkResponder answering;
+  private final StateHolders holders;
   private final Set<Hash> damaged = new HashSet<>();
   private Map<StateHead, Fetch> fetches = new LinkedHashMap<>();
   private Set<String> peers = Set.of();
@@ -68,6 +69,7 @@ public final class Transfer {
     this.store = store;
     this.transport = transport;
     this.random = random;
+    this.holders = new StateHolders(transport, random);
     this.answering = new ChunkResponder(store, transport, counters, this::heal);
   }
 
@@ -96,6 +98,7 @@ public final class Transfer {
     tick++;
     requests = 0;
     answering.tick();
+    holders.tick(peers);
     whileBusy(this::giveUpSilent);
   }
 
@@ -141,6 +144,21 @@ public final class Transfer {
     return fetches.values().stream().filter(f -> !f.whole()).map(Fetch::head).toList();
   }
 
+  /** The wanted states that are known to be whole. */
+  public List<StateHead> held() {
+    return fetches.values().stream().filter(Fetch::whole).map(Fetch::head).toList();
+  }
+
+  /** Sets the roots of the states whose holders this node wants to know. */
+  public void track(Set<Hash> roots) {
+    holders.track(roots, peers);
+  }
+
+  /** By peer, the roots of the tracked states that it has confirmed to hold whole. */
+  public Map<String, Set<Hash>> heldByPeers() {
+    return holders.held();
+  }
+
   /** The statistics so far. */
   public TransferStatistics statistics() {
     int whole = (int) fetches.values().stream().filter(Fetch::whole).count();
@@ -155,6 +173,7 @@ public final class Transfer {
       if (tick >= storeRests) {
         askAll();
       }
+      holders.respond(this::held);
     } catch (StoreException e) {
       counters.storeFailures++;
       storeRests = tick + 1;
@@ -240,6 +259,10 @@ public final class Transfer {
       takeList(from, answer);
     } else if (message instanceof ChunkAnswer answer) {
       takeChunks(from, answer);
+    } else if (message instanceof TransferMessage.StatesRequest request) {
+      holders.onRequest(from, request);
+    } else if (message instanceof TransferMessage.StatesHeld response) {
+      holders.onResponse(from, response);
     }
   }
 

@@ -22,6 +22,47 @@ public sealed interface TransferMessage {
   /** An upper bound of the bytes of its body, for budgets. */
   long weight();
 
+  /** The lowest protocol version whose nodes can read this message. */
+  default int since() {
+    return 0;
+  }
+
+  /** Asks which of these states the receiver holds whole. */
+  record StatesRequest(long request, List<Hash> roots) implements TransferMessage {
+    /** Copies the list. */
+    public StatesRequest {
+      roots = List.copyOf(roots);
+    }
+
+    @Override
+    public long weight() {
+      return 64 + (long) roots.size() * Hash.SIZE;
+    }
+
+    @Override
+    public int since() {
+      return StateHolders.SINCE;
+    }
+  }
+
+  /** The requested states that the sender holds whole. */
+  record StatesHeld(long request, List<Hash> roots) implements TransferMessage {
+    /** Copies the list. */
+    public StatesHeld {
+      roots = List.copyOf(roots);
+    }
+
+    @Override
+    public long weight() {
+      return 64 + (long) roots.size() * Hash.SIZE;
+    }
+
+    @Override
+    public int since() {
+      return StateHolders.SINCE;
+    }
+  }
+
   /**
    * Asks for the list of a state's chunks.
    *

@@ -12,6 +12,8 @@ import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the cells of pages and pushes, once their causes are here (I10) and as far as their
@@ -27,6 +29,7 @@ final class DeltaHandler {
   private final Trust trust;
   private final LossRecovery recovery;
   private final HoldbackQueue holdback;
+  private final HeldPages pages;
   private long syncs;
 
   DeltaHandler(Group group, Joining joining, ForkDetector forks, Outgoing outgoing, Turn turn) {
@@ -39,6 +42,7 @@ final class DeltaHandler {
     this.trust = group.trust;
     this.recovery = group.recovery;
     this.holdback = group.recovery.holdback();
+    this.pages = group.recovery.heldPages();
   }
 
   /** How many pages and pushes have brought something new. */
@@ -57,8 +61,15 @@ final class DeltaHandler {
     }
     Hash hash = page.basis();
     Digest basis = hash == null ? null : outgoing.sentDigest(hash).orElse(null);
-    if ((hash != null && basis == null)
-        || !hasAll(basis == null ? page.have() : basis.vector(), batch)) {
+    VersionVector needs = basis == null ? page.have() : basis.vector().merge(page.have());
+    PageRun run =
+        hash != null && basis == null
+            ? null
+            : pages.join(
+                from,
+                new PageRun(needs, page.deltas(), page.end(), page.more(), turn.elapsed()),
+                batch.result().version());
+    if (run == null) {
       turn.refuse(Refusal.GAP);
       return;
     }
@@ -68,9 +79,71 @@ final class DeltaHandler {
       }
       return;
     }
-    WriteBatch.Applied applied = apply(from, page.deltas(), batch);
+    if (!pages.awaitsPage(from, run) || batch.result().version().covers(run.versions())) {
+      applyPages(from, run, basis, batch);
+    } else if (pages.hold(from, run)) {
+      recovery.news(true, turn.elapsed());
+      turn.afterCommit(() -> outgoing.requestPage(from, run.versions()));
+    }
+  }
+
+  /** Repeats page requests that had no response, and drops pages that have waited too long. */
+  void round(long elapsed) {
+    pages
+        .all()
+        .forEach(
+            (peer, run) -> {
+              long waited = elapsed - run.elapsed();
+              if (waited > LossRecovery.HOLD_MICROS) {
+                pages.drop(peer);
+              } else if (waited >= LossRecovery.PAGE_MICROS && !pages.isComplete(peer)) {
+                outgoing.requestPage(peer, run.versions());
+              }
+            });
+  }
+
+  /** Applies held pages whose writers have now announced all that is in them. */
+  void retryUnwitnessed(WriteBatch batch) {
+    pages
+        .all()
+        .forEach(
+            (peer, run) -> {
+              if (pages.isComplete(peer) && unwitnessed(peer, run.deltas(), batch).isEmpty()) {
+                pages.drop(peer);
+                try {
+                  if (run.follows(batch.result().version())) {
+                    applyPages(peer, run, null, batch);
+                  }
+                } catch (RefusedException e) {
+                  forks.refused(e, peer);
+                }
+              }
+            });
+  }
+
+  /** The origins of which a peer sends more than their own live nodes have announced. */
+  private Set<Origin> unwitnessed(String from, List<Delta> deltas, WriteBatch batch) {
+    return deltas.stream()
+        .filter(
+            delta ->
+                delta.to()
+                    > Math.max(
+                        batch.version(delta.origin()),
+                        trust.witnessed(from, delta.origin(), turn.round())))
+        .map(Delta::origin)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private void applyPages(String from, PageRun run, @Nullable Digest basis, WriteBatch batch)
+      throws RefusedException {
+    WriteBatch.Applied applied = apply(from, run.deltas(), batch);
+    if (applied.advanced()) {
+      pages.applied(from, run);
+    } else if (!applied.beyond().isEmpty() && !unwitnessed(from, run.deltas(), batch).isEmpty()) {
+      pages.hold(from, run);
+    }
     boolean whole = applied.ahead() == null && applied.beyond().isEmpty();
-    boolean goesOn = (applied.advanced() && whole && page.more()) || applied.isCut();
+    boolean goesOn = (applied.advanced() && whole && run.more()) || applied.isCut();
     if (applied.advanced()) {
       recovery.news(goesOn, turn.elapsed());
     } else {
@@ -85,10 +158,6 @@ final class DeltaHandler {
     turn.afterCommit(() -> outgoing.ask(peer, turn.now(), null));
   }
 
-  private static boolean hasAll(VersionVector vector, WriteBatch batch) {
-    return batch.result().version().covers(vector);
-  }
-
   void onPush(PushMessage push, WriteBatch batch) throws RefusedException {
     if (!push.delta().origin().equals(push.sender())) {
       throw new RefusedException(
@@ -97,9 +166,12 @@ final class DeltaHandler {
           "push: got origin " + push.delta().origin() + ", want its sender's " + push.sender());
     }
     peers.states(push.sender(), push.delta().to());
-    if (isHere(push, batch)) {
-      return;
+    if (!isHere(push, batch)) {
+      applyOrHold(holdback.withEarlierPieces(push), batch);
     }
+  }
+
+  private void applyOrHold(PushMessage push, WriteBatch batch) throws RefusedException {
     if (ready(push, batch)) {
       if (apply(push.sender().node(), List.of(push.delta()), batch).isCut()) {
         ask(push.sender().node());
@@ -119,7 +191,7 @@ final class DeltaHandler {
   }
 
   private boolean ready(PushMessage push, WriteBatch batch) {
-    if (!push.delta().joins(batch.version(push.delta().origin()))) {
+    if (push.isPiece() || !push.delta().joins(batch.version(push.delta().origin()))) {
       return false;
     }
     String from = push.sender().node();
@@ -164,7 +236,13 @@ final class DeltaHandler {
         trust.insisted(delta, turn.round());
       }
     }
-    WriteBatch.Applied applied = batch.apply(deltas, passedOver, limit);
+    Set<Origin> unwitnessed = unwitnessed(from, deltas, batch);
+    unwitnessed.removeAll(passedOver);
+    // The witnessed part could lack the replacement of a skipped cell (I13).
+    WriteBatch.Applied applied =
+        !unwitnessed.isEmpty() && deltas.stream().anyMatch(Delta::skips)
+            ? new WriteBatch.Applied(false, null, unwitnessed, false)
+            : batch.apply(deltas, passedOver, limit);
     trust.taken(from, limit, batch, turn.elapsed());
     for (Origin origin : applied.beyond()) {
       if (!limit.isOverBudget(origin)) {

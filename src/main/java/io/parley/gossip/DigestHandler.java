@@ -12,6 +12,7 @@ import java.util.List;
 /** Learns from a peer's digest what it has, and answers with cells or with this node's digest. */
 final class DigestHandler {
   private final Replica replica;
+  private final Acknowledgements acks;
   private final Joining joining;
   private final SendPause sendPause;
   private final ForkDetector forks;
@@ -26,12 +27,14 @@ final class DigestHandler {
   DigestHandler(
       Replica replica,
       Group group,
+      Acknowledgements acks,
       Joining joining,
       SendPause sendPause,
       ForkDetector forks,
       Outgoing outgoing,
       Turn turn) {
     this.replica = replica;
+    this.acks = acks;
     this.joining = joining;
     this.sendPause = sendPause;
     this.forks = forks;
@@ -78,7 +81,7 @@ final class DigestHandler {
   }
 
   /**
-   * @param kept as for {@link Outgoing#page}
+   * @param kept whether the sender keeps that digest, so that its hash can stand for it
    */
   private void compare(DigestMessage message, boolean kept, WriteBatch batch) {
     String from = message.sender().node();
@@ -87,6 +90,7 @@ final class DigestHandler {
       // The peer has just started, perhaps from an older disk, or is about to restamp. It may no
       // longer have the cells that it pushed, and would issue their versions again.
       recovery.holdback().take(push -> push.sender().node().equals(from));
+      recovery.heldPages().drop(from);
       faults.restarted(from);
     }
     peers.knows(from, theirs);
@@ -94,6 +98,7 @@ final class DigestHandler {
     peers.states(message.sender(), theirs.get(message.sender()));
     forks.hasOfThisNode(from, theirs.get(batch.current()), batch);
     forks.compare(from, replica.digest(), message.digest());
+    acks.onDigest(from, theirs);
     if (!joining.done()) {
       // Wait for the commit, so that any new incarnation has begun by then.
       turn.afterCommit(() -> joining.answered(from, message.exchange(), peers.members()));
@@ -121,9 +126,19 @@ final class DigestHandler {
   private void feed(DigestMessage asked, boolean kept) {
     String node = asked.sender().node();
     VersionVector has = asked.digest().vector();
+    Outgoing.PageBase base = new Outgoing.PageBase(has, kept ? asked.digest().root() : null);
     if (recovery.sends(node, has, asked.want(), replica.state(), turn.elapsed())
-        && outgoing.page(asked, kept)) {
+        && outgoing.page(node, base, VersionVector.EMPTY, asked.want())) {
       recovery.sent(node, has, turn.elapsed());
+      recovery.base(node, base);
+    }
+  }
+
+  void onPageRequest(PageRequest request) {
+    String node = request.sender().node();
+    Outgoing.PageBase base = recovery.base(node);
+    if (base != null && replica.state().version().covers(request.held())) {
+      turn.afterCommit(() -> outgoing.page(node, base, request.held(), Want.ALL));
     }
   }
 }

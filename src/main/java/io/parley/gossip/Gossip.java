@@ -46,6 +46,7 @@ public final class Gossip {
   private final Joining joining;
   private final Outgoing outgoing;
   private final Incoming incoming;
+  private final Acknowledgements acks;
   private final SendPause sendPause = new SendPause();
   private final Compatibility compatibility = new PeerVersions();
   private GossipSettings settings;
@@ -70,6 +71,7 @@ public final class Gossip {
     this.outgoing =
         new Outgoing(replica, transport, random, faults, sendPause, settings.maxMessageBytes());
     this.incoming = new Incoming(replica, group, joining, incarnations, sendPause, outgoing, turn);
+    this.acks = incoming.acks;
   }
 
   /** Whether this node may take writes: it has joined (I7). */
@@ -98,6 +100,11 @@ public final class Gossip {
     outgoing.report(report);
   }
 
+  /** What peers have committed. */
+  public Acknowledgements acknowledgements() {
+    return acks;
+  }
+
   // ---- peers ----
 
   /**
@@ -108,6 +115,7 @@ public final class Gossip {
     if (!isSelf(node)) {
       faults.restarted(node);
       group.digests.forget(node);
+      acks.reset(node);
       peers.up(Origin.requireNodeId(node), address, transport.versions(node).highest(), round);
       if (version(node).isEmpty()) {
         peers.unheard(node);
@@ -118,6 +126,7 @@ public final class Gossip {
   /** A node has left the transport. */
   public void peerDown(String node) {
     peers.down(node, round);
+    acks.reset(node);
   }
 
   /** Restores an unregistered peer that was a member before this node started. */
@@ -140,12 +149,14 @@ public final class Gossip {
   public void register(String node) {
     checkPeer(node);
     peers.register(node, round);
+    acks.reset(node);
   }
 
   /** Removes a peer for an administrator. Its messages are then refused. */
   public void remove(String node) {
     checkPeer(node);
     peers.remove(node, round);
+    acks.reset(node);
   }
 
   /**
@@ -297,6 +308,9 @@ public final class Gossip {
       recovery.committed(before, now.elapsed());
       hooks.first(() -> outgoing.push(batch));
     }
+    if (!batch.isEmpty()) {
+      hooks.first(() -> acks.committed(before));
+    }
     hooks.run();
   }
 
@@ -322,6 +336,7 @@ public final class Gossip {
     outgoing.round(reading.elapsed());
 
     group.round(round, reading, settings.staleRounds());
+    incoming.round(reading.elapsed());
     List<String> members = joining.done() ? List.of() : peers.members();
     joining.round(members, reading.elapsed());
     if (!joining.done()) {

@@ -40,6 +40,27 @@ final class HoldbackQueue {
     return remove(held -> wanted.test(held.push()));
   }
 
+  /** Joins a push to the held pieces that it continues, so that a commit is applied whole (I13). */
+  PushMessage withEarlierPieces(PushMessage push) {
+    List<PushMessage> pieces =
+        take(
+            held ->
+                held.isPiece()
+                    && held.sender().equals(push.sender())
+                    && held.delta().to() == push.delta().from());
+    if (pieces.isEmpty()) {
+      return push;
+    }
+    PushMessage earlier = pieces.get(0);
+    try {
+      return new PushMessage(
+          push.sender(), earlier.delta().concat(push.delta()), earlier.seen().merge(push.seen()));
+    } catch (IllegalArgumentException e) {
+      // They contradict each other. The commit is pulled instead.
+      return push;
+    }
+  }
+
   /** Drops pushes that have waited too long. */
   void expire(long elapsed) {
     remove(held -> elapsed - held.elapsed() > LossRecovery.HOLD_MICROS);

@@ -18,6 +18,7 @@ final class Incoming {
   private final ForkDetector forks;
   private final DigestHandler digests;
   private final DeltaHandler deltas;
+  final Acknowledgements acks;
   private long received;
 
   Incoming(
@@ -34,7 +35,9 @@ final class Incoming {
     this.peers = group.peers;
     this.trust = group.trust;
     this.forks = new ForkDetector(group, incarnations, outgoing, turn);
-    this.digests = new DigestHandler(replica, group, joining, sendPause, forks, outgoing, turn);
+    this.acks = new Acknowledgements(replica, group, outgoing, turn);
+    this.digests =
+        new DigestHandler(replica, group, acks, joining, sendPause, forks, outgoing, turn);
     this.deltas = new DeltaHandler(group, joining, forks, outgoing, turn);
   }
 
@@ -65,6 +68,12 @@ final class Incoming {
     if (message instanceof PageMessage && syncs() == before) {
       trust.vainPage(from, turn.elapsed());
     }
+    deltas.retryUnwitnessed(batch);
+  }
+
+  void round(long elapsed) {
+    acks.round();
+    deltas.round(elapsed);
   }
 
   private void ignoreIfFlooding(String from) {
@@ -76,6 +85,13 @@ final class Incoming {
   private void handle(Message message, WriteBatch batch) throws RefusedException {
     if (message instanceof PushMessage push) {
       deltas.onPush(push, batch);
+      acks.onPush(push, batch);
+    } else if (message instanceof Ack ack) {
+      acks.onAck(ack, batch);
+    } else if (message instanceof AckRequest request) {
+      acks.onRequest(request);
+    } else if (message instanceof PageRequest request) {
+      digests.onPageRequest(request);
     } else if (message instanceof PageMessage page) {
       deltas.onPage(page, batch);
     } else if (message instanceof DigestMessage digest) {
@@ -92,8 +108,8 @@ final class Incoming {
   }
 
   /**
-   * Whether the message is within its sender's budget. Pushes have no budget, because they match
-   * writes in number and cost no more.
+   * Whether the message is within its sender's budget. Pushes and acknowledgements have no budget,
+   * because they match writes in number and cost no more.
    */
   private boolean takes(Message message, String from) {
     if (message instanceof PageMessage) {
@@ -102,7 +118,9 @@ final class Incoming {
     if (message instanceof ForkMessage) {
       return trust.takesClaim(from, turn.elapsed());
     }
-    return message instanceof PushMessage || trust.takesQuestion(from, turn.elapsed());
+    return message instanceof PushMessage
+        || message instanceof Ack
+        || trust.takesQuestion(from, turn.elapsed());
   }
 
   private @Nullable Refusal unwanted(String from) {

@@ -6,6 +6,7 @@ import io.parley.replica.ReplicaState;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one policy for lost gossip messages: when to ask a peer for what is missing, and when to send
@@ -51,12 +52,14 @@ final class LossRecovery {
     private long asked = NEVER;
     private VersionVector pageFor = VersionVector.EMPTY;
     private long page = NEVER;
+    private Outgoing.@Nullable PageBase base;
     private long declined = NEVER;
   }
 
   private static final long NEVER = Long.MIN_VALUE / 2;
 
   private final HoldbackQueue holdback = new HoldbackQueue();
+  private final HeldPages heldPages = new HeldPages();
   private final Map<String, Last> peers = new HashMap<>();
   private final ArrayDeque<Mark> marks = new ArrayDeque<>();
   private long quiet = LOST_MICROS;
@@ -73,9 +76,15 @@ final class LossRecovery {
     return holdback;
   }
 
+  /** Pages that wait for the rest of an atomic batch. */
+  HeldPages heldPages() {
+    return heldPages;
+  }
+
   /** Forgets a peer that lost its place. */
   void forget(String peer) {
     peers.remove(peer);
+    heldPages.drop(peer);
   }
 
   private Last last(String peer) {
@@ -201,5 +210,14 @@ final class LossRecovery {
     Last last = last(peer);
     last.pageFor = has;
     last.page = elapsed;
+  }
+
+  /** Records what the last page for a peer built on, so that further pages can follow it. */
+  void base(String peer, Outgoing.PageBase base) {
+    last(peer).base = base;
+  }
+
+  Outgoing.@Nullable PageBase base(String peer) {
+    return last(peer).base;
   }
 }

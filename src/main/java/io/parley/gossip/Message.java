@@ -4,7 +4,10 @@ import io.parley.crdt.Origin;
 
 /** A message between nodes. Each kind validates itself; none is trusted before that. */
 public sealed interface Message
-    permits DigestMessage,
+    permits Ack,
+        AckRequest,
+        PageRequest,
+        DigestMessage,
         BriefMessage,
         BucketRequest,
         BucketAnswer,

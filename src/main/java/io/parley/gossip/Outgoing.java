@@ -10,6 +10,7 @@ import io.parley.replica.Delta;
 import io.parley.replica.Digest;
 import io.parley.replica.Limits;
 import io.parley.replica.Page;
+import io.parley.replica.PageEnd;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.WriteBatch;
@@ -114,7 +115,12 @@ final class Outgoing {
 
   /** Whether this node and the other one both exchange digests by buckets. */
   boolean speaksBuckets(String node) {
-    return transport.versions().common(transport.versions(node)).orElse(0) >= Limits.BUCKETS_SINCE;
+    return speaks(node, Limits.BUCKETS_SINCE);
+  }
+
+  /** Whether this node and the other one both speak a protocol version, or a later one. */
+  boolean speaks(String node, int version) {
+    return transport.versions().common(transport.versions(node)).orElse(0) >= version;
   }
 
   /** A digest that this node sent in brief; empty if that was long ago. */
@@ -169,19 +175,25 @@ final class Outgoing {
   }
 
   /**
-   * Sends the next page to the sender of a digest, and returns whether it did. A round asks several
-   * peers for what was lost, so a large page is only offered then.
+   * What a peer had committed when it asked for a page.
    *
-   * @param kept whether the sender keeps that digest, so that its hash can stand for it
+   * @param basis the hash that stands for it, if the peer keeps that digest
    */
-  boolean page(DigestMessage asked, boolean kept) {
+  record PageBase(VersionVector has, @Nullable Hash basis) {}
+
+  /**
+   * Sends the next page to a peer, and returns whether it did. A round asks several peers for what
+   * was lost, so a large page is only offered then.
+   *
+   * @param held as in {@link PageRequest}; empty for the first page
+   */
+  boolean page(String node, PageBase base, VersionVector held, Want want) {
     if (sendPause.on()) {
       return false;
     }
-    String node = asked.sender().node();
-    VersionVector has = asked.digest().vector();
-    VersionVector listed = kept ? VersionVector.EMPTY : has;
-    boolean offers = asked.want() == Want.LOST && speaksBuckets(node);
+    VersionVector has = base.has().merge(held);
+    VersionVector listed = base.basis() == null ? has : held;
+    boolean offers = want == Want.LOST && speaksBuckets(node);
     int room = maxMessageBytes - Message.ENVELOPE_BYTES - PushMessage.vectorBytes(listed);
     Page page =
         Page.read(
@@ -190,7 +202,7 @@ final class Outgoing {
             has,
             faults.apart(node),
             offers ? OFFER_BYTES : Math.min(PAGE_BYTES, room));
-    if (page.deltas().isEmpty()) {
+    if (page.deltas().isEmpty() && held.size() == 0) {
       return false;
     }
     Origin self = replica.state().current();
@@ -202,15 +214,24 @@ final class Outgoing {
     send(
         node,
         new PageMessage(
-            self, listed, kept ? asked.digest().root() : null, page.deltas(), page.more()));
+            self,
+            listed,
+            base.basis(),
+            page.deltas(),
+            page.more(),
+            speaks(node, PageRequest.SINCE) ? page.end() : PageEnd.CLEAN));
     return true;
+  }
+
+  void requestPage(String node, VersionVector held) {
+    send(node, new PageRequest(replica.state().current(), held));
   }
 
   void fork(String node, Fork fork) {
     send(node, new ForkMessage(replica.state().current(), fork));
   }
 
-  private void send(String node, Message message) {
+  void send(String node, Message message) {
     sent++;
     transport.send(node, message);
   }

@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
 import io.parley.replica.Delta;
+import io.parley.replica.PageEnd;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +16,22 @@ import org.jspecify.annotations.Nullable;
  *     if the receiver still has them all. The receiver may have lost its database since.
  * @param basis stands in for {@code have} if the receiver asked in brief: its root then
  * @param more whether the sender has still more; the receiver asks for it when this page is stored
+ *     or held
  */
 public record PageMessage(
-    Origin sender, VersionVector have, @Nullable Hash basis, List<Delta> deltas, boolean more)
+    Origin sender,
+    VersionVector have,
+    @Nullable Hash basis,
+    List<Delta> deltas,
+    boolean more,
+    PageEnd end)
     implements Message {
+  /** A page that can be committed alone. */
+  public PageMessage(
+      Origin sender, VersionVector have, @Nullable Hash basis, List<Delta> deltas, boolean more) {
+    this(sender, have, basis, deltas, more, PageEnd.CLEAN);
+  }
+
   /** A page for a receiver that asked with its full digest. */
   public PageMessage(Origin sender, VersionVector have, List<Delta> deltas, boolean more) {
     this(sender, have, null, deltas, more);
@@ -28,6 +41,7 @@ public record PageMessage(
   public PageMessage {
     Objects.requireNonNull(sender, "sender");
     Objects.requireNonNull(have, "have");
+    Objects.requireNonNull(end, "end");
     deltas = List.copyOf(deltas);
   }
 

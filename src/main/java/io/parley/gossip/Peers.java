@@ -282,6 +282,11 @@ final class Peers {
         .findFirst();
   }
 
+  /** The peers that are {@link Peer#expected}. */
+  List<String> expected() {
+    return select(e -> e.heard || e.registered);
+  }
+
   /** The peers with a place that are members of the transport. */
   List<String> members() {
     return entries.keySet().stream().filter(members::containsKey).toList();

@@ -32,6 +32,11 @@ public record PushMessage(Origin sender, Delta delta, VersionVector seen) implem
     return delta.weight() + vectorBytes(seen);
   }
 
+  /** Whether the commit continues in the next push. */
+  boolean isPiece() {
+    return delta.head() == null;
+  }
+
   static int vectorBytes(VersionVector vector) {
     return VECTOR_ENTRY_BYTES * vector.size();
   }

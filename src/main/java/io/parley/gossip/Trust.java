@@ -106,14 +106,14 @@ final class Trust {
             .collect(Collectors.toCollection(TreeSet::new));
     Set<Origin> paid = newOrigins.admit(peer, deltas, admitted, batch, elapsed);
     admitted.addAll(paid);
-    return new VersionLimit(
-        unknown,
-        admitted,
-        paid,
-        origin ->
-            origin.node().equals(peer)
-                ? Long.MAX_VALUE
-                : peers.written(origin, settings.get(), round));
+    return new VersionLimit(unknown, admitted, paid, origin -> witnessed(peer, origin, round));
+  }
+
+  /** The highest version of an origin to accept from this peer, whatever its budget. */
+  long witnessed(String peer, Origin origin, long round) {
+    return origin.node().equals(peer)
+        ? Long.MAX_VALUE
+        : peers.written(origin, settings.get(), round);
   }
 
   /** Charges the peer for the new origins that were accepted within a limit. */

@@ -3,6 +3,8 @@ package io.parley.hazelcast;
 import com.google.protobuf.ByteString;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.Ack;
+import io.parley.gossip.AckRequest;
 import io.parley.gossip.BriefMessage;
 import io.parley.gossip.DigestMessage;
 import io.parley.gossip.DigestMessage.Answer;
@@ -11,6 +13,7 @@ import io.parley.gossip.Fork;
 import io.parley.gossip.ForkMessage;
 import io.parley.gossip.NodeReport;
 import io.parley.gossip.PageMessage;
+import io.parley.gossip.PageRequest;
 import io.parley.gossip.PushMessage;
 import io.parley.hazelcast.wire.BriefBody;
 import io.parley.hazelcast.wire.DigestBody;
@@ -20,6 +23,7 @@ import io.parley.hazelcast.wire.PageBody;
 import io.parley.hazelcast.wire.PushBody;
 import io.parley.hazelcast.wire.Report;
 import io.parley.hazelcast.wire.VectorEntry;
+import io.parley.hazelcast.wire.VersionsBody;
 import io.parley.merkle.Hash;
 import io.parley.replica.BriefDigest;
 import io.parley.replica.Cell;
@@ -28,6 +32,7 @@ import io.parley.replica.Delta;
 import io.parley.replica.Entry;
 import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
+import io.parley.replica.PageEnd;
 import io.parley.replica.Stamp;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -71,6 +76,14 @@ final class Decoding {
           new Arrived(DigestEncoding.request(sender, envelope.getBucketRequest()));
       case BUCKET_ANSWER -> new Arrived(DigestEncoding.answer(sender, envelope.getBucketAnswer()));
       case PAGE -> new Arrived(decoding.page(envelope.getPage()));
+      case PAGE_REQUEST ->
+          new Arrived(new PageRequest(sender, versions(envelope.getPageRequest())));
+      case ACK_REQUEST -> new Arrived(new AckRequest(sender, versions(envelope.getAckRequest())));
+      case ACK -> new Arrived(new Ack(sender, versions(envelope.getAck())));
+      case STATES_REQUEST ->
+          new Arrived(sender, TransferEncoding.statesRequest(envelope.getStatesRequest()));
+      case STATES_HELD ->
+          new Arrived(sender, TransferEncoding.statesHeld(envelope.getStatesHeld()));
       case PUSH -> new Arrived(decoding.push(envelope.getPush()));
       case FORK -> new Arrived(decoding.fork(envelope.getFork()));
       case LIST_REQUEST ->
@@ -135,24 +148,33 @@ final class Decoding {
     atMost("deltas", body.getDeltasCount(), Limits.MAX_MESSAGE_ORIGINS);
     List<Delta> deltas = new ArrayList<>(body.getDeltasCount());
     Set<Origin> once = new HashSet<>();
+    Set<Origin> open = new HashSet<>();
     for (io.parley.hazelcast.wire.Delta delta : body.getDeltasList()) {
       Delta decoded = delta(delta);
       if (!once.add(decoded.origin())) {
         throw twice(decoded.origin());
       }
       deltas.add(decoded);
+      if (delta.getOpen()) {
+        open.add(decoded.origin());
+      }
     }
     return new PageMessage(
         sender,
         vector("have", body.getHaveList()),
         body.getBasis().isEmpty() ? null : hash(body.getBasis()),
         deltas,
-        body.getMore());
+        body.getMore(),
+        new PageEnd(open, body.getSkips()));
   }
 
   private PushMessage push(PushBody body) {
     require("delta", body.hasDelta());
     return new PushMessage(sender, delta(body.getDelta()), vector("seen", body.getSeenList()));
+  }
+
+  private static VersionVector versions(VersionsBody body) {
+    return vector("versions", body.getVersionsList());
   }
 
   private static VersionVector vector(String what, List<VectorEntry> entries) {

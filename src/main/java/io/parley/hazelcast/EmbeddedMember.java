@@ -161,6 +161,10 @@ final class EmbeddedMember implements AutoCloseable {
     return addresses.others();
   }
 
+  int configuredNodes() {
+    return addresses.nodes();
+  }
+
   /**
    * The members that have proved their stated node id.
    *

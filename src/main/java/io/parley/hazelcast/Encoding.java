@@ -5,6 +5,8 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.parley.checkpoint.TransferMessage;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.Ack;
+import io.parley.gossip.AckRequest;
 import io.parley.gossip.BriefMessage;
 import io.parley.gossip.BucketAnswer;
 import io.parley.gossip.BucketRequest;
@@ -13,6 +15,7 @@ import io.parley.gossip.ForkMessage;
 import io.parley.gossip.Message;
 import io.parley.gossip.NodeReport;
 import io.parley.gossip.PageMessage;
+import io.parley.gossip.PageRequest;
 import io.parley.gossip.PushMessage;
 import io.parley.hazelcast.wire.BriefBody;
 import io.parley.hazelcast.wire.DigestBody;
@@ -22,6 +25,7 @@ import io.parley.hazelcast.wire.PageBody;
 import io.parley.hazelcast.wire.PushBody;
 import io.parley.hazelcast.wire.Report;
 import io.parley.hazelcast.wire.VectorEntry;
+import io.parley.hazelcast.wire.VersionsBody;
 import io.parley.merkle.Hash;
 import io.parley.replica.Cell;
 import io.parley.replica.Delta;
@@ -40,6 +44,12 @@ final class Encoding {
     Envelope.Builder envelope = from(sender, version);
     if (message instanceof PushMessage push) {
       envelope.setPush(push(push));
+    } else if (message instanceof Ack ack) {
+      envelope.setAck(versions(ack.committed()));
+    } else if (message instanceof AckRequest request) {
+      envelope.setAckRequest(versions(request.wanted()));
+    } else if (message instanceof PageRequest request) {
+      envelope.setPageRequest(versions(request.held()));
     } else if (message instanceof DigestMessage digest) {
       envelope.setDigest(digest(digest));
     } else if (message instanceof BriefMessage brief) {
@@ -53,8 +63,14 @@ final class Encoding {
       envelope.setBucketAnswer(DigestEncoding.answer(answer));
     } else if (message instanceof PageMessage page) {
       PageBody.Builder body =
-          PageBody.newBuilder().addAllHave(vector(page.have())).setMore(page.more());
-      page.deltas().forEach(delta -> body.addDeltas(delta(delta, sender)));
+          PageBody.newBuilder()
+              .addAllHave(vector(page.have()))
+              .setMore(page.more())
+              .setSkips(page.end().skips());
+      for (Delta delta : page.deltas()) {
+        body.addDeltas(
+            delta(delta, sender).toBuilder().setOpen(page.end().open().contains(delta.origin())));
+      }
       if (page.basis() != null) {
         body.setBasis(hash(page.basis()));
       }
@@ -85,6 +101,10 @@ final class Encoding {
         .setDelta(delta(push.delta(), push.sender()))
         .addAllSeen(vector(push.seen()))
         .build();
+  }
+
+  private static VersionsBody versions(VersionVector versions) {
+    return VersionsBody.newBuilder().addAllVersions(vector(versions)).build();
   }
 
   private static List<VectorEntry> vector(VersionVector vector) {

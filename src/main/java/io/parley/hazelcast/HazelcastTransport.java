@@ -12,6 +12,7 @@ import io.parley.gossip.Transport;
 import io.parley.identity.MemberIdentity;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
@@ -76,7 +77,8 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     MessageAuthenticator seals = member.seals();
     this.publisher = new Publisher(settings, codec, members, window, keeper, seals);
     PushBatcher batcher =
-        new PushBatcher(one -> publisher.publish(one, counters), LockSupport::parkNanos);
+        new PushBatcher(
+            one -> publisher.publish(one, counters), LockSupport::parkNanos, System::nanoTime);
     this.outbox = new OutboundQueue<>(settings.outbox(), executor, batcher);
     this.transfers = new TransferLane(executor, publisher);
     this.receiver = new Receiver(codec::decode, inbox, transfers.inbox(), window, counters, seals);
@@ -231,6 +233,11 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     return running != null && running.getLifecycleService().isRunning();
   }
 
+  /** The least number of nodes that the configured members stand for, including this one. */
+  public int configuredNodes() {
+    return member.configuredNodes();
+  }
+
   /** The configured members if no other member is present; otherwise empty. */
   public List<String> missed() {
     return members.others().isEmpty() ? member.configuredOthers() : List.of();
@@ -239,6 +246,11 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   /** Whether an older member has this node's id. */
   public boolean secondOfItsId() {
     return members.second();
+  }
+
+  /** The API addresses that the other members advertise, by node id; empty text for none. */
+  public Map<String, String> httpAddresses() {
+    return members.httpAddresses();
   }
 
   /** The nodes whose messages are dropped to simulate a network split. */

@@ -36,6 +36,7 @@ final class MemberAddresses extends TcpIpConfig {
   private final Resolver resolver;
   private final Map<String, List<String>> found = new HashMap<>();
   private boolean hidden;
+  private volatile int nodes = 1;
 
   MemberAddresses(HazelcastSettings settings) {
     this(settings, InetAddress::getAllByName);
@@ -57,8 +58,27 @@ final class MemberAddresses extends TcpIpConfig {
     List<String> all =
         settings.members().stream().flatMap(member -> lookUp(member).stream()).distinct().toList();
     synchronized (this) {
+      nodes = count(all);
       return hidden ? List.of() : all;
     }
+  }
+
+  /** The least number of nodes that the members stood for when they were last resolved. */
+  int nodes() {
+    return nodes;
+  }
+
+  private int count(List<String> addresses) {
+    // A node may have an address of each family, and may be listed under one that it does not know.
+    int v6 = (int) addresses.stream().filter(address -> address.startsWith("[")).count();
+    int unresolved = (int) found.values().stream().filter(List::isEmpty).count();
+    boolean listed = addresses.contains(own()) || addresses.contains(settings.advertised());
+    return Math.max(
+        Math.max(v6, addresses.size() - v6) + unresolved, listed || others().isEmpty() ? 1 : 2);
+  }
+
+  private String own() {
+    return MemberConfig.number(settings.bindAddress()) + ":" + settings.port();
   }
 
   /** Resolves a name outside the lock, because a lookup may take seconds. */
@@ -94,7 +114,7 @@ final class MemberAddresses extends TcpIpConfig {
 
   /** The configured members, except entries that refer only to this member. */
   synchronized List<String> others() {
-    String own = MemberConfig.number(settings.bindAddress()) + ":" + settings.port();
+    String own = own();
     return settings.members().stream()
         .filter(member -> !member.equals(own) && !member.equals(settings.advertised()))
         .filter(member -> !found.getOrDefault(member, List.of()).equals(List.of(own)))

@@ -74,6 +74,11 @@ final class MemberConfig {
         .getMemberAttributeConfig()
         .setAttribute(Members.NODE_ATTRIBUTE, settings.nodeId())
         .setAttribute(Members.VERSIONS_ATTRIBUTE, settings.versions().text());
+    if (!settings.httpAddress().isEmpty()) {
+      config
+          .getMemberAttributeConfig()
+          .setAttribute(Members.HTTP_ATTRIBUTE, settings.httpAddress());
+    }
     config.addTopicConfig(
         new TopicConfig(TOPICS + "*")
             .setGlobalOrderingEnabled(false)

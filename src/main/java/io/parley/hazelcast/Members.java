@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -27,6 +28,9 @@ final class Members {
   /** The member's attribute that holds its protocol versions. */
   static final String VERSIONS_ATTRIBUTE = "parley.protocol";
 
+  /** The member's attribute that holds the address of its API. */
+  static final String HTTP_ATTRIBUTE = "parley.http";
+
   private static final Logger LOG = System.getLogger(Members.class.getName());
 
   private final String self;
@@ -34,6 +38,7 @@ final class Members {
   private Map<String, Map<UUID, String>> addresses = Map.of();
   private volatile Map<String, ProtocolVersions> others = Map.of();
   private volatile Map<String, ProtocolVersions> stated = Map.of();
+  private volatile Map<String, String> httpAddresses = Map.of();
   private Set<String> duplicates = Set.of();
   private boolean second;
 
@@ -58,6 +63,10 @@ final class Members {
     return stated.getOrDefault(node, ProtocolVersions.UNSTATED);
   }
 
+  Map<String, String> httpAddresses() {
+    return httpAddresses;
+  }
+
   /** The node ids that several members state now. */
   synchronized Set<String> duplicates() {
     return duplicates;
@@ -76,6 +85,7 @@ final class Members {
   synchronized void update(Set<Member> members) {
     Map<String, Map<UUID, String>> now = new TreeMap<>();
     Map<String, ProtocolVersions> speaking = new TreeMap<>();
+    Map<String, String> http = new HashMap<>();
     for (Member member : members) {
       String node = member.getAttribute(NODE_ATTRIBUTE);
       if (node != null && !(member.localMember() && node.equals(self))) {
@@ -84,10 +94,12 @@ final class Members {
                 member.getUuid(),
                 member.getAddress().getHost() + ":" + member.getAddress().getPort());
         speaking.put(node, ProtocolVersions.stated(member.getAttribute(VERSIONS_ATTRIBUTE)));
+        http.putIfAbsent(node, Objects.requireNonNullElse(member.getAttribute(HTTP_ATTRIBUTE), ""));
       }
     }
     Map<String, Map<UUID, String>> before = addresses;
     addresses = now;
+    httpAddresses = Map.copyOf(http);
     List<Consumer<MembershipObserver>> changes = new ArrayList<>();
     now.forEach((node, at) -> compare(node, before.getOrDefault(node, Map.of()), at, changes));
     duplicates =

@@ -77,6 +77,10 @@ final class Publisher {
   }
 
   void publish(TransferLane.QueuedTransfer outgoing, TransportCounters counters) {
+    if (common(outgoing.node()).orElse(Integer.MAX_VALUE) < outgoing.message().since()) {
+      counters.dropped(DropReason.NO_COMMON_VERSION);
+      return;
+    }
     publish(
         counters,
         outgoing.node(),

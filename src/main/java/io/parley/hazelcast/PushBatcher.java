@@ -1,5 +1,8 @@
 package io.parley.hazelcast;
 
+import io.parley.gossip.Ack;
+import io.parley.gossip.AckRequest;
+import io.parley.gossip.Acknowledgements;
 import io.parley.gossip.PushMessage;
 import io.parley.replica.Limits;
 import java.time.Duration;
@@ -10,11 +13,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * Joins the pushes of a busy node, because each push costs every peer a commit. A single write is
- * sent at once. After a push of several writes the sender pauses, so that the next ones gather.
- * Messages stay in order.
+ * sent at once. After a push of several writes the sender pauses, so that the next ones gather. It
+ * does not pause while writes here or at a peer wait for acknowledgements. Messages stay in order.
  *
  * <p>Source: RFC 896, "The small-packet problem", with a timer in place of the acknowledgement.
  */
@@ -27,11 +31,15 @@ final class PushBatcher implements Consumer<List<QueuedMessage>> {
 
   private final Consumer<QueuedMessage> publisher;
   private final LongConsumer pause;
+  private final LongSupplier nanoTime;
+  private long urgentUntil;
 
   /**
    * @param pause waits for this many nanoseconds
    */
-  PushBatcher(Consumer<QueuedMessage> publisher, LongConsumer pause) {
+  PushBatcher(Consumer<QueuedMessage> publisher, LongConsumer pause, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    this.urgentUntil = nanoTime.getAsLong();
     this.publisher = publisher;
     this.pause = pause;
   }
@@ -42,12 +50,18 @@ final class PushBatcher implements Consumer<List<QueuedMessage>> {
     long bytes = 0;
     for (QueuedMessage one : joined(waiting)) {
       publisher.accept(one);
+      if (one.message() instanceof AckRequest || one.message() instanceof Ack) {
+        urgentUntil = nanoTime.getAsLong() + 2 * Acknowledgements.RENEWAL.toNanos();
+      }
       busy |=
           one.message() instanceof PushMessage push && push.delta().to() - push.delta().from() > 1;
       bytes += one.message().weight();
     }
     // A pause must not limit how much can be sent.
-    if (busy && bytes < FULL_BYTES && waiting.size() < OutboundQueue.AT_ONCE) {
+    if (busy
+        && nanoTime.getAsLong() - urgentUntil >= 0
+        && bytes < FULL_BYTES
+        && waiting.size() < OutboundQueue.AT_ONCE) {
       pause.accept(LINGER.toNanos());
     }
   }

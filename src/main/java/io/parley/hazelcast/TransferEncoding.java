@@ -13,6 +13,7 @@ import io.parley.hazelcast.wire.ChunkRequestBody;
 import io.parley.hazelcast.wire.Envelope;
 import io.parley.hazelcast.wire.ListAnswerBody;
 import io.parley.hazelcast.wire.ListRequestBody;
+import io.parley.hazelcast.wire.RootsBody;
 import io.parley.merkle.Hash;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,10 @@ final class TransferEncoding {
               .setSize(answer.size())
               .setChunks(joined(answer.chunks()))
               .setLast(UnsafeByteOperations.unsafeWrap(answer.last())));
+    } else if (message instanceof TransferMessage.StatesRequest request) {
+      envelope.setStatesRequest(roots(request.request(), request.roots()));
+    } else if (message instanceof TransferMessage.StatesHeld held) {
+      envelope.setStatesHeld(roots(held.request(), held.roots()));
     } else if (message instanceof ChunkRequest request) {
       envelope.setChunkRequest(
           ChunkRequestBody.newBuilder()
@@ -63,6 +68,18 @@ final class TransferEncoding {
       System.arraycopy(hashes.get(i).bytes(), 0, all, i * Hash.SIZE, Hash.SIZE);
     }
     return UnsafeByteOperations.unsafeWrap(all);
+  }
+
+  private static RootsBody roots(long request, List<Hash> roots) {
+    return RootsBody.newBuilder().setRequest(request).setRoots(joined(roots)).build();
+  }
+
+  static TransferMessage statesRequest(RootsBody body) {
+    return new TransferMessage.StatesRequest(body.getRequest(), parted(body.getRoots()));
+  }
+
+  static TransferMessage statesHeld(RootsBody body) {
+    return new TransferMessage.StatesHeld(body.getRequest(), parted(body.getRoots()));
   }
 
   static ListRequest listRequest(ListRequestBody body) {

@@ -14,6 +14,7 @@ import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.RegisterService;
+import io.parley.node.writer.ReplicationWaits;
 import io.parley.persistence.LogReader;
 import io.parley.persistence.NamedCellReader;
 import io.parley.replica.ReplicaState;
@@ -128,6 +129,11 @@ public class Node {
   /** Named counters. */
   public CounterService counters() {
     return running().counters;
+  }
+
+  /** The writes that wait for other nodes. */
+  public ReplicationWaits replication() {
+    return running().replication;
   }
 
   /** Batches of writes. */

@@ -3,6 +3,7 @@ package io.parley.node;
 import io.parley.concurrent.SerialTask;
 import io.parley.gossip.Committer;
 import io.parley.gossip.Gossip;
+import io.parley.gossip.Peer;
 import io.parley.hazelcast.HazelcastTransport;
 import io.parley.node.admin.Access;
 import io.parley.node.admin.Administration;
@@ -22,6 +23,7 @@ import io.parley.node.state.RegisterService;
 import io.parley.node.state.StorageLimits;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.NodeStore;
+import io.parley.node.writer.ReplicationWaits;
 import io.parley.node.writer.Writer;
 import io.parley.node.writer.WriterObserver;
 import io.parley.persistence.GlobalCheckpoints;
@@ -50,6 +52,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 import javax.sql.DataSource;
 
 /**
@@ -77,6 +80,7 @@ final class RunningNode implements AutoCloseable {
   final Metrics metrics;
   final HazelcastTransport transport;
   final Writer writer;
+  final ReplicationWaits replication;
   final EventLog log;
   final CellService cells;
   final CounterService counters;
@@ -113,7 +117,6 @@ final class RunningNode implements AutoCloseable {
     try {
       return new RunningNode(settings, clock, database, executor);
     } catch (RuntimeException | Error e) {
-      end("the store", database::close);
       throw e;
     }
   }
@@ -200,6 +203,14 @@ final class RunningNode implements AutoCloseable {
             new Random(entropy.nextLong()),
             clock,
             executor);
+    this.replication =
+        new ReplicationWaits(
+            () -> writer.tell(one -> one.acknowledgements().request()),
+            minNodes(gossip),
+            clock::elapsed,
+            executor);
+    gossip.acknowledgements().listen(replication::confirmed);
+    checkpoints.onHolders(replication::check);
     this.administration =
         new Administration(
             writer,
@@ -216,6 +227,19 @@ final class RunningNode implements AutoCloseable {
     audit.flush();
     transport.start();
     LOG.log(System.Logger.Level.INFO, "Parley node {0} has started", replica.state().current());
+  }
+
+  /** A database that remembers no peer may replace a lost one, so the configuration counts then. */
+  private IntSupplier minNodes(Gossip restored) {
+    if (!restored.peers().isEmpty()) {
+      return () -> 1;
+    }
+    return () ->
+        transport.configuredNodes()
+            - (int)
+                writer.status().peers().stream()
+                    .filter(peer -> peer.state() == Peer.State.REMOVED)
+                    .count();
   }
 
   /** Starts receiving messages from other nodes. */
@@ -289,6 +313,7 @@ final class RunningNode implements AutoCloseable {
     end("the Hazelcast member", transport::close);
     end("the journal", monitor::stopped);
     end("the writer", () -> writer.stop(STOP_DEADLINE));
+    end("the waiting writes", replication::stop);
     end("the store", database::close);
     LOG.log(
         System.Logger.Level.INFO,

@@ -65,6 +65,7 @@ final class CellMerge<C extends Cell> {
   private final PriorityQueue<Stream> unopened =
       new PriorityQueue<>(Comparator.comparingLong(stream -> stream.earliest));
   private final List<Origin> drained = new ArrayList<>();
+  private @Nullable C successor;
 
   CellMerge(Source<C> source, int chunkCells, long chunkBytes) {
     this.source = source;
@@ -105,6 +106,11 @@ final class CellMerge<C extends Cell> {
     return first == null ? null : first.chunk.peekFirst();
   }
 
+  /** The cell that follows the one taken last, in the same origin; null if there is none. */
+  @Nullable C successor() {
+    return successor;
+  }
+
   /** Takes the cell that {@link #peek} returned. */
   C take() {
     Stream first = streams.remove();
@@ -112,6 +118,7 @@ final class CellMerge<C extends Cell> {
     if (first.fill()) {
       streams.add(first);
     }
+    successor = first.chunk.peekFirst();
     return cell;
   }
 }

@@ -104,8 +104,25 @@ public record Delta(Origin origin, long from, long to, List<Cell> cells, @Nullab
         || next.cells.get(0).timestamp() <= cells.get(cells.size() - 1).timestamp()) {
       return Optional.empty();
     }
+    return Optional.of(concat(next));
+  }
+
+  /**
+   * This delta and the one that begins where it ends, however large.
+   *
+   * @throws IllegalArgumentException if the next one does not continue this one
+   */
+  public Delta concat(Delta next) {
+    if (next.from != to) {
+      throw new IllegalArgumentException("from: got " + next.from + ", want " + to);
+    }
     List<Cell> both = new ArrayList<>(cells);
     both.addAll(next.cells);
-    return Optional.of(new Delta(origin, from, next.to, both, next.head));
+    return new Delta(origin, from, next.to, both, next.head);
+  }
+
+  /** Whether some of its versions have no cell, because they were replaced. */
+  public boolean skips() {
+    return cells.size() < to - from;
   }
 }

@@ -14,10 +14,15 @@ import java.util.TreeMap;
  *
  * @param more whether the sender has still more for the same receiver
  */
-public record Page(List<Delta> deltas, boolean more) {
+public record Page(List<Delta> deltas, boolean more, PageEnd end) {
 
   /** Cells of one origin that are read ahead at once. */
   private static final int CHUNK_CELLS = 512;
+
+  /** A page that can be committed alone. */
+  public Page(List<Delta> deltas, boolean more) {
+    this(deltas, more, PageEnd.CLEAN);
+  }
 
   /** Copies the list. */
   public Page {
@@ -53,6 +58,7 @@ public record Page(List<Delta> deltas, boolean more) {
     Map<Origin, List<Cell>> taken = new TreeMap<>();
     long weight = 0;
     int cells = 0;
+    PageCut cut = new PageCut(state, have);
     for (Cell next = merge.peek(); next != null; next = merge.peek()) {
       long added =
           (long) next.weight() + (taken.containsKey(next.origin()) ? 0 : Delta.OVERHEAD_BYTES);
@@ -60,9 +66,11 @@ public record Page(List<Delta> deltas, boolean more) {
           && (weight + added > bytes
               || cells >= Limits.MAX_PAGE_CELLS
               || taken.size() >= Limits.MAX_MESSAGE_ORIGINS)) {
-        return new Page(deltas(ahead, have, taken, false), true);
+        PageEnd end = cut.trim(taken);
+        return new Page(deltas(ahead, have, taken, false), true, end);
       }
       taken.computeIfAbsent(next.origin(), o -> new ArrayList<>()).add(merge.take());
+      cut.taken(next, merge.successor());
       weight += added;
       cells++;
     }

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
@@ -53,16 +56,45 @@ final class PageCheck {
       }
     }
     boolean cut = ahead != null || !beyond.isEmpty();
+    limit = cut ? betweenCommits(wanted, limit) : limit;
     List<DeltaCheck.Accepted> accepted = check(wanted, new DeltaCheck(limit, cut, writeSet));
     long enough = enough(accepted);
     boolean tooMuch = enough != Long.MAX_VALUE && enough <= limit;
     if (tooMuch) {
-      accepted = check(wanted, new DeltaCheck(enough - 1, true, writeSet));
+      accepted = check(wanted, new DeltaCheck(betweenCommits(wanted, enough - 1), true, writeSet));
+      if (!advances(accepted) && writeSet.replacedBytes() == 0) {
+        // One commit replaces more than a transaction may.
+        accepted = check(wanted, new DeltaCheck(enough - 1, true, writeSet));
+      }
     }
     checkOrigins(accepted);
-    boolean advanced =
-        accepted.stream().anyMatch(one -> one.state().version() > version(one.state().origin()));
-    return new Taken(accepted, new WriteBatch.Applied(advanced, ahead, beyond, tooMuch));
+
+    return new Taken(accepted, new WriteBatch.Applied(advances(accepted), ahead, beyond, tooMuch));
+  }
+
+  private boolean advances(List<DeltaCheck.Accepted> accepted) {
+    return accepted.stream().anyMatch(one -> one.state().version() > version(one.state().origin()));
+  }
+
+  /** The greatest timestamp up to {@code limit} at which a cut divides no commit (I13). */
+  private static long betweenCommits(List<Delta> deltas, long limit) {
+    NavigableMap<Long, Long> continued = new TreeMap<>();
+    for (Delta delta : deltas) {
+      for (int i = 1; i < delta.cells().size(); i++) {
+        Cell cell = delta.cells().get(i - 1);
+        Cell next = delta.cells().get(i);
+        if (cell.timestamp() <= limit && PageEnd.sameCommit(cell, next)) {
+          continued.merge(cell.timestamp(), next.timestamp(), Math::max);
+        }
+      }
+    }
+    long cut = limit;
+    for (Map.Entry<Long, Long> step : continued.descendingMap().entrySet()) {
+      if (step.getValue() > cut) {
+        cut = step.getKey() - 1;
+      }
+    }
+    return cut;
   }
 
   private long version(Origin origin) {

@@ -53,6 +53,7 @@ public final class WriteBatch {
   private WriteSet writeSet;
   private Origin current;
   private boolean wrote;
+  private boolean required;
 
   WriteBatch(
       ReplicaState base,
@@ -356,9 +357,16 @@ public final class WriteBatch {
     }
   }
 
+  /**
+   * Commits this batch even without cells, because the store writes something of its own with it.
+   */
+  public void requireCommit() {
+    required = true;
+  }
+
   /** Whether there is anything to commit. */
   public boolean isEmpty() {
-    return writeSet.isEmpty() && current.equals(base.current());
+    return !required && writeSet.isEmpty() && current.equals(base.current());
   }
 
   /** What the transaction has to write. */

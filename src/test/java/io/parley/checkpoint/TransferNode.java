@@ -19,7 +19,9 @@ import java.util.Set;
 final class TransferNode {
   private final String id;
   private final TransferWorld world;
-  private final FaultyChunkStore store = new FaultyChunkStore(new MemoryChunkStore());
+  private final MemoryChunkStore disk = new MemoryChunkStore();
+  private final Set<Hash> onceWhole = new HashSet<>();
+  private final FaultyChunkStore store = new FaultyChunkStore(disk);
   private final Random random;
   private Collection<StateHead> wanted = List.of();
   private TransferMessage earlier;
@@ -135,6 +137,17 @@ final class TransferNode {
   // ---- lies ----
 
   private void send(String to, TransferMessage message) {
+    if (message instanceof TransferMessage.StatesHeld held) {
+      held.roots()
+          .forEach(
+              root ->
+                  Violation.unless(
+                      onceWhole.contains(root)
+                          || (disk.state(root).isPresent() && disk.missing(root, 1).isEmpty()),
+                      "I14 %s confirms a state that it lacks",
+                      id));
+      onceWhole.addAll(held.roots());
+    }
     world.send(id, to, liar && random.nextBoolean() ? lie(message) : message);
     earlier = message;
   }

@@ -173,6 +173,8 @@ final class TransferWorld {
     if (node.up() && node.life() == life) {
       node.transfer().peers(others(node));
       node.transfer().tick();
+      node.transfer()
+          .track(states.keySet().stream().map(StateHead::root).collect(Collectors.toSet()));
       after(TICK - 50 + random.nextInt(100), () -> beat(node, life));
     }
   }
@@ -245,6 +247,16 @@ final class TransferWorld {
           "%s asks although it has everything",
           node.id());
       states.forEach((head, state) -> node.check(head, state));
+      for (TransferNode peer : nodes.values()) {
+        Violation.unless(
+            peer == node
+                || peer.liar()
+                || node.transfer().heldByPeers().getOrDefault(peer.id(), Set.of()).size()
+                    == states.size(),
+            "%s does not know that %s holds all states",
+            node.id(),
+            peer.id());
+      }
       chunks += node.store().stored();
     }
     return new Outcome(trace, ticks, chunks);

@@ -58,6 +58,9 @@ final class Adversary {
     Message renamed = renamed(envelope.message(), by);
     if (by.up() && to != by && renamed != null) {
       world.count("sent on");
+      if (renamed instanceof DigestMessage || renamed instanceof BriefMessage) {
+        world.levels().claimed(by, envelope.vector());
+      }
       world.deliver(
           1 + random.nextInt(500_000),
           new Envelope(by.id(), to.id(), renamed, envelope.vector(), envelope.lacks()));
@@ -67,7 +70,8 @@ final class Adversary {
   private static Message renamed(Message message, SimulatedNode by) {
     Origin sender = by.state().current();
     if (message instanceof PageMessage page) {
-      return new PageMessage(sender, page.have(), page.basis(), page.deltas(), page.more());
+      return new PageMessage(
+          sender, page.have(), page.basis(), page.deltas(), page.more(), page.end());
     } else if (message instanceof PushMessage push) {
       return new PushMessage(sender, push.delta(), push.seen());
     } else if (message instanceof DigestMessage digest) {

@@ -61,6 +61,8 @@ final class Checker {
       sends(node, digest.digest().vector());
     } else if (message instanceof BriefMessage brief) {
       sends(node, brief.digest().listed().vector());
+    } else if (message instanceof Ack ack) {
+      sends(node, ack.committed());
     } else if (message instanceof PushMessage push) {
       sends(node, push.seen());
       sends(node, VersionVector.of(Map.of(push.delta().origin(), push.delta().to())));
@@ -107,6 +109,18 @@ final class Checker {
     if (node.complete()) {
       everythingIsCausal(node, after);
       followsFromVector(node);
+    }
+  }
+
+  /** No node stops in the middle of another node's commit (I13). */
+  void commitsAreWhole(SimulatedNode node, Changes changes) {
+    for (OriginState origin : changes.origins()) {
+      Violation.unless(
+          !history.isContinued(origin.origin(), origin.version()),
+          "I13 %s shows a commit of %s only up to version %d",
+          node.id(),
+          origin.origin(),
+          origin.version());
     }
   }
 

@@ -49,7 +49,7 @@ class ExchangeTest {
     Server.settle(group);
 
     assertEquals(9, b.replica.state().entries());
-    assertEquals(5, b.gossip.statistics().syncs());
+    assertEquals(1, b.gossip.statistics().syncs(), "five pages of one commit");
   }
 
   @Test

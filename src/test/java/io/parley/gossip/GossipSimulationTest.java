@@ -38,7 +38,13 @@ class GossipSimulationTest {
                   CheckpointChecker.REACHED,
                   Adversary.ACTS,
                   TakenOverNode.ACTS,
-                  List.of("BriefMessage", "BucketAnswer", "upgrades"))
+                  List.of(
+                      "BriefMessage",
+                      "BucketAnswer",
+                      "Ack",
+                      "confirmed",
+                      "PageRequest",
+                      "upgrades"))
               .flatMap(List::stream)
               .toList()) {
         assertTrue(counted.containsKey(what), () -> "never seen: " + what + " in " + counted);

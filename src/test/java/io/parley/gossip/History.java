@@ -9,7 +9,9 @@ import io.parley.replica.Entry;
 import io.parley.replica.MaxCell;
 import io.parley.replica.RegisterCell;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,10 +44,16 @@ final class History {
   private final Map<Origin, Stream> streams = new TreeMap<>();
   private final Set<String> names = new TreeSet<>();
   private final CheckpointHistory checkpoints = new CheckpointHistory();
+  private final Set<Cell> continued = Collections.newSetFromMap(new IdentityHashMap<>());
   private long latest;
 
   /** Records committed writes. No version may be issued twice. */
   void record(List<Write> writes) {
+    for (int i = 1; i < writes.size(); i++) {
+      if (writes.get(i).cell() instanceof Entry) {
+        continued.add(writes.get(i - 1).cell());
+      }
+    }
     for (Write write : writes) {
       Cell cell = write.cell();
       Stream stream = streams.computeIfAbsent(cell.origin(), o -> new Stream());
@@ -154,6 +162,13 @@ final class History {
     Violation.unless(
         version <= size(origin), "version %d of %s was never committed there", version, origin);
     return streams.get(origin).writes.get((int) version - 1);
+  }
+
+  /** Whether the next write is an entry of the same commit. */
+  boolean isContinued(Origin origin, long version) {
+    return version > 0
+        && version < size(origin)
+        && continued.contains(write(origin, version).cell());
   }
 
   /** How many of the first {@code version} writes are entries. */

@@ -217,6 +217,9 @@ final class SimulatedNode implements Transport {
    * version.
    */
   private static boolean isOf(ProtocolVersions versions, Message message) {
+    if (message instanceof Ack || message instanceof AckRequest || message instanceof PageRequest) {
+      return versions.highest() >= 8;
+    }
     List<Delta> deltas =
         message instanceof PageMessage page
             ? page.deltas()
@@ -286,6 +289,9 @@ final class SimulatedNode implements Transport {
     }
     if (commit(batch, taken, writes)) {
       ran.forEach(Request::answered);
+      if (!ran.isEmpty()) {
+        world.levels().written(this);
+      }
     }
     if (!inbox.isEmpty()) {
       turnSoon();
@@ -335,6 +341,10 @@ final class SimulatedNode implements Transport {
       committing = null;
       if (store.commits() > commits) {
         world.checker().committed(this, before, written);
+        // Older nodes do not say where their pages cut a commit.
+        if (!world.scenario().mixedVersions()) {
+          world.checker().commitsAreWhole(this, written);
+        }
         world.checkpoints().committed(this, before, written);
       } else {
         mayBeHeld(taken);
@@ -356,6 +366,7 @@ final class SimulatedNode implements Transport {
       ReplicaState before, ReplicaState result, List<Envelope> taken, List<History.Write> writes) {
     durable = result;
     world.history().record(writes);
+    world.levels().committed(this);
     List<Envelope> all = new ArrayList<>(taken);
     all.addAll(early);
     early.clear();

@@ -48,6 +48,7 @@ final class SimulatedWorld {
   private final History history = new History();
   private final Checker checker = new Checker(history);
   private final CheckpointChecker checkpoints = new CheckpointChecker(this);
+  private final LevelChecker levels = new LevelChecker(this);
   private final SimulatedNetwork network;
   private final Membership membership;
   private final Chaos chaos;
@@ -113,6 +114,7 @@ final class SimulatedWorld {
   /** Starts a node's process, and tells the members of each other. */
   void start(SimulatedNode node) {
     node.start();
+    levels.started(node);
     membership.started(node);
     int life = node.life();
     after(random.nextInt(ROUND_MICROS), () -> beat(node, life));
@@ -349,6 +351,10 @@ final class SimulatedWorld {
 
   CheckpointChecker checkpoints() {
     return checkpoints;
+  }
+
+  LevelChecker levels() {
+    return levels;
   }
 
   Checker checker() {

@@ -28,7 +28,7 @@ class SimulatorCanFailTest {
 
   @Test
   void aDeltaWithAGapThatIsAcceptedIsNoticed() throws Exception {
-    core.returns(Delta.class, "joins", true).returns(DeltaHandler.class, "hasAll", true);
+    core.returns(Delta.class, "joins", true).returns(HeldPages.class, "hasAll", true);
     assertNoticed("I2|I3/I4|I10");
   }
 
@@ -102,6 +102,18 @@ class SimulatorCanFailTest {
   void aSubmissionBehindTheLastCompleteOneThatIsGrantedIsNoticed() throws Exception {
     core.returns(Checkpoints.class, "floor", 0L);
     assertNoticed("want STALE", 65);
+  }
+
+  @Test
+  void aLevelThatCountsANodeWithoutTheWriteIsNoticed() throws Exception {
+    core.returns(Confirmed.class, "holds", true);
+    assertNoticed("I14");
+  }
+
+  @Test
+  void aPageThatShowsPartOfACommitIsNoticed() throws Exception {
+    core.returns(PageRun.class, "awaitsPage", false);
+    assertNoticed("I13");
   }
 
   private void assertNoticed(String violation) throws Exception {

@@ -11,12 +11,14 @@ import io.parley.replica.Digest;
 import io.parley.replica.DigestPart;
 import io.parley.replica.Entry;
 import io.parley.replica.LogHead;
+import io.parley.replica.PageEnd;
 import io.parley.replica.Stamp;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -102,7 +104,14 @@ final class TakenOverNode {
       return new BriefMessage(
           SELF, exchange, brief.wall(), brief.digest(), brief.want(), brief.answer());
     } else if (said instanceof PageMessage page) {
-      return new PageMessage(SELF, page.have(), page.basis(), page.deltas(), page.more());
+      return new PageMessage(
+          SELF, page.have(), page.basis(), page.deltas(), page.more(), page.end());
+    } else if (said instanceof PageRequest request) {
+      return new PageRequest(SELF, request.held());
+    } else if (said instanceof AckRequest request) {
+      return new AckRequest(SELF, request.wanted());
+    } else if (said instanceof Ack ack) {
+      return new Ack(SELF, ack.committed());
     } else if (said instanceof PushMessage push) {
       return page(push, push.delta());
     } else if (said instanceof BucketRequest request) {
@@ -114,7 +123,9 @@ final class TakenOverNode {
   }
 
   private static PageMessage page(PushMessage push, Delta delta) {
-    return new PageMessage(SELF, push.seen(), List.of(delta), delta.head() == null);
+    boolean more = delta.head() == null;
+    PageEnd end = more ? new PageEnd(Set.of(delta.origin()), false) : PageEnd.CLEAN;
+    return new PageMessage(SELF, push.seen(), null, List.of(delta), more, end);
   }
 
   // ---- bent ----
@@ -192,7 +203,10 @@ final class TakenOverNode {
   private PushMessage fromTheFuture() {
     Stamp stamp = new Stamp(SELF, 1, world.clock() + YEAR_MICROS);
     Entry entry = new Entry(stamp, 0, "text/plain", new byte[Entry.SALT_BYTES], new byte[1]);
-    return new PushMessage(SELF, new Delta(SELF, 0, 1, List.of(entry), null), VersionVector.EMPTY);
+    return new PushMessage(
+        SELF,
+        new Delta(SELF, 0, 1, List.of(entry), new LogHead(1, entry.leaf())),
+        VersionVector.EMPTY);
   }
 
   private long wall() {

@@ -67,6 +67,7 @@ class MemberNamesTest {
     assertEquals(
         List.of("192.0.2.1:5701", "[2001:db8:0:0:0:0:0:1]:7", "192.0.2.2:5701"),
         addresses.getMembers());
+    assertEquals(2, addresses.nodes(), "the IPv6 address may be one of the same two nodes");
     addresses.hide(true);
     assertEquals(List.of(), addresses.getMembers());
   }

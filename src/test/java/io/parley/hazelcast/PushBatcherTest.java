@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.AckRequest;
 import io.parley.gossip.PageMessage;
 import io.parley.gossip.PushMessage;
 import io.parley.replica.Cell;
 import io.parley.replica.Delta;
 import io.parley.replica.Entry;
 import io.parley.replica.Stamp;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,8 @@ class PushBatcherTest {
 
   private final List<QueuedMessage> sent = new ArrayList<>();
   private final List<Long> pauses = new ArrayList<>();
-  private final PushBatcher batcher = new PushBatcher(sent::add, pauses::add);
+  private long now;
+  private final PushBatcher batcher = new PushBatcher(sent::add, pauses::add, () -> now);
 
   private static QueuedMessage push(long from, long to, int bytes) {
     List<Cell> cells = new ArrayList<>();
@@ -65,5 +68,16 @@ class PushBatcherTest {
     batcher.accept(waiting);
     assertEquals(waiting, sent);
     assertEquals(List.of(), pauses);
+  }
+
+  @Test
+  void nothingIsDelayedWhileWritesWaitForAcknowledgements() {
+    batcher.accept(List.of(new QueuedMessage("n2", new AckRequest(OWN, VersionVector.EMPTY))));
+    batcher.accept(List.of(push(0, 2, 10)));
+    assertEquals(List.of(), pauses);
+
+    now += Duration.ofSeconds(5).toNanos();
+    batcher.accept(List.of(push(2, 4, 10)));
+    assertEquals(1, pauses.size());
   }
 }

@@ -9,6 +9,8 @@ import io.parley.checkpoint.TransferMessage.ListRequest;
 import io.parley.crdt.Bucket;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.Ack;
+import io.parley.gossip.AckRequest;
 import io.parley.gossip.BriefMessage;
 import io.parley.gossip.BucketAnswer;
 import io.parley.gossip.BucketRequest;
@@ -18,6 +20,7 @@ import io.parley.gossip.ForkMessage;
 import io.parley.gossip.Message;
 import io.parley.gossip.NodeReport;
 import io.parley.gossip.PageMessage;
+import io.parley.gossip.PageRequest;
 import io.parley.gossip.PushMessage;
 import io.parley.merkle.Hash;
 import io.parley.replica.BriefDigest;
@@ -27,6 +30,7 @@ import io.parley.replica.Digest;
 import io.parley.replica.Entry;
 import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
+import io.parley.replica.PageEnd;
 import io.parley.replica.RandomCells;
 import io.parley.replica.Stamp;
 import java.nio.charset.StandardCharsets;
@@ -37,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Generates messages of all kinds from a seed. Extreme values are as common as ordinary ones. */
@@ -53,7 +58,10 @@ final class RandomMessages {
 
   Message next() {
     Origin sender = origin();
-    return switch (random.nextInt(7)) {
+    return switch (random.nextInt(10)) {
+      case 7 -> new Ack(sender, vector(random.nextInt(4)));
+      case 8 -> new AckRequest(sender, vector(random.nextInt(4)));
+      case 9 -> new PageRequest(sender, vector(random.nextInt(4)));
       case 5 ->
           new BucketRequest(
               sender, hash(), List.of(Bucket.ALL, new Bucket(3, random.nextInt(4096))));
@@ -110,7 +118,9 @@ final class RandomMessages {
 
   TransferMessage transfer() {
     long request = random.nextBoolean() ? extreme() : random.nextLong();
-    return switch (random.nextInt(4)) {
+    return switch (random.nextInt(6)) {
+      case 4 -> new TransferMessage.StatesRequest(request, hashes(random.nextInt(4)));
+      case 5 -> new TransferMessage.StatesHeld(request, hashes(random.nextInt(4)));
       case 0 -> new ListRequest(request, hash(), random.nextBoolean());
       case 1 -> {
         int chunks = random.nextInt(5);
@@ -146,7 +156,12 @@ final class RandomMessages {
         vector(random.nextInt(4)),
         random.nextBoolean() ? null : hash(),
         List.copyOf(pieces.values()),
-        random.nextBoolean());
+        random.nextBoolean(),
+        new PageEnd(
+            pieces.keySet().stream()
+                .filter(one -> random.nextBoolean())
+                .collect(Collectors.toSet()),
+            random.nextBoolean()));
   }
 
   Digest digest(int origins) {

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.json.JsonObject;
+import java.util.Base64;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -122,5 +124,80 @@ class SessionIT extends ClusterTest {
     cluster.awaitEqual();
     append("0").expect(400);
     append("most").expect(400);
+  }
+
+  @Test
+  void aMaximumThatWasRaisedElsewhereCountsOnlyWhereItIs() {
+    Server apart = cluster.server(2);
+    cluster.awaitEqual();
+    split(apart, cluster.without(apart));
+    try {
+      String value = "{\"value\":100}";
+      cluster
+          .client(1)
+          .call("POST", "/maxima/level", NodeClient.JSON, value, NODES, "2", "Prefer", "wait=25")
+          .expect(200);
+      NodeClient.Answer again =
+          cluster
+              .client(0)
+              .call(
+                  "POST",
+                  "/maxima/level",
+                  NodeClient.JSON,
+                  value,
+                  NODES,
+                  "all",
+                  "Prefer",
+                  "wait=2");
+      assertEquals(Set.of("n1", "n2"), holders(again.expect(202)));
+    } finally {
+      split(apart, List.of());
+    }
+    cluster.awaitEqual();
+  }
+
+  @Test
+  void aStateCountsOnlyWhereItsBytesAre() {
+    Server owner = cluster.server(0);
+    byte[] bytes = new byte[6 << 20];
+    new Random(1).nextBytes(bytes);
+    String state = Base64.getEncoder().encodeToString(bytes);
+    owner
+        .client()
+        .call(
+            "POST",
+            "/checkpoints",
+            NodeClient.JSON,
+            "{\"id\":\"level\",\"automatic\":false,\"expectedNodes\":[\"n1\"]}")
+        .expect(201);
+    try {
+      NodeClient.Answer stored =
+          owner
+              .client()
+              .call(
+                  "PUT",
+                  "/checkpoints/level/nodes/n1?logicalTime=" + Long.MAX_VALUE,
+                  "application/octet-stream",
+                  state,
+                  NODES,
+                  "all",
+                  "Prefer",
+                  "wait=25");
+      split(owner, cluster.without(owner));
+      assertEquals(Set.of("n1", "n2", "n3"), holders(stored.expect(201)));
+      for (Server peer : cluster.without(owner)) {
+        assertTrue(
+            state.equals(
+                peer.client()
+                    .call("GET", "/checkpoints/level/nodes/n1/state", null, null)
+                    .expect(200)
+                    .body()),
+            peer + " has the bytes");
+      }
+    } finally {
+      split(owner, List.of());
+      owner.client().call("DELETE", "/checkpoints/level", null, null);
+    }
+    cluster.awaitEqual();
   }
 }

@@ -85,6 +85,40 @@ class WipeIT extends ClusterTest {
     }
   }
 
+  @Test
+  @Tag(Tier.FULL)
+  void aNodeWithoutItsDatabaseIsNoMajorityAlone() throws Exception {
+    Server server = cluster.server(2);
+    cluster.awaitEqual();
+    for (Server each : cluster.servers()) {
+      each.kill();
+    }
+    try {
+      server.wipe();
+      server.start();
+      for (String level : List.of("majority", "all")) {
+        server
+            .client()
+            .call(
+                "POST",
+                "/counters/alone/increments",
+                NodeClient.JSON,
+                "{\"by\":1}",
+                "Parley-Nodes",
+                level,
+                "Prefer",
+                "wait=1")
+            .expect(202);
+      }
+    } finally {
+      for (Server other : cluster.without(server)) {
+        other.start();
+      }
+    }
+    cluster.awaitEqual();
+    assertEquals(2, cluster.client(0).counter("alone"));
+  }
+
   private static Map<String, LogEntry> byKey(List<LogEntry> entries) {
     Map<String, LogEntry> byKey = new HashMap<>();
     for (LogEntry entry : entries) {

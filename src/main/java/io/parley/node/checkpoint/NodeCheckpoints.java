@@ -2,6 +2,7 @@ package io.parley.node.checkpoint;
 
 import io.parley.checkpoint.Checkpoint;
 import io.parley.checkpoint.ChunkStore;
+import io.parley.checkpoint.StateHead;
 import io.parley.checkpoint.Transfer;
 import io.parley.checkpoint.TransferStatistics;
 import io.parley.checkpoint.TransferTransport;
@@ -16,10 +17,13 @@ import io.parley.persistence.CompletedCheckpoint;
 import io.parley.persistence.GlobalCheckpoints;
 import io.parley.replica.Changes;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -107,6 +111,24 @@ public final class NodeCheckpoints {
   /** How much is stored. */
   public CheckpointTotals totals() {
     return completed.totals();
+  }
+
+  /** The states whose bytes are all here, as of a moment ago. */
+  public List<StateHead> held() {
+    return transfers.tracked.held();
+  }
+
+  /**
+   * The peers that have confirmed that they hold all bytes of these states. Does not block. Peers
+   * are asked for a few seconds after each call; those below protocol version 8 never confirm.
+   */
+  public Set<String> holders(Collection<StateHead> heads) {
+    return transfers.tracked.holders(heads);
+  }
+
+  /** Sets what runs when the result of {@link #holders} may have changed. */
+  public void onHolders(Runnable listener) {
+    transfers.tracked.listen(listener);
   }
 
   /** Statistics of state transfers. */

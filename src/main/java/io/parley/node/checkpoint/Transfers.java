@@ -44,6 +44,7 @@ final class Transfers {
   private final Writer writer;
   private final Supplier<List<ReceivedTransfer>> inbox;
   private final SerialTask task;
+  final TrackedStates tracked = new TrackedStates(this::look);
   private final AtomicBoolean tickDue = new AtomicBoolean();
   private final Queue<Hash> wanted = new ConcurrentLinkedQueue<>();
   private final Map<Hash, CompletableFuture<Boolean>> waiting = new ConcurrentHashMap<>();
@@ -141,7 +142,9 @@ final class Transfers {
     messages.forEach(message -> transfer.receive(message.from(), message.message()));
     if (tickDue.getAndSet(false)) {
       transfer.tick();
+      tracked.tick();
     }
+    tracked.update(transfer);
     statistics = transfer.statistics();
     if (!messages.isEmpty()) {
       waiting.forEach(

@@ -1,0 +1,96 @@
+package io.parley.gossip;
+
+import io.parley.crdt.VersionVector;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The pages that cannot be committed yet, by peer. Dropped pages are pulled again. */
+final class HeldPages {
+  /** Limits memory (I8). With two, a peer that stalls does not block the others. */
+  private static final int MAX_PEERS = 2;
+
+  private final Map<String, PageRun> runs = new TreeMap<>();
+
+  /** The peers whose held pages wait for a further page, not for a witness. */
+  private final Set<String> incomplete = new HashSet<>();
+
+  /** Peers whose backlog was too large to commit at once. Waiting again would gain nothing. */
+  private final Set<String> overLimit = new HashSet<>();
+
+  /**
+   * Joins a page to the held ones if it continues them, and hands them over.
+   *
+   * @param here the versions of this node
+   * @return null if the page builds on something that is neither here nor held
+   */
+  @Nullable PageRun join(String peer, PageRun page, VersionVector here) {
+    runs.values().removeIf(run -> here.covers(run.versions()));
+    if (hasAll(page.needs(), here)) {
+      return page;
+    }
+    PageRun held = runs.get(peer);
+    if (held == null
+        || !page.needs().covers(held.versions())
+        || !here.merge(held.versions()).covers(page.needs())) {
+      return null;
+    }
+    runs.remove(peer);
+    try {
+      return held.follows(here) ? held.then(page) : null;
+    } catch (IllegalArgumentException e) {
+      // The peer has restamped its cells in between.
+      return null;
+    }
+  }
+
+  private static boolean hasAll(VersionVector needs, VersionVector here) {
+    return here.covers(needs);
+  }
+
+  boolean awaitsPage(String peer, PageRun run) {
+    return run.awaitsPage(!overLimit.contains(peer));
+  }
+
+  /**
+   * Holds pages; false if there is no room, or this peer's earlier ones are still being completed.
+   */
+  boolean hold(String peer, PageRun run) {
+    if (runs.containsKey(peer) ? incomplete.contains(peer) : runs.size() >= MAX_PEERS) {
+      return false;
+    }
+    runs.put(peer, run);
+    if (awaitsPage(peer, run)) {
+      incomplete.add(peer);
+    } else {
+      incomplete.remove(peer);
+    }
+    return true;
+  }
+
+  boolean isComplete(String peer) {
+    return !incomplete.contains(peer);
+  }
+
+  /** Notes that pages were applied. */
+  void applied(String peer, PageRun run) {
+    if (!run.more()) {
+      overLimit.clear();
+    } else if (run.end().skips()) {
+      overLimit.add(peer);
+    }
+  }
+
+  /** A copy of what is held. */
+  Map<String, PageRun> all() {
+    return runs.isEmpty() ? Map.of() : new TreeMap<>(runs);
+  }
+
+  void drop(String peer) {
+    runs.remove(peer);
+    incomplete.remove(peer);
+    overLimit.remove(peer);
+  }
+}

@@ -1,0 +1,26 @@
+package io.parley.gossip;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import java.util.Objects;
+
+/**
+ * Asks for the page after some that the sender holds in memory and cannot commit yet.
+ *
+ * @param held where those pages end, for each origin in them
+ */
+public record PageRequest(Origin sender, VersionVector held) implements Message {
+  /** The protocol version that has this message. */
+  static final int SINCE = 8;
+
+  /** Refuses nulls. */
+  public PageRequest {
+    Objects.requireNonNull(sender, "sender");
+    Objects.requireNonNull(held, "held");
+  }
+
+  @Override
+  public long weight() {
+    return PushMessage.vectorBytes(held);
+  }
+}

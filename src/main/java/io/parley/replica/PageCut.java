@@ -1,0 +1,58 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds where a full page should end: between commits, if it has such a place (I13). */
+final class PageCut {
+  private final ReplicaState state;
+  private final VersionVector have;
+  private final Set<Origin> started = new HashSet<>();
+  private final Set<Origin> open = new HashSet<>();
+  private boolean skips;
+
+  /** The last cell after which no commit was open. */
+  private @Nullable Cell boundary;
+
+  PageCut(ReplicaState state, VersionVector have) {
+    this.state = state;
+    this.have = have;
+  }
+
+  /**
+   * Notes the page's next cell.
+   *
+   * @param successor the next stored cell of the same origin
+   */
+  void taken(Cell cell, @Nullable Cell successor) {
+    Origin origin = cell.origin();
+    long next = successor == null ? state.version(origin) + 1 : successor.version();
+    skips |= started.add(origin) && cell.version() > have.get(origin) + 1;
+    skips |= next > cell.version() + 1;
+    if (successor != null && PageEnd.sameCommit(cell, successor)) {
+      open.add(origin);
+    } else {
+      open.remove(origin);
+    }
+    if (open.isEmpty()) {
+      boundary = cell;
+    }
+  }
+
+  /** Removes the cells after the last boundary, and describes the end that remains. */
+  PageEnd trim(Map<Origin, List<Cell>> taken) {
+    Cell last = boundary;
+    if (last == null) {
+      return new PageEnd(open, skips);
+    }
+    taken
+        .values()
+        .forEach(cells -> cells.removeIf(cell -> CellMerge.ORDER.compare(cell, last) > 0));
+    return new PageEnd(Set.of(), skips);
+  }
+}

@@ -1,0 +1,28 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import java.util.Set;
+
+/**
+ * Why committing a page alone could show part of an atomic batch (I13).
+ *
+ * @param open origins whose last commit in the page continues after it
+ * @param skips whether the page skips replaced cells, whose replacements may be in a later page
+ */
+public record PageEnd(Set<Origin> open, boolean skips) {
+  /** The end of a page that can be committed alone. */
+  public static final PageEnd CLEAN = new PageEnd(Set.of(), false);
+
+  /** Copies the set. */
+  public PageEnd {
+    open = Set.copyOf(open);
+  }
+
+  /**
+   * Whether two cells of one origin may be of one commit. Within a commit, each version is stamped
+   * one microsecond after the one before.
+   */
+  static boolean sameCommit(Cell cell, Cell later) {
+    return later.timestamp() - cell.timestamp() == later.version() - cell.version();
+  }
+}
