@@ -7,7 +7,7 @@ info:
 
     Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users and the audit; `parley-monitor` GET /metrics and /status alone; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, and submit states; `parley-admin` everything.
 
-    Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds.
+    Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds. `Parley-Served-By` gives the node's origin. A route refuses a `Parley-` header that it cannot honour with 400.
 
     Every error is an RFC 9457 problem; an error means that nothing has changed, except `unconfirmed`.
   license:
@@ -82,6 +82,7 @@ paths:
       parameters:
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/target'
       requestBody:
         description: 'Any body becomes one entry with its media type (default: application/octet-stream). A body declared as JSON must be valid JSON, in UTF-8 whatever a charset says. With application/x-ndjson each line, ended by LF or CR LF, becomes
           one application/json entry, all or none; an empty line is an error.'
@@ -384,6 +385,12 @@ paths:
           type: array
           items:
             type: string
+      - name: synced
+        in: query
+        description: '`true` gives the event `synced` a data line, without which a browser does not report it'
+        schema:
+          type: boolean
+          default: false
       - name: registers
         in: query
         description: 'All registers whose names have this prefix; empty: all'
@@ -400,7 +407,8 @@ paths:
       responses:
         '200':
           description: 'For each counter `{"counter":"visits","value":"7"}`. For each register its name as `register`, `stamp`, `origin`, `timestamp`,
-            `mediaType` and the value as `json`, `text` or `base64`; or `"deleted":true`. Not every event has an id. A comment about every 15 s
+            `mediaType` and the value as `json`, `text` or `base64`; or `"deleted":true`. The event `synced` ends the current values. The event `reset` says to discard
+            all values, because this node lacks a write that the client may have seen. Not every event has an id. A comment about every 15 s
             keeps the stream alive.'
           content:
             text/event-stream:
@@ -576,6 +584,8 @@ paths:
       summary: 'Record one removal: the activity counter goes down by one'
       parameters:
       - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/target'
       requestBody:
         description: None; an empty object counts as no body.
         required: false
@@ -615,6 +625,8 @@ paths:
           $ref: '#/components/responses/Internal'
         '503':
           $ref: '#/components/responses/Unavailable'
+        '507':
+          $ref: '#/components/responses/LimitReached'
   /api/v1/counters:
     get:
       operationId: listCounters
@@ -714,6 +726,8 @@ paths:
           minLength: 1
           maxLength: 200
       - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/target'
       requestBody:
         description: 'Default: 1.'
         required: false
@@ -770,6 +784,8 @@ paths:
           minLength: 1
           maxLength: 200
       - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/target'
       requestBody:
         description: 'Default: 1.'
         required: false
@@ -817,7 +833,7 @@ paths:
       - batch
       summary: Write many things in one request
       description: 'Each line is one write. It is answered as the same write alone would be, in the same order. If a line is not a write, the whole
-        request is refused and nothing is written. With an Idempotency-Key all lines must be appends. The node writes all of them once or writes none.'
+        request is refused and nothing is written. With an Idempotency-Key the batch is one commit, and a repeat gets the first result of every line.'
       parameters:
       - $ref: '#/components/parameters/idempotencyKey'
       - name: atomic
@@ -827,6 +843,7 @@ paths:
           type: boolean
           default: false
       - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/target'
       requestBody:
         required: true
         content:
@@ -975,6 +992,8 @@ paths:
           minLength: 1
           maxLength: 200
       - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/target'
       requestBody:
         required: true
         content:
@@ -998,6 +1017,8 @@ paths:
           $ref: '#/components/responses/Forbidden'
         '406':
           $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
         '413':
           $ref: '#/components/responses/TooLarge'
         '415':
@@ -1171,6 +1192,8 @@ paths:
         schema:
           type: string
       - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/target'
       requestBody:
         description: 'Any bytes, with their media type (default: application/octet-stream).'
         required: false
@@ -1252,6 +1275,8 @@ paths:
         schema:
           type: string
       - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/target'
       responses:
         '200':
           description: Written, durable at this node
@@ -1305,6 +1330,10 @@ paths:
       - checkpoints
       summary: Open a checkpoint
       description: The other nodes learn of it by gossip. Nobody coordinates it; each node may die at any moment. Callers can have 1,000 checkpoints, collecting or kept. Further ones are refused until some are ended or removed (507, `limit-reached`).
+      parameters:
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/target'
       requestBody:
         required: false
         content:
@@ -1336,6 +1365,8 @@ paths:
               schema:
                 type: string
                 format: uri
+        '202':
+          $ref: '#/components/responses/TooFewNodes'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -1469,6 +1500,10 @@ paths:
       tags:
       - checkpoints
       summary: Change fields of the policy, on all nodes; changes of different fields do not undo each other
+      parameters:
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/target'
       requestBody:
         required: true
         content:
@@ -1485,6 +1520,8 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/CheckpointPolicy'
+        '202':
+          $ref: '#/components/responses/TooFewNodes'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -1493,6 +1530,8 @@ paths:
           $ref: '#/components/responses/Forbidden'
         '406':
           $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
         '413':
           $ref: '#/components/responses/TooLarge'
         '415':
@@ -1505,6 +1544,8 @@ paths:
           $ref: '#/components/responses/Internal'
         '503':
           $ref: '#/components/responses/Unavailable'
+        '507':
+          $ref: '#/components/responses/LimitReached'
   /api/v1/checkpoints/{id}:
     get:
       operationId: getCheckpoint
@@ -1555,6 +1596,9 @@ paths:
         required: true
         schema:
           $ref: '#/components/schemas/CheckpointId'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/target'
       responses:
         '200':
           description: What was done
@@ -1562,6 +1606,8 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/CheckpointEnd'
+        '202':
+          $ref: '#/components/responses/TooFewNodes'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -1572,6 +1618,8 @@ paths:
           $ref: '#/components/responses/NotFound'
         '406':
           $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
         '415':
           $ref: '#/components/responses/UnsupportedMediaType'
         '421':
@@ -1582,6 +1630,8 @@ paths:
           $ref: '#/components/responses/Internal'
         '503':
           $ref: '#/components/responses/Unavailable'
+        '507':
+          $ref: '#/components/responses/LimitReached'
   /api/v1/checkpoints/{id}/verification:
     post:
       operationId: verifyCheckpoint
@@ -1666,6 +1716,9 @@ paths:
         description: The root that the body must have
         schema:
           $ref: '#/components/schemas/Hash'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/target'
       requestBody:
         description: Any bytes, from 1 up to the limit, with or without Content-Length. They are not kept in memory.
         required: true
@@ -1687,6 +1740,8 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/SubmittedState'
+        '202':
+          $ref: '#/components/responses/TooFewNodes'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2817,6 +2872,26 @@ components:
         origin:
           type: string
           description: The origin under which this node writes
+        address:
+          type: string
+          description: This node's parley.http.advertised, if set
+        nodes:
+          type: array
+          description: This node and the other current members
+          items:
+            type: object
+            required: [node]
+            properties:
+              node:
+                $ref: '#/components/schemas/NodeId'
+              address:
+                type: string
+                description: Where clients reach that node, if it advertises an address
+        features:
+          type: array
+          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`'
+          items:
+            type: string
         ready:
           type: boolean
           description: What /health/ready says
@@ -3443,7 +3518,7 @@ components:
           type: string
           minLength: 1
           maxLength: 255
-          description: For `append`, as the header Idempotency-Key
+          description: For this line, as the header Idempotency-Key
         by:
           type: integer
           format: int64
@@ -4244,7 +4319,7 @@ components:
           schema:
             $ref: '#/components/schemas/Problem'
     Misdirected:
-      description: '`misdirected`: Host is not one of this server''s names.'
+      description: '`misdirected`: Host is not one of this server''s names. `wrong-node`: Parley-Target names another node.'
       content:
         application/problem+json:
           schema:
@@ -4338,7 +4413,7 @@ components:
           schema:
             $ref: '#/components/schemas/Problem'
     Internal:
-      description: '`internal`: an unexpected failure; the node''s log says more.'
+      description: '`internal`: an unexpected failure; the node''s log says more. `unconfirmed`: the outcome of a write is unknown; repeat it only at this node, with its Idempotency-Key.'
       content:
         application/problem+json:
           schema:
@@ -4351,8 +4426,7 @@ components:
           schema:
             type: string
     Unavailable:
-      description: '`replication`: this node cannot do it now, nothing has changed, it is safe to try again. `behind`: it lacks what `Parley-Cursor` names. `unconfirmed`:
-        no answer in time; it may still take effect.'
+      description: '`replication`: this node cannot do it now, nothing has changed, it is safe to try again. `behind`: it lacks what `Parley-Cursor` names.'
       content:
         application/problem+json:
           schema:
@@ -4393,3 +4467,9 @@ components:
       schema:
         type: string
         pattern: ^[!-~]{1,255}$
+    target:
+      name: Parley-Target
+      in: header
+      description: A node id or an origin. Any other node refuses the request with 421 (`wrong-node`). Every route takes it
+      schema:
+        type: string

@@ -5,6 +5,7 @@ import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Names;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
+import io.parley.api.session.IdempotencyKey;
 import io.parley.api.stream.EntryJson;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
@@ -16,7 +17,6 @@ import io.parley.node.state.Part;
 import io.parley.node.state.Precondition;
 import io.parley.node.state.Value;
 import io.parley.node.writer.Write;
-import io.parley.replica.MaxCell;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.Charset;
@@ -27,18 +27,26 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One line of a batch: a write and its response. The response is the same as for a single write,
  * except that counters show only name and value, because the rest may be long.
+ *
+ * @param payload present for an append without a key of its own
  */
-record BatchLine<T>(Part<T> part, Response.Status status, Function<T, JsonObjectBuilder> json) {
+record BatchLine<T>(
+    Part<T> part,
+    Response.Status status,
+    Function<T, JsonObjectBuilder> json,
+    Optional<Value> payload) {
   /** The memory that a queued refusal and its response take. */
   private static final int REFUSAL_BYTES = 1000;
 
   private static final String OP = "op";
   private static final String APPEND = "append";
   private static final String NAME = "name";
+  private static final String KEY = "key";
   private static final String MEDIA_TYPE = "mediaType";
   private static final String IF_MATCH = "ifMatch";
   private static final String IF_NONE_MATCH = "ifNoneMatch";
@@ -63,71 +71,68 @@ record BatchLine<T>(Part<T> part, Response.Status status, Function<T, JsonObject
     };
   }
 
-  /** Reads a line that can only be an append, without a key of its own. */
-  static Value readPayload(byte[] line, Node node) {
-    JsonFields fields = JsonFields.ofLine(line, "json");
-    String op = fields.text(OP, APPEND).orElse("");
-    if (!op.equals(APPEND)) {
-      throw RequestException.invalid(
-          "op: got \"%s\" in a batch with an Idempotency-Key, want %s alone".formatted(op, APPEND));
-    }
-    fields.requireOnly(List.of(OP, "json", "text", "base64", MEDIA_TYPE));
-    return value(fields, node);
-  }
-
   private static BatchLine<?> append(JsonFields fields, Node node) {
-    fields.requireOnly(List.of(OP, "json", "text", "base64", MEDIA_TYPE, "key"));
+    fields.requireOnly(List.of(OP, "json", "text", "base64", MEDIA_TYPE, KEY));
     Value value = value(fields, node);
-    String key = fields.text("key", "a key in a string").map(LogResource::requireKey).orElse(null);
-    return of(
-        () -> node.log().appending(List.of(value), key), Response.Status.CREATED, EntryJson::one);
+    String key = key(fields);
+    return new BatchLine<>(
+        part(() -> node.log().appending(List.of(value), key)),
+        Response.Status.CREATED,
+        EntryJson::one,
+        key == null ? Optional.of(value) : Optional.empty());
   }
 
   private static BatchLine<?> count(JsonFields fields, Node node, boolean up) {
-    fields.requireOnly(List.of(OP, NAME, "by"));
+    fields.requireOnly(List.of(OP, NAME, "by", KEY));
     String name = name(fields);
     long by = fields.whole("by", 1, Long.MAX_VALUE).orElse(1L);
     return of(
-        () -> up ? node.counters().incrementing(name, by) : node.counters().decrementing(name, by),
-        Response.Status.OK,
-        counter -> CounterJson.brief(name, counter));
+        fields,
+        node,
+        () ->
+            new DataWrite<>(
+                up
+                    ? node.counters().incrementing(name, by)
+                    : node.counters().decrementing(name, by),
+                counter -> CounterJson.brief(name, counter),
+                List.of("count", name, up ? by : -by)));
   }
 
   private static BatchLine<?> raise(JsonFields fields, Node node) {
-    fields.requireOnly(List.of(OP, NAME, "value"));
+    fields.requireOnly(List.of(OP, NAME, "value", KEY));
     String name = name(fields);
     long value = MaximumResource.value(fields);
-    return of(
-        () ->
-            node.cells()
-                .writing(MaxCell.KIND, name, batch -> MaximumResource.raise(batch, name, value)),
-        Response.Status.OK,
-        MaximumResource::json);
+    return of(fields, node, () -> MaximumResource.raising(node, name, value));
   }
 
   private static BatchLine<?> put(JsonFields fields, Node node) {
     fields.requireOnly(
-        List.of(OP, NAME, "json", "text", "base64", MEDIA_TYPE, IF_MATCH, IF_NONE_MATCH));
+        List.of(OP, NAME, "json", "text", "base64", MEDIA_TYPE, IF_MATCH, IF_NONE_MATCH, KEY));
     String name = name(fields);
     Value value = value(fields, node);
     Precondition asked = precondition(fields);
-    return of(
-        () -> node.registers().putting(name, value.mediaType(), value.bytes(), asked),
-        Response.Status.OK,
-        RegisterResource::json);
+    return of(fields, node, () -> RegisterResource.putting(node, name, value, asked));
   }
 
   private static BatchLine<?> delete(JsonFields fields, Node node) {
-    fields.requireOnly(List.of(OP, NAME, IF_MATCH, IF_NONE_MATCH));
+    fields.requireOnly(List.of(OP, NAME, IF_MATCH, IF_NONE_MATCH, KEY));
     String name = name(fields);
     Precondition asked = precondition(fields);
-    return of(
-        () -> node.registers().deleting(name, asked), Response.Status.OK, RegisterResource::json);
+    return of(fields, node, () -> RegisterResource.deleting(node, name, asked));
+  }
+
+  private static BatchLine<?> of(JsonFields fields, Node node, Supplier<DataWrite<?>> write) {
+    String key = key(fields);
+    Part<Supplier<JsonObjectBuilder>> part = part(() -> write.get().under(key, node));
+    return new BatchLine<>(part, Response.Status.OK, Supplier::get, Optional.empty());
+  }
+
+  private static @Nullable String key(JsonFields fields) {
+    return fields.text(KEY, "a key in a string").map(IdempotencyKey::require).orElse(null);
   }
 
   /** A write that is refused while it is read gets its answer in its turn, like any other. */
-  private static <T> BatchLine<T> of(
-      Supplier<Write<T>> write, Response.Status status, Function<T, JsonObjectBuilder> json) {
+  private static <T> Part<T> part(Supplier<Write<T>> write) {
     Write<T> ready;
     try {
       ready = write.get();
@@ -139,7 +144,7 @@ record BatchLine<T>(Part<T> part, Response.Status status, Function<T, JsonObject
               },
               REFUSAL_BYTES);
     }
-    return new BatchLine<>(new Part<>(ready), status, json);
+    return new Part<>(ready);
   }
 
   private static String name(JsonFields fields) {

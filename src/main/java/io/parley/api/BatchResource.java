@@ -3,10 +3,10 @@ package io.parley.api;
 import io.parley.api.guard.BatchBudget;
 import io.parley.api.http.Lines;
 import io.parley.api.http.MediaTypes;
-import io.parley.api.http.Paths;
 import io.parley.api.http.RequestBody;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
+import io.parley.api.session.IdempotencyKey;
 import io.parley.api.stream.EntryJson;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
@@ -29,7 +29,6 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,55 +49,54 @@ public class BatchResource {
 
   /**
    * Writes each line; with {@code atomic=true}, all lines or none. A batch with an idempotency key
-   * may hold only appends, and is written atomically and only once.
+   * is written in one commit, and only once.
    */
   @POST
   public void write(
-      @QueryParam("atomic") String atomic,
-      InputStream body,
-      @Context HttpHeaders headers,
-      @Context UriInfo uri,
-      @Context HttpServletRequest request) {
-    boolean all = flag(atomic);
-    String mediaType = MediaTypes.ofBody(headers.getHeaderString(HttpHeaders.CONTENT_TYPE));
+      @QueryParam("atomic") String atomic, InputStream body, @Context HttpServletRequest request) {
+
+    boolean all = QueryFlag.of("atomic", atomic);
+    String mediaType = MediaTypes.ofBody(request.getHeader(HttpHeaders.CONTENT_TYPE));
     if (!MediaTypes.essence(mediaType).equals(MediaTypes.LINES)) {
       throw new RequestException(
           ProblemKind.UNSUPPORTED_MEDIA_TYPE,
           "Content-Type: got %s, want %s".formatted(Quoted.of(mediaType), MediaTypes.LINES));
     }
-    String key = LogResource.idempotencyKey(request);
+    String key = IdempotencyKey.of(request);
     byte[] bytes =
         RequestBody.read(
             body,
-            headers,
+            request,
             node.settings().get(LimitSettings.MAX_LINES_BYTES),
             "parley.max-lines-bytes");
     budget.reserve(request, bytes, node.settings().get(LimitSettings.MAX_LINES));
     responses.when(
-        write(node, bytes, key, all, Paths.of(uri)), uri, answer -> Responses.json(answer.get()));
+        write(node, bytes, key, all, request.getRequestURI()),
+        request,
+        answer -> Responses.json(answer.get()));
   }
 
   /** Writes a batch. The result builds the answer, so that the caller's thread does that work. */
   static CompletionStage<Supplier<JsonObjectBuilder>> write(
       Node node, byte[] body, @Nullable String key, boolean atomic, String instance) {
-    if (key != null) {
-      List<Value> payloads =
-          lines(node.settings(), body, line -> BatchLine.readPayload(line, node));
+
+    List<BatchLine<?>> lines = lines(node.settings(), body, line -> BatchLine.read(line, node));
+    if (key != null && lines.stream().allMatch(line -> line.payload().isPresent())) {
+      // One range of entries is far smaller to remember than a response for each line.
+      List<Value> payloads = lines.stream().map(line -> line.payload().orElseThrow()).toList();
       return node.log().append(payloads, key).thenApply(appended -> () -> answer(appended));
     }
-    List<BatchLine<?>> lines = lines(node.settings(), body, line -> BatchLine.read(line, node));
     List<Part<?>> parts = new ArrayList<>();
     lines.forEach(line -> parts.add(line.part()));
+    if (key != null) {
+      return new DataWrite<>(
+              node.batches().inOneCommit(parts, atomic),
+              done -> answer(lines, instance),
+              List.of("batch", atomic, body))
+          .commit(key, node);
+    }
     return (atomic ? node.batches().writeAll(parts) : node.batches().write(parts))
         .thenApply(done -> () -> answer(lines, instance));
-  }
-
-  private static boolean flag(String text) {
-    if (text != null && !text.equals("true") && !text.equals("false")) {
-      throw RequestException.invalid(
-          "atomic: got %s, want true or false".formatted(Quoted.of(text)));
-    }
-    return "true".equals(text);
   }
 
   /** Parses all lines first, so nothing is written if one is invalid. */

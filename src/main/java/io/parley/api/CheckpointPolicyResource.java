@@ -33,7 +33,7 @@ public class CheckpointPolicyResource {
 
   @Inject private Node node;
 
-  @Inject private AsyncResponses responses;
+  @Inject private DataWrites writes;
 
   /** Returns the current policy. */
   @GET
@@ -48,10 +48,13 @@ public class CheckpointPolicyResource {
     if (fields.isEmpty()) {
       throw RequestException.invalid("body: got no field, want one or more of " + FIELDS);
     }
-    responses.when(
-        node.checkpoints().service().change(change(fields)),
-        uri,
-        policy -> Responses.json(CheckpointJson.policy(policy)));
+    Map<Field, String> change = change(fields);
+    writes.respond(
+        new DataWrite<>(
+            node.checkpoints().service().changing(change),
+            CheckpointJson::policy,
+            List.of("policy", change)),
+        uri);
   }
 
   /**

@@ -17,6 +17,7 @@ import io.parley.node.error.UnknownNameException;
 import io.parley.replica.BarrierCell;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.json.JsonObject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -35,6 +36,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /** Opens, reads, verifies and ends global checkpoints. */
@@ -55,6 +57,7 @@ public class CheckpointResource {
   @Inject private PageBudget budget;
 
   @Inject private AsyncResponses responses;
+  @Inject private DataWrites writes;
 
   /** Opens a checkpoint. Repeating the request returns the existing checkpoint. */
   @POST
@@ -65,14 +68,27 @@ public class CheckpointResource {
         opening.id() != null && Checkpoint.of(node.state().checkpoints(), opening.id()).isPresent();
     // Read this outside the callback: injected objects work only on the request thread.
     URI base = uri.getBaseUri();
-    responses.when(
-        node.checkpoints().service().open(opening),
+    writes.respond(
+        new DataWrite<>(
+            node.checkpoints().service().opening(opening),
+            view -> Json.object().add("known", known).add("checkpoint", CheckpointJson.of(view)),
+            List.of(
+                "open",
+                Objects.toString(opening.id(), ""),
+                String.valueOf(opening.expected()),
+                String.valueOf(opening.timeout()),
+                String.valueOf(opening.automatic()))),
         uri,
-        view ->
-            Responses.jsonBuilder(
-                    known ? Response.Status.OK : Response.Status.CREATED, CheckpointJson.of(view))
-                .location(Paths.under(base, "checkpoints", view.checkpoint().id()))
-                .build());
+        json -> opened(json.build(), base));
+  }
+
+  private static Response opened(JsonObject result, URI base) {
+    JsonObject checkpoint = result.getJsonObject("checkpoint");
+    return Responses.jsonBuilder(
+            result.getBoolean("known") ? Response.Status.OK : Response.Status.CREATED,
+            Json.PROVIDER.createObjectBuilder(checkpoint))
+        .location(Paths.under(base, "checkpoints", checkpoint.getString("id")))
+        .build();
   }
 
   static CheckpointService.OpeningRequest opening(JsonFields fields) {
@@ -157,9 +173,11 @@ public class CheckpointResource {
   @Path("{id}")
   public void end(@PathParam("id") String id, @Context UriInfo uri) {
     BarrierCell.requireId(id);
-    responses.when(
-        node.checkpoints().service().end(id),
-        uri,
-        ended -> Responses.json(CheckpointJson.ended(id, ended)));
+    writes.respond(
+        new DataWrite<>(
+            node.checkpoints().service().ending(id),
+            ended -> CheckpointJson.ended(id, ended),
+            List.of("end", id)),
+        uri);
   }
 }

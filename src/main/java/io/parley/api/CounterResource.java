@@ -35,7 +35,7 @@ public class CounterResource {
 
   @Inject private PageBudget budget;
 
-  @Inject private AsyncResponses responses;
+  @Inject private DataWrites writes;
 
   /** Names and values. */
   @GET
@@ -81,10 +81,12 @@ public class CounterResource {
       @Context UriInfo uri) {
     Names.check(name);
     long by = by(body, headers);
-    responses.when(
-        node.counters().increment(name, by),
-        uri,
-        counter -> Responses.json(CounterJson.of(name, counter)));
+    writes.respond(
+        new DataWrite<>(
+            node.counters().incrementing(name, by),
+            counter -> CounterJson.of(name, counter),
+            List.of("increment", name, by)),
+        uri);
   }
 
   /** Takes away from a counter. */
@@ -97,10 +99,12 @@ public class CounterResource {
       @Context UriInfo uri) {
     Names.check(name);
     long by = by(body, headers);
-    responses.when(
-        node.counters().decrement(name, by),
-        uri,
-        counter -> Responses.json(CounterJson.of(name, counter)));
+    writes.respond(
+        new DataWrite<>(
+            node.counters().decrementing(name, by),
+            counter -> CounterJson.of(name, counter),
+            List.of("decrement", name, by)),
+        uri);
   }
 
   private static long by(InputStream body, HttpHeaders headers) {

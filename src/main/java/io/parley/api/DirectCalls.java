@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Calls the resources of the two most frequent requests directly: appends, and the replica's
+ * Calls the resources of the most frequent requests directly: appends, batches, and the replica's
  * digest. The way through JAX-RS costs as much as an append's share of a commit. Only the plain
  * spelling comes here. A request with a query, or with another form of the path, reaches the same
  * method by JAX-RS. This is the last filter in {@code web.xml}, so all checks of the guard have
@@ -28,6 +28,7 @@ public class DirectCalls extends HttpFilter {
   private static final List<String> PRODUCED = List.of(MediaTypes.JSON);
 
   @Inject private transient LogResource log;
+  @Inject private transient BatchResource batches;
   @Inject private transient ReplicaResource replica;
 
   @Override
@@ -35,7 +36,8 @@ public class DirectCalls extends HttpFilter {
       HttpServletRequest request, HttpServletResponse response, FilterChain chain)
       throws IOException, ServletException {
     boolean append = is(request, "POST", Paths.BASE + "/log/entries");
-    if (!append && !is(request, "GET", Paths.BASE + "/replica")) {
+    boolean batch = is(request, "POST", Paths.BASE + "/batch");
+    if (!append && !batch && !is(request, "GET", Paths.BASE + "/replica")) {
       chain.doFilter(request, response);
       return;
     }
@@ -44,6 +46,10 @@ public class DirectCalls extends HttpFilter {
       AcceptHeader.of(request::getAttribute).require(PRODUCED);
       if (append) {
         log.append(request.getInputStream(), request);
+        return;
+      }
+      if (batch) {
+        batches.write("false", request.getInputStream(), request);
         return;
       }
       answer = replica.replica(request);

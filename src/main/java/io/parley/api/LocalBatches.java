@@ -6,7 +6,10 @@ import io.parley.api.guard.BatchBudget;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.Problems;
+import io.parley.api.session.IdempotencyKey;
+import io.parley.api.session.ReplicationLevel;
 import io.parley.api.session.Sessions;
+import io.parley.api.session.Target;
 import io.parley.api.text.Json;
 import io.parley.node.Node;
 import io.parley.node.admin.Access;
@@ -21,6 +24,7 @@ import jakarta.ejb.TransactionManagementType;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,10 +39,11 @@ import org.jspecify.annotations.Nullable;
  * java:global/parley/LocalBatches}. The view is local, so no network port leads here. Only maps of
  * strings cross it, so the applications share no class.
  *
- * <p>A call has {@code origin}, {@code authorization}, {@code body} and perhaps {@code key}. The
- * answer has {@code status}, {@code mediaType}, {@code cursor} and {@code body}. It is empty if the
- * call is for another node or is not admitted. The client then uses HTTP, where a refusal is
- * explained.
+ * <p>A call has {@code origin}, {@code authorization}, {@code body} and perhaps {@code key}, {@code
+ * target}, {@code nodes} and {@code prefer}, which are as the headers. The answer has {@code
+ * status}, {@code mediaType}, {@code cursor}, {@code servedBy}, {@code body} and, for a level,
+ * {@code nodes}. It is empty if the call is for another node or is not admitted. The client then
+ * uses HTTP, where a refusal is explained.
  */
 @Singleton
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
@@ -53,6 +58,7 @@ public class LocalBatches {
 
   @Inject private Sessions sessions;
   @Inject private BatchBudget budget;
+  @Inject private Replication replication;
 
   /** Writes a batch, and waits for its commit. The caller's transaction has no part in it. */
   public Map<String, String> write(Map<?, ?> call) {
@@ -61,13 +67,17 @@ public class LocalBatches {
       return Map.of();
     }
     byte[] body = text.getBytes(StandardCharsets.UTF_8);
-    Optional<Runnable> leave = admit(call.get("origin"), authorization, body);
+    Optional<Runnable> leave = admit(call, authorization, body);
     if (leave.isEmpty()) {
       return Map.of();
     }
     try {
       return write(
-          body, call.get("key") instanceof String key ? LogResource.requireKey(key) : null);
+          body,
+          call.get("key") instanceof String key ? IdempotencyKey.require(key) : null,
+          ReplicationLevel.of(
+              call.get("nodes") instanceof String nodes ? nodes : null,
+              call.get("prefer") instanceof String prefer ? prefer : null));
     } catch (RuntimeException e) {
       Problem problem = Problems.of(e);
       return answer(problem.status(), Problem.MEDIA_TYPE, problem.body(INSTANCE));
@@ -77,9 +87,11 @@ public class LocalBatches {
   }
 
   /** The action that releases the call's quota and memory; empty if it is not admitted. */
-  private Optional<Runnable> admit(@Nullable Object origin, String authorization, byte[] body) {
+  private Optional<Runnable> admit(Map<?, ?> call, String authorization, byte[] body) {
     try {
-      if (!node.state().current().toString().equals(origin)
+      if (!node.state().current().toString().equals(call.get("origin"))
+          || (call.get("target") instanceof String target
+              && Target.problem(target, node).isPresent())
           || body.length > node.settings().get(LimitSettings.MAX_LINES_BYTES)) {
         return Optional.empty();
       }
@@ -117,7 +129,8 @@ public class LocalBatches {
     return Optional.empty();
   }
 
-  private Map<String, String> write(byte[] body, @Nullable String key) {
+  private Map<String, String> write(
+      byte[] body, @Nullable String key, Optional<ReplicationLevel> level) {
     node.metrics().counter("parley.local.batches").increment();
     try {
       JsonObjectBuilder answer =
@@ -125,7 +138,18 @@ public class LocalBatches {
               .toCompletableFuture()
               .get(AsyncResponses.WAIT.toSeconds(), TimeUnit.SECONDS)
               .get();
-      return answer(200, MediaTypes.JSON, Json.bytes(answer));
+      if (level.isEmpty()) {
+        return answer(200, MediaTypes.JSON, Json.bytes(answer));
+      }
+      Replication.Holders holders =
+          replication
+              .of(level.get())
+              .toCompletableFuture()
+              .get(AsyncResponses.WAIT.toSeconds(), TimeUnit.SECONDS);
+      Map<String, String> response =
+          answer(holders.enough() ? 200 : 202, MediaTypes.JSON, Json.bytes(answer));
+      response.put("nodes", String.join(", ", holders.nodes()));
+      return response;
     } catch (ExecutionException e) {
       throw new CompletionException(e);
     } catch (TimeoutException e) {
@@ -137,23 +161,17 @@ public class LocalBatches {
   }
 
   private Map<String, String> answer(int status, String mediaType, byte[] body) {
-    return Map.of(
-        "status",
-        Integer.toString(status),
-        "mediaType",
-        mediaType,
-        "cursor",
-        cursor(),
-        "body",
-        new String(body, StandardCharsets.UTF_8));
-  }
-
-  private String cursor() {
+    Map<String, String> answer = new HashMap<>();
+    answer.put("status", Integer.toString(status));
+    answer.put("mediaType", mediaType);
+    answer.put("body", new String(body, StandardCharsets.UTF_8));
     try {
-      return sessions.now(false);
+      answer.put("cursor", sessions.now(false));
+      answer.put("servedBy", node.state().current().toString());
     } catch (ReplicationException e) {
       // The node is stopping. That must not turn a committed write into a refusal.
-      return "";
+      answer.putIfAbsent("cursor", "");
     }
+    return answer;
   }
 }

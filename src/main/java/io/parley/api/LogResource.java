@@ -7,6 +7,7 @@ import io.parley.api.http.Paging;
 import io.parley.api.http.Paths;
 import io.parley.api.http.RequestBody;
 import io.parley.api.problem.RequestException;
+import io.parley.api.session.IdempotencyKey;
 import io.parley.api.stream.EntryJson;
 import io.parley.api.text.Json;
 import io.parley.api.text.JsonText;
@@ -20,7 +21,6 @@ import io.parley.node.error.UnknownNameException;
 import io.parley.node.state.Appended;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.Value;
-import io.parley.persistence.IdempotentAnswer;
 import io.parley.persistence.LogPage;
 import io.parley.persistence.LogPosition;
 import io.parley.replica.Counters;
@@ -42,26 +42,20 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** The log: appending, reading, and recording removals. */
 @Path("log")
 @ApplicationScoped
 public class LogResource {
-  private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
-
-  private static final Pattern KEY =
-      Pattern.compile("[!-~]{1," + IdempotentAnswer.MAX_KEY_CHARS + "}");
 
   private static final String SEQUENCE = "0|[1-9][0-9]{0,17}";
 
   @Inject private Node node;
 
   @Inject private AsyncResponses responses;
+  @Inject private DataWrites writes;
 
   @Inject private PageBudget budget;
 
@@ -71,7 +65,7 @@ public class LogResource {
   @Produces(MediaType.APPLICATION_JSON)
   public void append(InputStream body, @Context HttpServletRequest request) {
     String mediaType = MediaTypes.ofBody(request.getHeader(HttpHeaders.CONTENT_TYPE));
-    String key = idempotencyKey(request);
+    String key = IdempotencyKey.of(request);
     // Read this outside the callback: injected objects work only on the request thread.
     String entries = Paths.base(request) + "log/entries/";
     Settings settings = node.settings();
@@ -130,28 +124,6 @@ public class LogResource {
             fault -> {
               throw RequestException.serialisation("body: " + fault + ", as " + mediaType);
             });
-  }
-
-  /** The caller's idempotency key, or null if there is none. */
-  static @Nullable String idempotencyKey(HttpServletRequest request) {
-    List<String> keys = Collections.list(request.getHeaders(IDEMPOTENCY_KEY));
-    if (keys.isEmpty()) {
-      return null;
-    }
-    if (keys.size() > 1) {
-      throw RequestException.invalid(
-          "%s: got %d of them, want one".formatted(IDEMPOTENCY_KEY, keys.size()));
-    }
-    return requireKey(keys.get(0));
-  }
-
-  static String requireKey(String key) {
-    if (!KEY.matcher(key).matches()) {
-      throw RequestException.invalid(
-          "%s: got %s, want one key of 1 to %d printable ASCII characters without spaces"
-              .formatted(IDEMPOTENCY_KEY, Quoted.of(key), IdempotentAnswer.MAX_KEY_CHARS));
-    }
-    return key;
   }
 
   /** A page in log order. */
@@ -232,9 +204,11 @@ public class LogResource {
   @Produces(MediaType.APPLICATION_JSON)
   public void remove(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {
     RequestBody.none(body, headers);
-    responses.when(
-        node.log().removal(),
-        uri,
-        activity -> Responses.json(CounterJson.of(Counters.ACTIVITY, activity)));
+    writes.respond(
+        new DataWrite<>(
+            node.log().removing(),
+            activity -> CounterJson.of(Counters.ACTIVITY, activity),
+            List.of("removal")),
+        uri);
   }
 }

@@ -38,7 +38,7 @@ public class MaximumResource {
 
   @Inject private PageBudget budget;
 
-  @Inject private AsyncResponses responses;
+  @Inject private DataWrites writes;
 
   /** Names and values. */
   @GET
@@ -77,10 +77,14 @@ public class MaximumResource {
       @Context UriInfo uri) {
     Names.check(name);
     long value = value(RequestBody.fields(body, headers, List.of("value")));
-    responses.when(
-        node.cells().write(MaxCell.KIND, name, batch -> raise(batch, name, value)),
-        uri,
-        cell -> Responses.json(json(cell)));
+    writes.respond(raising(node, name, value), uri);
+  }
+
+  static DataWrite<MaxCell> raising(Node node, String name, long value) {
+    return new DataWrite<>(
+        node.cells().writing(MaxCell.KIND, name, batch -> raise(batch, name, value)),
+        MaximumResource::json,
+        List.of("raise", name, value));
   }
 
   static long value(JsonFields fields) {

@@ -12,10 +12,12 @@ import io.parley.node.Node;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.error.UnknownNameException;
 import io.parley.node.state.Precondition;
+import io.parley.node.state.Value;
 import io.parley.persistence.RegisterHead;
 import io.parley.replica.RegisterCell;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
@@ -32,6 +34,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
+import java.util.List;
 
 /** Named last-writer-wins values. */
 @Path("registers")
@@ -44,7 +47,7 @@ public class RegisterResource {
 
   @Inject private PageBudget budget;
 
-  @Inject private AsyncResponses responses;
+  @Inject private DataWrites writes;
 
   /** Names, stamps, sizes. */
   @GET
@@ -90,14 +93,6 @@ public class RegisterResource {
     return StoredBytes.of(cell).read(headers, request);
   }
 
-  private static Response.ResponseBuilder stamped(
-      Response.ResponseBuilder response, RegisterCell cell) {
-    return response
-        .tag(new EntityTag(Precondition.stamp(cell)))
-        .header("Parley-Origin", cell.origin().toString())
-        .header("Parley-Timestamp", Times.rfc3339(cell.timestamp()));
-  }
-
   /** Writes a value. */
   @PUT
   @Path("{name}")
@@ -113,8 +108,17 @@ public class RegisterResource {
     byte[] value =
         RequestBody.read(
             body, headers, node.settings().get(LimitSettings.MAX_VALUE), "parley.max-value");
-    responses.when(
-        node.registers().put(name, mediaType, value, precondition), uri, RegisterResource::written);
+    writes.respond(
+        putting(node, name, new Value(mediaType, value), precondition),
+        uri,
+        RegisterResource::written);
+  }
+
+  static DataWrite<RegisterCell> putting(Node node, String name, Value value, Precondition asked) {
+    return new DataWrite<>(
+        node.registers().putting(name, value.mediaType(), value.bytes(), asked),
+        RegisterResource::json,
+        List.of("put", name, value.mediaType(), value.bytes(), asked.text()));
   }
 
   /** Deletes the value by writing a tombstone. */
@@ -124,14 +128,24 @@ public class RegisterResource {
   public void delete(
       @PathParam("name") String name, @Context HttpHeaders headers, @Context UriInfo uri) {
     Names.check(name);
-    responses.when(
-        node.registers().delete(name, EntityTags.precondition(headers)),
-        uri,
-        RegisterResource::written);
+    writes.respond(
+        deleting(node, name, EntityTags.precondition(headers)), uri, RegisterResource::written);
   }
 
-  private static Response written(RegisterCell cell) {
-    return stamped(Responses.jsonBuilder(Response.Status.OK, json(cell)), cell).build();
+  static DataWrite<RegisterCell> deleting(Node node, String name, Precondition asked) {
+    return new DataWrite<>(
+        node.registers().deleting(name, asked),
+        RegisterResource::json,
+        List.of("delete", name, asked.text()));
+  }
+
+  private static Response written(JsonObjectBuilder json) {
+    JsonObject body = json.build();
+    return Response.ok(Json.bytes(body), MediaType.APPLICATION_JSON_TYPE)
+        .tag(new EntityTag(body.getString("stamp")))
+        .header("Parley-Origin", body.getString("origin"))
+        .header("Parley-Timestamp", body.getString("timestamp"))
+        .build();
   }
 
   /** The response to a write. */

@@ -10,11 +10,16 @@ import java.util.stream.Stream;
 
 /** Which counters and registers a caller wants to watch: by name or by prefix. */
 record WatchQuery(
-    Set<String> counter, Set<String> counters, Set<String> register, Set<String> registers) {
+    Set<String> counter,
+    Set<String> counters,
+    Set<String> register,
+    Set<String> registers,
+    boolean synced) {
   static final String COUNTER = "counter";
   static final String COUNTERS = "counters";
   static final String REGISTER = "register";
   static final String REGISTERS = "registers";
+  static final String SYNCED = "synced";
 
   /** Limits names and prefixes, because every change is checked against each of them. */
   private static final int MAX = 64;
@@ -26,7 +31,8 @@ record WatchQuery(
             names(query, COUNTER),
             prefixes(query, COUNTERS),
             names(query, REGISTER),
-            prefixes(query, REGISTERS));
+            prefixes(query, REGISTERS),
+            QueryFlag.of(SYNCED, given(query, SYNCED).findFirst().orElse(null)));
     long all =
         Stream.of(asked.counter, asked.counters, asked.register, asked.registers)
             .mapToInt(Set::size)

@@ -44,6 +44,7 @@ public class WatchResource {
       @QueryParam(WatchQuery.REGISTER) List<String> register,
       @QueryParam(WatchQuery.REGISTERS) List<String> registers,
       @QueryParam("after") String after,
+      @QueryParam(WatchQuery.SYNCED) String synced,
       @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String lastEventId,
       @Context SseEventSink sink,
       @Context Sse sse,
@@ -57,7 +58,10 @@ public class WatchResource {
         List.of(
             new WatchFilter(new WatchedCounters(node), asked.counter(), asked.counters()),
             new WatchFilter(new WatchedRegisters(node), asked.register(), asked.registers())),
-        seen.equals(VersionVector.EMPTY) ? Optional.empty() : Optional.of(seen),
+        after == null && (lastEventId == null || lastEventId.isEmpty())
+            ? Optional.empty()
+            : Optional.of(seen),
+        asked.synced(),
         request);
   }
 
@@ -70,6 +74,7 @@ public class WatchResource {
       @QueryParam(WatchQuery.REGISTER) List<String> register,
       @QueryParam(WatchQuery.REGISTERS) List<String> registers,
       @QueryParam("after") String after,
+      @QueryParam(WatchQuery.SYNCED) String synced,
       @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String lastEventId) {
     FeedResource.position(after, lastEventId);
     return Response.ok().type(MediaType.SERVER_SENT_EVENTS_TYPE).build();

@@ -27,6 +27,8 @@ import jakarta.persistence.PersistenceUnit;
 import jakarta.transaction.UserTransaction;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -108,12 +110,11 @@ public class Node {
     return running().writer.state();
   }
 
-  /**
-   * Like {@link #state}, but includes everything that a read has returned so far. Waits for at most
-   * one commit.
-   */
-  public ReplicaState settledState() {
-    return running().writer.settledState();
+  /** The API addresses of this node and the other members, by node id; empty text for none. */
+  public SortedMap<String, String> httpAddresses() {
+    SortedMap<String, String> all = new TreeMap<>();
+    all.put(state().current().node(), settings().hazelcast().httpAddress());
+    return all;
   }
 
   /** Appending and consuming. */

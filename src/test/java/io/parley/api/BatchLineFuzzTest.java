@@ -64,7 +64,6 @@ class BatchLineFuzzTest {
         () -> {
           for (byte[] line : Lines.split(body, 100, 10_000)) {
             readOrRefused(() -> write(line, batch));
-            readOrRefused(() -> BatchLine.readPayload(line, NODE));
           }
         });
   }

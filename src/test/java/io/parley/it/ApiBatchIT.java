@@ -104,7 +104,7 @@ class ApiBatchIT extends ApiTest {
         first.text(), api.post("/batch", LINES, lines, "Idempotency-Key", key).is(200).text());
     api.post("/batch", LINES, lines + lines, "Idempotency-Key", key).is(409);
     String count = "{\"op\":\"increment\",\"name\":\"" + key + "\"}";
-    api.post("/batch", LINES, lines + count, "Idempotency-Key", key + "2").is(400);
+    api.post("/batch", LINES, lines + count, "Idempotency-Key", key).is(409);
   }
 
   @Test

@@ -54,6 +54,8 @@ final class ApiServer {
         READ_PATIENCE,
         "parley.http.hosts",
         "parley.example.org",
+        "parley.http.advertised",
+        "http://n1.localhost:" + Ports.of("n1", "http").number(),
         "parley.http.proxies",
         PROXY,
         "parley.jwt.issuer",

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.Role;
+import io.parley.api.stream.FeedCursor;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
 import io.parley.it.ApiClient.Answer;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -68,6 +71,34 @@ class ApiStreamIT extends ApiTest {
       next(events, "\"value\":\"1\"");
     }
     api.call("HEAD", watch, null).is(200);
+  }
+
+  @Test
+  void aWatchMarksTheEndOfItsValuesAndResetsAfterLostWrites() throws Exception {
+    String watch = "/watch?registers=" + RUN + "-none";
+    try (BufferedReader events = reader(api.stream(watch))) {
+      assertEquals(List.of("event: synced", "id"), fields(events));
+    }
+    String lost = FeedCursor.encode(VersionVector.EMPTY.with(new Origin("n1", 1), 7));
+    try (BufferedReader events =
+        reader(api.stream(watch + "&synced=true", "Last-Event-ID", lost))) {
+      assertEquals(List.of("event: reset", "id", "data: {\"reset\":true}"), fields(events));
+      assertEquals(List.of("event: synced", "id", "data: {\"synced\":true}"), fields(events));
+    }
+    api.get(watch + "&synced=yes").is(400);
+  }
+
+  /** The lines of the next named event, without the id's value. */
+  private static List<String> fields(BufferedReader events) throws Exception {
+    return CompletableFuture.supplyAsync(
+            () ->
+                events
+                    .lines()
+                    .dropWhile(line -> !line.startsWith("event:"))
+                    .takeWhile(line -> !line.isEmpty())
+                    .map(line -> line.startsWith("id:") ? "id" : line)
+                    .toList())
+        .get(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static BufferedReader reader(HttpResponse<InputStream> response) {

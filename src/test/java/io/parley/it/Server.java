@@ -46,6 +46,8 @@ final class Server {
         Stream.of("n1", "n2", "n3")
             .map(member -> "127.0.0.1:" + Ports.of(member, "hazelcast").number())
             .collect(joining(",")));
+    settings.putIfAbsent(
+        "parley.http.advertised", "http://127.0.0.1:" + Ports.of(name, "http").number());
     settings.put(
         "parley.http.playground",
         Stream.of("n1", "n2", "n3")

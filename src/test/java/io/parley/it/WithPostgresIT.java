@@ -218,7 +218,7 @@ class WithPostgresIT {
     proxy.cut(statement.equals("COMMIT") ? PostgresProxy.COMMIT : statement, cut);
     NodeClient.Answer answer =
         node.call("POST", "/log/entries", NodeClient.JSON, body, "Idempotency-Key", id);
-    answer.expect(503);
+    answer.expect(problem.equals("unconfirmed") ? 500 : 503);
     assertTrue(proxy.hasCut());
     assertEquals("urn:parley:problem:" + problem, answer.json().getString("type"));
 

@@ -9,6 +9,7 @@ import io.parley.api.http.Paths;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
+import io.parley.api.session.Route;
 import io.parley.api.text.Quoted;
 import io.parley.node.Node;
 import io.parley.node.admin.Access;
@@ -222,6 +223,10 @@ public class AccessControl {
     return path(request)
         .map(path -> Permissions.needed(request.getMethod(), path))
         .orElse(Role.ADMIN);
+  }
+
+  static Route route(HttpServletRequest request) {
+    return Route.of(request.getMethod(), path(request).orElse(List.of()));
   }
 
   /** Whether the response is only for administrators. */

@@ -76,10 +76,11 @@ public final class PendingResponse<T> {
       throws IOException {
     if (request.getAttribute(ATTRIBUTE) instanceof PendingResponse<?> pending) {
       request.removeAttribute(ATTRIBUTE);
+      boolean read = AccessControl.route(request).isRead();
       if (pending.isSoon()) {
-        ServletResponses.write(response, request, pending.response());
+        ServletResponses.write(response, request, pending.response(read));
       } else {
-        pending.later(request, response, scheduler);
+        pending.later(request, response, scheduler, read);
       }
     }
   }
@@ -111,7 +112,7 @@ public final class PendingResponse<T> {
    * other clients nor the writer.
    */
   private void later(
-      HttpServletRequest request, HttpServletResponse response, Scheduler scheduler) {
+      HttpServletRequest request, HttpServletResponse response, Scheduler scheduler, boolean read) {
     AnsweredListener answered = AnsweredListener.of(request);
     AsyncContext context = request.startAsync(request, response);
     context.setTimeout(0);
@@ -119,12 +120,12 @@ public final class PendingResponse<T> {
     AtomicBoolean sent = new AtomicBoolean();
     Future<?> deadline =
         scheduler.after(
-            wait, () -> start(context, () -> unconfirmed().response(instance), answered, sent));
+            wait, () -> start(context, () -> timeout(read).response(instance), answered, sent));
     var unused =
         result.whenComplete(
             (done, failure) -> {
               deadline.cancel(false);
-              start(context, this::response, answered, sent);
+              start(context, () -> response(read), answered, sent);
             });
   }
 
@@ -166,19 +167,35 @@ public final class PendingResponse<T> {
     }
   }
 
-  private Problem unconfirmed() {
+  Problem timeout(boolean read) {
+    if (read) {
+      return Problem.of(
+          ProblemKind.REPLICATION, "answer: got none within %s; try again".formatted(wait));
+    }
     return Problem.of(
         ProblemKind.UNCONFIRMED,
-        "answer: got none within %s; the write may have taken effect: read first, or repeat an append with the same Idempotency-Key"
+        "answer: got none within %s; the write may have taken effect: read first, or repeat it with the same Idempotency-Key"
             .formatted(wait));
   }
 
   /** The response for the completed result or its failure. */
-  private Response response() {
+  private Response response(boolean read) {
     try {
       return answer.apply(result.join());
     } catch (RuntimeException e) {
-      return Problems.of(e).response(instance);
+      return failure(e, read).response(instance);
     }
+  }
+
+  /** A 503 says that nothing has changed, so none may follow a write that succeeded. */
+  Problem failure(RuntimeException e, boolean read) {
+    Problem problem = Problems.of(e);
+    return read
+            || result.isCompletedExceptionally()
+            || problem.status() != HttpServletResponse.SC_SERVICE_UNAVAILABLE
+        ? problem
+        : Problem.of(
+            ProblemKind.UNCONFIRMED,
+            "response: it failed after the request took effect: " + problem.detail());
   }
 }

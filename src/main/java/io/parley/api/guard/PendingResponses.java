@@ -2,6 +2,7 @@ package io.parley.api.guard;
 
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ServletProblems;
+import io.parley.api.session.Route;
 import io.parley.api.session.SessionResponse;
 import io.parley.api.session.Sessions;
 import jakarta.inject.Inject;
@@ -30,8 +31,10 @@ public class PendingResponses extends HttpFilter {
   protected void doFilter(
       HttpServletRequest request, HttpServletResponse response, FilterChain chain)
       throws IOException, ServletException {
-    SessionResponse answer = new SessionResponse(request, response, sessions);
-    Optional<Problem> problem = sessions.problem(request, AccessControl.callerOf(request).name());
+    Route route = AccessControl.route(request);
+    SessionResponse answer = new SessionResponse(route, response, sessions);
+    Optional<Problem> problem =
+        sessions.problem(request, route, AccessControl.callerOf(request).name());
     if (problem.isPresent()) {
       ServletProblems.send(answer, problem.get(), request.getRequestURI());
       return;

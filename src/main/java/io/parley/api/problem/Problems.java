@@ -12,6 +12,7 @@ import io.parley.node.error.StaleStateException;
 import io.parley.node.error.UnconfirmedException;
 import io.parley.node.error.UnknownNameException;
 import io.parley.node.state.PartRefusedException;
+import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.WebApplicationException;
@@ -57,6 +58,12 @@ public final class Problems {
     if (cause instanceof IllegalArgumentException) {
       // From a record that validates what it is given: its message names the value and the bounds.
       return Problem.of(ProblemKind.INVALID_REQUEST, String.valueOf(cause.getMessage()));
+    }
+    if (cause instanceof InDoubtException) {
+      LOG.log(storeLevel(), "The store failed during a commit", cause);
+      return Problem.of(
+          ProblemKind.UNCONFIRMED,
+          "store: it failed during the commit; the write may have taken effect");
     }
     if (cause instanceof StoreException) {
       LOG.log(storeLevel(), "The store failed", cause);

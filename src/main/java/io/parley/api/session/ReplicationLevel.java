@@ -4,10 +4,13 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How many nodes a write must reach.
@@ -33,7 +36,14 @@ public record ReplicationLevel(IntUnaryOperator count, Duration patience) {
    * @throws RequestException if the level is invalid
    */
   public static Optional<ReplicationLevel> of(HttpServletRequest request) {
-    String text = request.getHeader(HEADER);
+    List<String> levels = Collections.list(request.getHeaders(HEADER));
+    return levels.isEmpty()
+        ? Optional.empty()
+        : of(String.join(", ", levels), request.getHeader("Prefer"));
+  }
+
+  /** The level for the values of {@link #HEADER} and {@code Prefer}. */
+  public static Optional<ReplicationLevel> of(@Nullable String text, @Nullable String preference) {
     if (text == null) {
       return Optional.empty();
     }
@@ -50,10 +60,10 @@ public record ReplicationLevel(IntUnaryOperator count, Duration patience) {
           "%s: got %s, want a number of nodes from 1, majority, or all"
               .formatted(HEADER, Quoted.of(text)));
     }
-    return Optional.of(new ReplicationLevel(count, wait(request.getHeader("Prefer"))));
+    return Optional.of(new ReplicationLevel(count, wait(preference)));
   }
 
-  private static Duration wait(String preference) {
+  private static Duration wait(@Nullable String preference) {
     Matcher wait = WAIT.matcher(preference == null ? "" : preference);
     return Duration.ofSeconds(
         wait.find() ? Math.min(MAX_SECONDS, Integer.parseInt(wait.group(1))) : DEFAULT_SECONDS);

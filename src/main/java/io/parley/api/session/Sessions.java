@@ -2,6 +2,7 @@ package io.parley.api.session;
 
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
 import io.parley.crdt.Origin;
@@ -52,11 +53,10 @@ public class Sessions {
   /**
    * This node's current versions as a cursor.
    *
-   * @param session whether the caller sent a cursor; only then is it worth waiting for a commit
-   *     that a read may already have shown
+   * @param cellsRead whether the response shows named cells that were read from the store
    */
-  public String now(boolean session) {
-    ReplicaState state = session ? node.settledState() : node.state();
+  public String now(boolean cellsRead) {
+    ReplicaState state = cellsRead ? node.cells().visibleState() : node.state();
     StringBuilder cursor = new StringBuilder();
     for (OriginState origin : state.latestWritten()) {
       String item = origin.origin() + "=" + origin.version();
@@ -73,20 +73,28 @@ public class Sessions {
    *
    * @param caller the caller's name
    */
-  public Optional<Problem> problem(HttpServletRequest request, String caller) {
+  public Optional<Problem> problem(HttpServletRequest request, Route route, String caller) {
     try {
+      request.getHeaderNames().asIterator().forEachRemaining(route::requireHonoured);
       ReplicationLevel.of(request);
+      List<String> targets = Collections.list(request.getHeaders(Target.HEADER));
+      Optional<Problem> elsewhere =
+          targets.isEmpty() ? Optional.empty() : Target.problem(String.join(", ", targets), node);
+      if (elsewhere.isPresent()) {
+        return elsewhere;
+      }
       List<String> cursors = Collections.list(request.getHeaders(HEADER));
       return cursors.isEmpty() || !node.started()
           ? Optional.empty()
           : missing(versions(cursors), caller);
-    } catch (RequestException e) {
-      return Optional.of(Problem.of(e.kind(), e.getMessage()));
+    } catch (RequestException | ReplicationException e) {
+      return Optional.of(Problems.of(e));
     }
   }
 
-  static boolean isSession(HttpServletRequest request) {
-    return request.getMethod().equals("GET") && request.getHeader(HEADER) != null;
+  /** The origin under which this node writes. */
+  String origin() {
+    return node.state().current().toString();
   }
 
   /** Merges the cursors into one version vector. */

@@ -10,13 +10,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jboss.arquillian.core.api.Event;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A cursor is a version vector. On any node, cells above it are new to the client. An item is
  * sent again if it has such a cell.
+ *
+ * <p>If this node lacks a write that the client may have seen, the stream starts over with {@code
+ * reset}. It cannot tell a lost write from a late one. {@code synced} follows the current values.
  */
 final class CellEvents implements EventSource {
   private static final int PAGE = 50;
@@ -48,7 +50,17 @@ final class CellEvents implements EventSource {
   private final Deque<Listing> listings = new ArrayDeque<>();
   private final Set<Changed> changed = new LinkedHashSet<>();
   private final Runnable later;
-  private VersionVector position;
+  private final boolean syncedData;
+  private VersionVector position = VersionVector.EMPTY;
+
+  /** The position up to which all changes were sent; null during the initial values. */
+  private @Nullable VersionVector sent;
+
+  /** Covers every value that the client has. */
+  private VersionVector shown;
+
+  private boolean resetDue;
+  private boolean synced;
   private long entries = -1;
 
   /** Whether the last scan left cells unread, and at which origin it stopped. */
@@ -60,12 +72,14 @@ final class CellEvents implements EventSource {
    * From the beginning, or after a cursor.
    *
    * @param after what the client has seen
+   * @param syncedData whether {@code synced} has data, which older clients could take for an item
    * @param cells all of {@code state}
    * @param later asks for another page in a moment, also when there are no more now
    */
   CellEvents(
       List<WatchFilter> watched,
       Optional<VersionVector> after,
+      boolean syncedData,
       Supplier<ReplicaState> state,
       CellService cells,
       Runnable later) {
@@ -73,29 +87,71 @@ final class CellEvents implements EventSource {
     this.state = state;
     this.cells = cells;
     this.later = later;
+    this.syncedData = syncedData;
     ReplicaState now = state.get();
-    this.position = after.map(seen -> known(seen, now)).orElseGet(now::version);
-    if (after.isEmpty()) {
-      entries = now.entries();
-      for (WatchFilter one : watched) {
-        one.names().forEach(name -> changed.add(new Changed(one.kind(), name)));
-        one.prefixes().forEach(prefix -> listings.add(new Listing(one.kind(), prefix, "")));
-      }
+    this.shown = now.version();
+    this.sent = after.flatMap(id -> WatchIds.position(id, now.version())).orElse(null);
+    if (sent == null) {
+      startOver(now);
+      resetDue = after.isPresent();
+    } else {
+      position = sent;
     }
   }
 
-  /**
-   * Caps the cursor at this node's versions. Writes that the client saw elsewhere count as new when
-   * they arrive here.
-   */
-  private static VersionVector known(VersionVector after, ReplicaState here) {
-    Map<Origin, Long> known = new HashMap<>(after.asMap());
-    known.replaceAll((origin, version) -> Math.min(version, here.version(origin)));
-    return VersionVector.of(known);
+  private void startOver(ReplicaState now) {
+    position = now.version();
+    shown = position;
+    sent = null;
+    synced = false;
+    unread = false;
+    entries = now.entries();
+    changed.clear();
+    listings.clear();
+    for (WatchFilter one : watched) {
+      one.names().forEach(name -> changed.add(new Changed(one.kind(), name)));
+      one.prefixes().forEach(prefix -> listings.add(new Listing(one.kind(), prefix, "")));
+    }
+  }
+
+  /** Whether the store has lost writes under the running stream. */
+  private boolean wentBack() {
+    return !state.get().version().covers(shown) && !cells.visibleState().version().covers(shown);
   }
 
   @Override
   public EventPage next() {
+    if (wentBack()) {
+      startOver(state.get());
+      resetDue = true;
+    }
+    List<Event> events = new ArrayList<>();
+    if (resetDue) {
+      resetDue = false;
+      // A client that resumes from this id gets another reset.
+      events.add(Event.ofMarker("reset", VersionVector.EMPTY, true));
+    }
+    List<String> page = values();
+    shown = shown.merge(page.isEmpty() ? position : cells.visibleState().version());
+    boolean complete = changed.isEmpty() && listings.isEmpty();
+    for (int i = 0; i < page.size(); i++) {
+      String json = page.get(i);
+      // The first id does not advance the client, but records what it may see in this page.
+      VersionVector reached = complete && i == page.size() - 1 ? position : i == 0 ? sent : null;
+      events.add(new Event(reached == null ? null : WatchIds.of(reached, shown), () -> json));
+    }
+    if (complete) {
+      sent = position;
+      if (!synced && !unread) {
+        synced = true;
+        events.add(Event.ofMarker("synced", WatchIds.of(position, shown), syncedData));
+      }
+    }
+    return new EventPage(events, unread || !complete);
+  }
+
+  /** The next page of current values. */
+  private List<String> values() {
     if (changed.isEmpty() && listings.isEmpty()) {
       unread = readChanges();
     } else {
@@ -117,13 +173,7 @@ final class CellEvents implements EventSource {
       json.ifPresent(page::add);
       chars += json.map(String::length).orElse(0);
     }
-    List<Event> events = new ArrayList<>();
-    for (int i = 0; i < page.size(); i++) {
-      String json = page.get(i);
-      boolean last = i == page.size() - 1 && changed.isEmpty() && listings.isEmpty();
-      events.add(new Event(last ? position : null, () -> json));
-    }
-    return new EventPage(events, unread || !changed.isEmpty() || !listings.isEmpty());
+    return page;
   }
 
   private void list(Listing listing) {

@@ -22,7 +22,19 @@ interface EventSource {
    *
    * @param id where the client resumes after this event, at any node; null keeps the previous
    *     position
-   * @param data JSON without line breaks
+   * @param data JSON without line breaks; empty for none
+   * @param marker the name of an event that carries no item; listeners for items do not get it
    */
-  record Event(@Nullable VersionVector id, Supplier<String> data) {}
+  record Event(@Nullable VersionVector id, Supplier<String> data, @Nullable String marker) {
+    Event(@Nullable VersionVector id, Supplier<String> data) {
+      this(id, data, null);
+    }
+
+    /**
+     * @param withData whether it has data, without which a browser reports no event
+     */
+    static Event ofMarker(String name, VersionVector id, boolean withData) {
+      return new Event(id, () -> withData ? "{\"" + name + "\":true}" : "", name);
+    }
+  }
 }

@@ -183,13 +183,19 @@ final class EventStream {
   }
 
   private OutboundSseEvent event(EventSource.Event event) {
-    OutboundSseEvent.Builder built =
-        sse.newEventBuilder()
+    String id =
+        event.id() == null || event.id().size() > MAX_ID_ORIGINS
+            ? null
+            : FeedCursor.encode(event.id());
+    String data = event.data().get();
+    return data.isEmpty()
+        ? new EventWithoutData(event.marker(), id)
+        : sse.newEventBuilder()
+            .name(event.marker())
+            .id(id)
             .mediaType(MediaType.TEXT_PLAIN_TYPE)
-            .data(String.class, event.data().get());
-    return event.id() == null || event.id().size() > MAX_ID_ORIGINS
-        ? built.build()
-        : built.id(FeedCursor.encode(event.id())).build();
+            .data(String.class, data)
+            .build();
   }
 
   private OutboundSseEvent keepAlive() {

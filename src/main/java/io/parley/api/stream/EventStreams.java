@@ -154,17 +154,20 @@ public class EventStreams {
    * Opens a stream of the watched items' current values and changes.
    *
    * @param after what the client has seen; empty: nothing
+   * @param syncedData whether {@code synced} has data, which older clients could take for an item
    */
   public void openWatch(
       SseEventSink sink,
       Sse sse,
       List<WatchFilter> watched,
       Optional<VersionVector> after,
+      boolean syncedData,
       HttpServletRequest request) {
     open(
         sink,
         sse,
-        new CellEvents(watched, after, node::state, node.cells(), () -> changed.set(true)),
+        new CellEvents(
+            watched, after, syncedData, node::state, node.cells(), () -> changed.set(true)),
         true,
         request);
   }

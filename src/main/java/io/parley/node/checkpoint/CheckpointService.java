@@ -17,6 +17,7 @@ import io.parley.node.error.UnknownNameException;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.NodeStore;
 import io.parley.node.writer.Operation;
+import io.parley.node.writer.Write;
 import io.parley.node.writer.Writer;
 import io.parley.replica.BarrierCell;
 import io.parley.replica.RegisterCell;
@@ -72,10 +73,15 @@ public final class CheckpointService {
 
   /** Opens a checkpoint. Repeating a request gives the same answer. */
   public CompletionStage<CheckpointView> open(OpeningRequest opening) {
+    return writer.submit(opening(opening).operation(), CELL_BYTES);
+  }
+
+  /** As {@link #open}, for the caller to commit. */
+  public Write<CheckpointView> opening(OpeningRequest opening) {
     Duration timeout = opening.timeout() == null ? policy().timeout() : opening.timeout();
     // The policy's bounds hold for every opening.
     CheckpointPolicy checked = new CheckpointPolicy(Optional.empty(), timeout, 1);
-    return writer.submit(
+    return new Write<>(
         granted(
             batch -> {
               BarrierCell barrier =
@@ -151,7 +157,12 @@ public final class CheckpointService {
 
   /** Aborts an open checkpoint, or removes a finished one. */
   public CompletionStage<Checkpoints.Ended> end(String id) {
-    return writer.submit(granted(batch -> Checkpoints.end(batch, id)), CELL_BYTES);
+    return writer.submit(ending(id).operation(), CELL_BYTES);
+  }
+
+  /** As {@link #end}, for the caller to commit. */
+  public Write<Checkpoints.Ended> ending(String id) {
+    return new Write<>(granted(batch -> Checkpoints.end(batch, id)), CELL_BYTES);
   }
 
   /** The checkpoint with this id. */
@@ -228,7 +239,13 @@ public final class CheckpointService {
    * @param fields as {@link CheckpointPolicy#text} writes them
    */
   public CompletionStage<CheckpointPolicy> change(Map<Field, String> fields) {
-    return writer.submit(
+    Write<CheckpointPolicy> write = changing(fields);
+    return writer.submit(write.operation(), write.bytes());
+  }
+
+  /** As {@link #change}, for the caller to commit. */
+  public Write<CheckpointPolicy> changing(Map<Field, String> fields) {
+    return new Write<>(
         batch -> {
           CheckpointPolicy after = policy(batch::register);
           for (Map.Entry<Field, String> field : fields.entrySet()) {

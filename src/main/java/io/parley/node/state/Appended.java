@@ -1,6 +1,8 @@
 package io.parley.node.state;
 
 import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
+import io.parley.persistence.IdempotentAnswer;
 import java.util.List;
 import java.util.stream.LongStream;
 
@@ -12,6 +14,14 @@ import java.util.stream.LongStream;
  * @param timestamp of the first entry, microseconds since the epoch
  */
 public record Appended(Origin origin, long first, long count, long timestamp) {
+  static Appended of(IdempotentAnswer answer) {
+    return new Appended(answer.origin(), answer.first(), answer.count(), answer.timestamp());
+  }
+
+  IdempotentAnswer under(String key, Hash request, long now) {
+    return new IdempotentAnswer(key, request, origin, first, count, timestamp, now);
+  }
+
   /** The sequence of the last entry. */
   public long last() {
     return first + count - 1;

@@ -3,6 +3,7 @@ package io.parley.node.state;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.UnconfirmedException;
 import io.parley.node.writer.NodeStore;
+import io.parley.node.writer.Write;
 import io.parley.node.writer.Writer;
 import io.parley.replica.Limits;
 import io.parley.replica.WriteBatch;
@@ -82,24 +83,37 @@ public final class BatchService {
    * @return fails also with {@link PartRefusedException}, for the first part that is refused
    */
   public CompletionStage<Void> writeAll(List<Part<?>> parts) {
-    return writer
-        .write(
-            batch -> {
-              store.together(batch, () -> stageAll(parts, batch));
-              return true;
-            },
-            bytes(parts))
-        .thenApply(done -> null);
+    return commit(inOneCommit(parts, true)).thenApply(done -> null);
   }
 
-  private static void stageAll(List<Part<?>> parts, WriteBatch batch) {
+  /** Commits a single write. */
+  public <T> CompletionStage<T> commit(Write<T> write) {
+    return writer.write(write.operation(), write.bytes());
+  }
+
+  /**
+   * The parts as one write, which fails with {@link PartRefusedException} if they do not fit in one
+   * commit.
+   *
+   * @param atomic whether it also fails for a refused part
+   */
+  public Write<List<Part<?>>> inOneCommit(List<Part<?>> parts, boolean atomic) {
+    return new Write<>(
+        batch -> {
+          store.together(batch, () -> stageAll(parts, batch, atomic));
+          return parts;
+        },
+        bytes(parts));
+  }
+
+  private static void stageAll(List<Part<?>> parts, WriteBatch batch, boolean atomic) {
     long before = batch.replacedBytes();
     for (int i = 0; i < parts.size(); i++) {
       if (batch.replacedBytes() - before > Limits.MAX_REPLACED_BYTES) {
         throw new PartRefusedException(
             i,
             new LimitReachedException(
-                "batch: it replaces more than %d bytes of values, want less in one that is atomic"
+                "batch: it replaces more than %d bytes of values, want less in one that is atomic or has a key"
                     .formatted(Limits.MAX_REPLACED_BYTES)));
       }
       parts.get(i).stage(batch);
@@ -107,6 +121,7 @@ public final class BatchService {
       parts
           .get(i)
           .refusal()
+          .filter(why -> atomic)
           .ifPresent(
               why -> {
                 throw new PartRefusedException(index, why);

@@ -9,11 +9,11 @@ import io.parley.node.writer.Write;
 import io.parley.node.writer.Writer;
 import io.parley.replica.CellKind;
 import io.parley.replica.NamedCell;
+import io.parley.replica.ReplicaState;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 
 /**
  * Reads and writes named cells of any kind. A kind without special rules for callers needs no other
@@ -44,6 +44,12 @@ public final class CellService {
     return store.named(origin, after, upTo, PAGE, EventLog.PAGE_BYTES);
   }
 
+  /** The writer's state, with versions that cover every cell read so far. May read the store. */
+  public ReplicaState visibleState() {
+    ReplicaState state = writer.state();
+    return new ReplicaState(state.current(), store.visibleOrigins(), state.checkpoints());
+  }
+
   /** This node's cells of the given kind and name. */
   public <C extends NamedCell> List<C> read(CellKind<C> kind, String name) {
     return store.named(kind, name);
@@ -58,12 +64,6 @@ public final class CellService {
    * Changes the cells under a name. Fails with {@link LimitReachedException} if the name would
    * exceed a limit, and with {@link ReplicationException} if a peer does not know the kind.
    */
-  public <T> CompletionStage<T> write(CellKind<?> kind, String name, Operation<T> change) {
-    Write<T> write = writing(kind, name, change);
-    return writer.write(write.operation(), write.bytes());
-  }
-
-  /** As {@link #write}, for a batch. */
   public <T> Write<T> writing(CellKind<?> kind, String name, Operation<T> change) {
     return new Write<>(
         batch -> {

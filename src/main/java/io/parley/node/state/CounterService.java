@@ -62,12 +62,7 @@ public final class CounterService {
     return change(name, batch -> batch.increment(name, by));
   }
 
-  /** As {@link #increment}, downwards. */
-  public CompletionStage<PnCounter> decrement(String name, long by) {
-    return write(decrementing(name, by));
-  }
-
-  /** As {@link #decrement}, for a batch. */
+  /** As {@link #incrementing}, downwards. */
   public Write<PnCounter> decrementing(String name, long by) {
     return change(name, batch -> batch.decrement(name, by));
   }

@@ -12,7 +12,6 @@ import io.parley.node.error.SerialisationException;
 import io.parley.node.writer.NodeStore;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writer;
-import io.parley.persistence.IdempotentAnswer;
 import io.parley.replica.Entry;
 import io.parley.replica.Feed;
 import io.parley.replica.WriteBatch;
@@ -35,12 +34,19 @@ public final class EventLog {
   private final Writer writer;
   private final NodeStore store;
   private final StorageLimits limits;
+  private final IdempotencyKeys keys;
 
   /** Writes through the one writer, whose store is {@code store}, while there is room. */
   public EventLog(Writer writer, NodeStore store, StorageLimits limits) {
     this.writer = writer;
     this.store = store;
     this.limits = limits;
+    this.keys = new IdempotencyKeys(store, limits.keys());
+  }
+
+  /** The keys, which appends share with all other writes. */
+  public IdempotencyKeys keys() {
+    return keys;
   }
 
   /**
@@ -62,30 +68,22 @@ public final class EventLog {
       throw new SerialisationException("entries: got none, want at least one");
     }
     int bytes = payloads.stream().mapToInt(p -> p.bytes().length + 100).sum();
-    Hash request = key == null ? null : fingerprint(payloads);
-    return new Write<>(batch -> stage(batch, payloads, bytes, key, request), bytes);
+    if (key == null) {
+      return new Write<>(batch -> stage(batch, payloads, bytes), bytes);
+    }
+    Hash request = fingerprint(payloads);
+    return new Write<>(
+        batch ->
+            Appended.of(
+                keys.once(
+                    batch,
+                    key,
+                    request,
+                    () -> stage(batch, payloads, bytes).under(key, request, batch.now()))),
+        bytes);
   }
 
-  private Appended stage(
-      WriteBatch batch,
-      List<Value> payloads,
-      int bytes,
-      @Nullable String key,
-      @Nullable Hash request) {
-    if (key != null && request != null) {
-      var earlier = store.answer(key, batch);
-      if (earlier.isPresent()) {
-        IdempotentAnswer answer = earlier.get();
-        if (!answer.request().equals(request)) {
-          throw new MergeConflictException(
-              "Idempotency-Key: got \""
-                  + key
-                  + "\" with another request than before, want a fresh key for each request");
-        }
-        return new Appended(answer.origin(), answer.first(), answer.count(), answer.timestamp());
-      }
-      limits.keys().require(store.answers(batch), 1);
-    }
+  private Appended stage(WriteBatch batch, List<Value> payloads, int bytes) {
     limits.requireForEntries(batch, bytes);
     List<Entry> entries = new ArrayList<>();
     Runnable append =
@@ -96,21 +94,7 @@ public final class EventLog {
       batch.together(append);
     }
     Entry first = entries.get(0);
-    Appended appended =
-        new Appended(first.origin(), first.sequence(), payloads.size(), first.timestamp());
-    if (key != null && request != null) {
-      store.remember(
-          new IdempotentAnswer(
-              key,
-              request,
-              appended.origin(),
-              appended.first(),
-              appended.count(),
-              appended.timestamp(),
-              batch.now()),
-          batch);
-    }
-    return appended;
+    return new Appended(first.origin(), first.sequence(), payloads.size(), first.timestamp());
   }
 
   /** Hashes a request. A media type that all payloads share is hashed once. */
@@ -127,8 +111,8 @@ public final class EventLog {
   }
 
   /** Records one removal and returns the updated activity counter at this node. */
-  public CompletionStage<PnCounter> removal() {
-    return writer.write(WriteBatch::removal, 100);
+  public Write<PnCounter> removing() {
+    return new Write<>(WriteBatch::removal, 100);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.parley.node.error.PreconditionFailedException;
 import io.parley.replica.RegisterCell;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * What a register must be for a write to happen; checked only against this node's replica (RFC
@@ -47,6 +48,15 @@ public record Precondition(Optional<Stamps> match, Optional<Stamps> noneMatch) {
   /** The stamp of the write with this version at its origin. */
   public static String stamp(Origin origin, long version) {
     return origin + ":" + version;
+  }
+
+  /** A text that is the same for equal preconditions, in every process. */
+  public String text() {
+    return text(match) + "\n" + text(noneMatch);
+  }
+
+  private static String text(Optional<Stamps> stamps) {
+    return stamps.map(some -> some.any() ? "*" : new TreeSet<>(some.named()).toString()).orElse("");
   }
 
   void check(String name, Optional<RegisterCell> stored) {

@@ -1,6 +1,7 @@
 package io.parley.node.writer;
 
 import io.parley.crdt.Origin;
+import io.parley.crdt.OriginMap;
 import io.parley.persistence.IdempotentAnswer;
 import io.parley.persistence.IdempotentAnswers;
 import io.parley.persistence.JpaStore;
@@ -10,6 +11,7 @@ import io.parley.replica.Changes;
 import io.parley.replica.CheckpointCells;
 import io.parley.replica.Entry;
 import io.parley.replica.NamedCell;
+import io.parley.replica.OriginState;
 import io.parley.replica.Restamping;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** The replica's store. It commits idempotent answers in the same transaction as their batch. */
 public final class NodeStore implements Store {
   private final JpaStore store;
+  private final VisibleOrigins visible;
   private final Map<String, IdempotentAnswer> answers = new LinkedHashMap<>();
 
   private static final long NOT_COUNTED = -1;
@@ -33,6 +36,14 @@ public final class NodeStore implements Store {
   /** Wraps the database store. */
   public NodeStore(JpaStore store) {
     this.store = store;
+    this.visible = new VisibleOrigins(store);
+  }
+
+  /**
+   * The origins' states, covering every named cell that was read so far. Any thread may call it.
+   */
+  public OriginMap<OriginState> visibleOrigins() {
+    return visible.get();
   }
 
   /**
@@ -69,6 +80,7 @@ public final class NodeStore implements Store {
   /** Remembers an answer if the batch commits. Only the writer may call this. */
   public void remember(IdempotentAnswer answer, WriteBatch of) {
     follow(of);
+    // A write may change no cell, as with a maximum that is high enough.
     if (answers.put(answer.key(), answer) == null) {
       added++;
     }
@@ -108,7 +120,9 @@ public final class NodeStore implements Store {
     long after = stored == NOT_COUNTED ? NOT_COUNTED : stored + added;
     begin(null);
     CompletedCheckpoints.Step step = completed.step(changes);
+    visible.writing(changes);
     store.write(changes, staged, step.changes());
+    visible.written();
     completed = step.after();
     stored = after;
   }
@@ -126,6 +140,7 @@ public final class NodeStore implements Store {
   @Override
   public Contents load() {
     Contents contents = store.load();
+    visible.loaded(contents.states());
     // Drop an abandoned batch's answers here, because the next batch may never look one up.
     begin(null);
     stored = NOT_COUNTED;

@@ -105,6 +105,7 @@ class CellEventsTest {
             new WatchFilter(new Kind(at, CounterCell.KIND), Set.of("events", "c7"), Set.of("c1")),
             new WatchFilter(new Kind(at, RegisterCell.KIND), Set.of("r7"), Set.of("r1"))),
         after,
+        false,
         at.node.writer::state,
         at.cells,
         () -> later = true);
@@ -143,7 +144,11 @@ class CellEventsTest {
       int lost = lossy && random.nextInt(4) == 0 ? random.nextInt(page.events().size() + 1) : 0;
       for (EventSource.Event event : page.events().subList(0, page.events().size() - lost)) {
         String data = event.data().get();
-        seen.put(data.substring(0, data.indexOf('=')), data);
+        if (event.marker() == null) {
+          seen.put(data.substring(0, data.indexOf('=')), data);
+        } else if (event.marker().equals("reset")) {
+          seen.clear();
+        }
         position = event.id() == null ? position : event.id();
       }
       if (lost > 0) {
@@ -197,12 +202,59 @@ class CellEventsTest {
     assertEquals("c1=2", last(changes));
   }
 
+  @Test
+  void theInitialValuesEndWithOneMarkerEvenIfThereAreNone() {
+    CellEvents changes = watchOne("n1", Optional.empty());
+    assertEquals(List.of("synced"), texts(changes));
+    count("n1", "c1");
+    assertEquals(List.of("c1=1"), texts(changes));
+    assertEquals(List.of("c1=1", "synced"), texts(watchOne("n1", Optional.empty())));
+  }
+
+  @Test
+  void resumingFromAWriteThatIsNotHereResets() {
+    nodes.node("n1").away(true);
+    count("n1", "c1");
+    Optional<VersionVector> id = firstId(watchOne("n1", Optional.empty()));
+    assertEquals(List.of("synced"), texts(watchOne("n1", id)));
+    assertEquals(List.of("reset", "synced"), texts(watchOne("n2", id)));
+    Optional<VersionVector> ofReset = firstId(watchOne("n2", id));
+    assertEquals(List.of("reset", "c1=1", "synced"), texts(watchOne("n1", ofReset)));
+  }
+
+  @Test
+  void aValueThatWasNewerThanThePositionResetsToo() {
+    count("n1", "c1");
+    nodes.settle();
+    nodes.node("n1").away(true);
+    CellEvents changes = watchOne("n1", Optional.empty());
+    count("n1", "c1");
+    Optional<VersionVector> id = firstId(changes);
+    assertEquals(List.of("c1=2", "synced"), texts(watchOne("n1", id)));
+    assertEquals(List.of("reset", "c1=1", "synced"), texts(watchOne("n2", id)));
+  }
+
+  private void count(String node, String name) {
+    services.get(node).counters.increment(name, 1).toCompletableFuture().join();
+  }
+
+  private static Optional<VersionVector> firstId(CellEvents changes) {
+    return Optional.of(changes.next().events().get(0).id());
+  }
+
+  private static List<String> texts(CellEvents changes) {
+    return changes.next().events().stream()
+        .map(event -> event.marker() == null ? event.data().get() : event.marker())
+        .toList();
+  }
+
   private CellEvents watchOne(String node, Optional<VersionVector> after) {
     Services at = services.get(node);
     Watchable counters = new Kind(at, CounterCell.KIND);
     return new CellEvents(
         List.of(new WatchFilter(counters, Set.of("c1"), Set.of())),
         after,
+        false,
         at.node.writer::state,
         at.cells,
         () -> later = true);
@@ -210,6 +262,7 @@ class CellEventsTest {
 
   private static String last(CellEvents changes) {
     return changes.next().events().stream()
+        .filter(event -> event.marker() == null)
         .map(event -> event.data().get())
         .reduce("nothing", (before, next) -> next);
   }

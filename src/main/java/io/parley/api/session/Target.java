@@ -1,0 +1,55 @@
+package io.parley.api.session;
+
+import io.parley.api.problem.Problem;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.text.Quoted;
+import io.parley.crdt.Origin;
+import io.parley.node.Node;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Binds a request to one node, because only the node that took a write knows its key. */
+@NullMarked
+public final class Target {
+  /** A node id; or an origin, which a node that lost its database no longer has. */
+  static final String HEADER = "Parley-Target";
+
+  /** The response header with this node's origin. */
+  static final String SERVED_BY = "Parley-Served-By";
+
+  private Target() {}
+
+  /** Why this node must not serve a request for the target; empty if it may. */
+  public static Optional<Problem> problem(String target, Node node) {
+    // Read this first: joining may start an incarnation.
+    boolean joined = node.joined();
+    Origin self = node.state().current();
+    if (target.equals(self.node())) {
+      return Optional.empty();
+    }
+    if (target.equals(self.toString())) {
+      return joined
+          ? Optional.empty()
+          : Optional.of(
+              Problem.of(
+                  ProblemKind.REPLICATION,
+                  HEADER + ": this node has not joined, so its origin may change; try again"));
+    }
+    String got = HEADER + ": got " + Quoted.of(target);
+    return Optional.of(
+        isWellFormed(target)
+            ? Problem.of(ProblemKind.WRONG_NODE, got + ", but this is " + self)
+                // A balancer may give the next connection to the right node.
+                .with("Connection", "close")
+            : Problem.of(ProblemKind.INVALID_REQUEST, got + ", want one node id or origin"));
+  }
+
+  private static boolean isWellFormed(String target) {
+    try {
+      Origin.requireNodeId(target.contains("~") ? Origin.parse(target).node() : target);
+      return true;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package io.parley.node.writer;
+
+import io.parley.crdt.OriginMap;
+import io.parley.replica.Cell;
+import io.parley.replica.Changes;
+import io.parley.replica.NamedCell;
+import io.parley.replica.OriginState;
+import io.parley.replica.Store;
+import io.parley.replica.StoreException;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The origins' states as readers of the store see them. The store shows a commit before the writer
+ * learns of it: briefly as a rule, and for long if the commit hangs or is in doubt. A reader
+ * therefore asks the store for one cell of that commit, and never waits for the writer.
+ *
+ * <p>Only the writer reports; any thread may read.
+ */
+final class VisibleOrigins {
+  /**
+   * @param attempted the states if the last write has committed
+   * @param witness a cell of that write, while its outcome is unknown
+   */
+  private record View(
+      OriginMap<OriginState> committed,
+      OriginMap<OriginState> attempted,
+      Optional<NamedCell> witness) {
+    static View settled(OriginMap<OriginState> states) {
+      return new View(states, states, Optional.empty());
+    }
+  }
+
+  private final Store store;
+  private volatile View view = View.settled(OriginMap.of(Map.of()));
+
+  VisibleOrigins(Store store) {
+    this.store = store;
+  }
+
+  void loaded(OriginMap<OriginState> states) {
+    view = View.settled(states);
+  }
+
+  void writing(Changes changes) {
+    OriginMap<OriginState> before = view.committed();
+    OriginMap<OriginState> after = before;
+    for (OriginState state : changes.origins()) {
+      after = after.with(state.origin(), state);
+    }
+    // Entries need no witness: readers of the log stop at the writer's state.
+    view =
+        new View(before, after, changes.put().stream().min(Comparator.comparingInt(Cell::weight)));
+  }
+
+  void written() {
+    loaded(view.attempted());
+  }
+
+  /** States that cover every named cell which the store has returned so far. */
+  OriginMap<OriginState> get() {
+    View before = view;
+    // Read the view again, because a later commit may have replaced the witness.
+    return before.witness().filter(this::mayBeVisible).isPresent()
+        ? before.attempted()
+        : view.committed();
+  }
+
+  private boolean mayBeVisible(NamedCell cell) {
+    try {
+      return !store
+          .named(cell.origin(), cell.version() - 1, cell.version(), 1, cell.weight())
+          .isEmpty();
+    } catch (StoreException e) {
+      return true;
+    }
+  }
+}
