@@ -112,7 +112,7 @@ public class Node {
 
   /** The API addresses of this node and the other members, by node id; empty text for none. */
   public SortedMap<String, String> httpAddresses() {
-    SortedMap<String, String> all = new TreeMap<>();
+    SortedMap<String, String> all = new TreeMap<>(running().transport.httpAddresses());
     all.put(state().current().node(), settings().hazelcast().httpAddress());
     return all;
   }

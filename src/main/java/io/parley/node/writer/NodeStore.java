@@ -81,6 +81,7 @@ public final class NodeStore implements Store {
   public void remember(IdempotentAnswer answer, WriteBatch of) {
     follow(of);
     // A write may change no cell, as with a maximum that is high enough.
+    of.requireCommit();
     if (answers.put(answer.key(), answer) == null) {
       added++;
     }
