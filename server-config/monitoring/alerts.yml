@@ -99,10 +99,23 @@ groups:
           summary: "{{ $value }} states of checkpoints are not whole at {{ $labels.instance }}."
 
       - alert: ParleyDamage
-        expr: increase(parley_checkpoint_failed_verifications_total[10m]) > 0 or increase(parley_transfer_healed_total[10m]) > 0
+        expr: increase(parley_checkpoint_failed_verifications_total[10m]) > 0 or increase(parley_transfer_healed_total[10m]) > 0 or increase(parley_store_repaired_total[10m]) > 0
         labels: {severity: ticket}
         annotations:
           summary: "Something that {{ $labels.instance }} stored is damaged: look at its disk and memory."
+
+      - alert: ParleyDamageUnrepaired
+        expr: parley_store_damaged > 0
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "The database of {{ $labels.instance }} has {{ $value }} damaged rows that no peer has repaired; see damage.md."
+
+      - alert: ParleyDatabaseWarning
+        expr: parley_database_warnings > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "The database of {{ $labels.instance }} has lost commits or is set up unsafely. GET /status says which."
 
       - alert: ParleyFullSoon
         expr: parley_used_bytes > 0.8 * parley_max_bytes or parley_used_names > 0.8 * parley_max_names

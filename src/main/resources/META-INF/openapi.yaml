@@ -2898,6 +2898,10 @@ components:
         joined:
           type: boolean
           description: Whether it takes writes
+        damaged:
+          type: integer
+          format: int64
+          description: Rows of its database that are damaged and not repaired yet
         problems:
           type: array
           description: Why it is not ready, a sentence each
@@ -2944,6 +2948,10 @@ components:
           type: integer
           format: int64
           description: Writes that wait there
+        damaged:
+          type: integer
+          format: int64
+          description: Rows of its database that are damaged and not repaired yet
         stateDigest:
           $ref: '#/components/schemas/Hash'
         lacks:

@@ -174,7 +174,8 @@ const HOW = {
 };
 
 function tile(node) {
-  const [kind, status] = HOW[node.state](node);
+  const damaged = node.state === 'live' && node.ready && node.damaged > 0;
+  const [kind, status] = damaged ? ['bad', `ready, with ${count(node.damaged, 'damaged row')}`] : HOW[node.state](node);
   const live = node.state === 'live' && node.ready !== undefined;
   return el(
     'article',

@@ -87,6 +87,7 @@ public class ClusterResource {
         .add("started", Times.rfc3339(report.started()))
         .add("writes", report.writes())
         .add("queued", report.queued())
+        .add("damaged", report.damaged())
         .add("stateDigest", report.state().hex());
   }
 }

@@ -27,8 +27,10 @@ public class StatusResource {
         Json.object()
             .add("node", node.state().current().node())
             .add("origin", node.state().current().toString())
+            .addAll(DiscoveryJson.of(node))
             .add("ready", problems.isEmpty())
             .add("joined", node.joined())
+            .add("damaged", node.monitor().damaged())
             .add("problems", sentences(problems))
             .add("warnings", sentences(node.warnings())));
   }

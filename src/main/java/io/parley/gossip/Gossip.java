@@ -105,6 +105,11 @@ public final class Gossip {
     return acks;
   }
 
+  /** Sets what handles the messages of {@link Repairs}; otherwise they are ignored. */
+  public void onRepair(Consumer<RepairMessage> handler) {
+    incoming.onRepair(handler);
+  }
+
   // ---- peers ----
 
   /**

@@ -4,6 +4,7 @@ import io.parley.replica.Refusal;
 import io.parley.replica.RefusedException;
 import io.parley.replica.Replica;
 import io.parley.replica.WriteBatch;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ final class Incoming {
   private final DigestHandler digests;
   private final DeltaHandler deltas;
   final Acknowledgements acks;
+  private Consumer<RepairMessage> repairs = message -> {};
   private long received;
 
   Incoming(
@@ -100,6 +102,8 @@ final class Incoming {
       digests.onBrief(brief, batch);
     } else if (message instanceof BucketRequest request) {
       turn.afterCommit(() -> outgoing.answer(request));
+    } else if (message instanceof RepairMessage repair) {
+      turn.afterCommit(() -> repairs.accept(repair));
     } else if (message instanceof BucketAnswer answer) {
       digests.onBuckets(answer, batch);
     } else if (message instanceof ForkMessage fork) {
@@ -131,6 +135,10 @@ final class Incoming {
       return Refusal.REMOVED_PEER;
     }
     return peers.isKnown(from) ? null : Refusal.UNKNOWN_PEER;
+  }
+
+  void onRepair(Consumer<RepairMessage> handler) {
+    repairs = handler;
   }
 
   long received() {

@@ -13,6 +13,7 @@ public sealed interface Message
         BucketAnswer,
         PageMessage,
         PushMessage,
+        RepairMessage,
         ForkMessage {
   /** The origin under which the sending node writes now. */
   Origin sender();

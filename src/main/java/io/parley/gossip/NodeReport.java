@@ -12,9 +12,16 @@ import java.util.Objects;
  * @param writes its recent writes per second
  * @param queued writes that wait
  * @param state the digest of its replica's state
+ * @param damaged rows of its database that are damaged and not repaired yet
  */
 public record NodeReport(
-    String release, long started, String problem, long writes, long queued, Hash state) {
+    String release,
+    long started,
+    String problem,
+    long writes,
+    long queued,
+    Hash state,
+    long damaged) {
   /** The longest name of a release. */
   public static final int MAX_RELEASE_CHARS = 64;
 
@@ -30,7 +37,14 @@ public record NodeReport(
     atLeastNone("started", started);
     atLeastNone("writes", writes);
     atLeastNone("queued", queued);
+    atLeastNone("damaged", damaged);
     Objects.requireNonNull(state, "state");
+  }
+
+  /** The report of a node without damage. */
+  public NodeReport(
+      String release, long started, String problem, long writes, long queued, Hash state) {
+    this(release, started, problem, writes, queued, state, 0);
   }
 
   /** An upper bound of its size in a message, in bytes. UTF-8 needs up to 3 per UTF-16 unit. */

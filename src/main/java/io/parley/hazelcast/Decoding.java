@@ -15,12 +15,16 @@ import io.parley.gossip.NodeReport;
 import io.parley.gossip.PageMessage;
 import io.parley.gossip.PageRequest;
 import io.parley.gossip.PushMessage;
+import io.parley.gossip.RepairMessage;
 import io.parley.hazelcast.wire.BriefBody;
 import io.parley.hazelcast.wire.DigestBody;
 import io.parley.hazelcast.wire.Envelope;
 import io.parley.hazelcast.wire.ForkBody;
 import io.parley.hazelcast.wire.PageBody;
 import io.parley.hazelcast.wire.PushBody;
+import io.parley.hazelcast.wire.RepairCellsBody;
+import io.parley.hazelcast.wire.RepairEntriesBody;
+import io.parley.hazelcast.wire.RepairRequestBody;
 import io.parley.hazelcast.wire.Report;
 import io.parley.hazelcast.wire.VectorEntry;
 import io.parley.hazelcast.wire.VersionsBody;
@@ -94,6 +98,9 @@ final class Decoding {
           new Arrived(sender, TransferEncoding.chunkRequest(envelope.getChunkRequest()));
       case CHUNK_ANSWER ->
           new Arrived(sender, TransferEncoding.chunkAnswer(envelope.getChunkAnswer()));
+      case REPAIR_REQUEST -> new Arrived(decoding.repair(envelope.getRepairRequest()));
+      case REPAIR_ENTRIES -> new Arrived(decoding.repair(envelope.getRepairEntries()));
+      case REPAIR_CELLS -> new Arrived(decoding.repair(envelope.getRepairCells()));
       case BODY_NOT_SET -> throw new IllegalArgumentException("body: got none that is known");
     };
   }
@@ -128,7 +135,8 @@ final class Decoding {
         report.getProblem(),
         report.getWrites(),
         report.getQueued(),
-        hash(report.getState()));
+        hash(report.getState()),
+        report.getDamaged());
   }
 
   private BriefMessage brief(BriefBody body) {
@@ -192,6 +200,27 @@ final class Decoding {
       }
     }
     return VersionVector.of(vector);
+  }
+
+  private RepairMessage repair(RepairRequestBody body) {
+    require("origin", body.hasOrigin());
+    return new RepairMessage.Request(
+        sender, origin(body.getOrigin()), body.getEntries(), body.getFrom());
+  }
+
+  private RepairMessage repair(RepairEntriesBody body) {
+    require("delta", body.hasDelta());
+    return new RepairMessage.Entries(
+        sender, delta(body.getDelta()), body.getLeavesList().stream().map(Decoding::hash).toList());
+  }
+
+  private RepairMessage repair(RepairCellsBody body) {
+    require("delta", body.hasDelta());
+    return new RepairMessage.Cells(
+        sender,
+        delta(body.getDelta()),
+        vector("versions", body.getVersionsList()),
+        hash(body.getHash()));
   }
 
   private ForkMessage fork(ForkBody body) {

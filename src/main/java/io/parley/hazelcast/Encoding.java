@@ -17,12 +17,16 @@ import io.parley.gossip.NodeReport;
 import io.parley.gossip.PageMessage;
 import io.parley.gossip.PageRequest;
 import io.parley.gossip.PushMessage;
+import io.parley.gossip.RepairMessage;
 import io.parley.hazelcast.wire.BriefBody;
 import io.parley.hazelcast.wire.DigestBody;
 import io.parley.hazelcast.wire.Envelope;
 import io.parley.hazelcast.wire.ForkBody;
 import io.parley.hazelcast.wire.PageBody;
 import io.parley.hazelcast.wire.PushBody;
+import io.parley.hazelcast.wire.RepairCellsBody;
+import io.parley.hazelcast.wire.RepairEntriesBody;
+import io.parley.hazelcast.wire.RepairRequestBody;
 import io.parley.hazelcast.wire.Report;
 import io.parley.hazelcast.wire.VectorEntry;
 import io.parley.hazelcast.wire.VersionsBody;
@@ -61,6 +65,8 @@ final class Encoding {
       envelope.setBucketRequest(DigestEncoding.request(request));
     } else if (message instanceof BucketAnswer answer) {
       envelope.setBucketAnswer(DigestEncoding.answer(answer));
+    } else if (message instanceof RepairMessage repair) {
+      repair(envelope, repair);
     } else if (message instanceof PageMessage page) {
       PageBody.Builder body =
           PageBody.newBuilder()
@@ -105,6 +111,27 @@ final class Encoding {
 
   private static VersionsBody versions(VersionVector versions) {
     return VersionsBody.newBuilder().addAllVersions(vector(versions)).build();
+  }
+
+  private static void repair(Envelope.Builder envelope, RepairMessage message) {
+    if (message instanceof RepairMessage.Request request) {
+      envelope.setRepairRequest(
+          RepairRequestBody.newBuilder()
+              .setOrigin(origin(request.origin()))
+              .setEntries(request.entries())
+              .setFrom(request.from()));
+    } else if (message instanceof RepairMessage.Entries entries) {
+      envelope.setRepairEntries(
+          RepairEntriesBody.newBuilder()
+              .setDelta(delta(entries.delta(), entries.sender()))
+              .addAllLeaves(entries.leaves().stream().map(Encoding::hash).toList()));
+    } else if (message instanceof RepairMessage.Cells cells) {
+      envelope.setRepairCells(
+          RepairCellsBody.newBuilder()
+              .setDelta(delta(cells.delta(), cells.sender()))
+              .addAllVersions(vector(cells.has()))
+              .setHash(hash(cells.hash())));
+    }
   }
 
   private static List<VectorEntry> vector(VersionVector vector) {
@@ -152,6 +179,7 @@ final class Encoding {
         .setProblem(report.problem())
         .setWrites(report.writes())
         .setQueued(report.queued())
+        .setDamaged(report.damaged())
         .setState(hash(report.state()))
         .build();
   }

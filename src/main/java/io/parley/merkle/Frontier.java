@@ -140,4 +140,11 @@ public final class Frontier {
   public String toString() {
     return "Frontier[size=%d, root=%s]".formatted(size, root());
   }
+
+  /** Whether this is the root of its complete subtree of {@code leaves} leaves, a power of two. */
+  public boolean hasSubtree(long leaves, Hash root) {
+    return Long.bitCount(leaves) == 1
+        && (size & leaves) != 0
+        && roots[Long.bitCount(size & -leaves) - 1].equals(root);
+  }
 }

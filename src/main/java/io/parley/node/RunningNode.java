@@ -4,6 +4,7 @@ import io.parley.concurrent.SerialTask;
 import io.parley.gossip.Committer;
 import io.parley.gossip.Gossip;
 import io.parley.gossip.Peer;
+import io.parley.gossip.Repairs;
 import io.parley.hazelcast.HazelcastTransport;
 import io.parley.node.admin.Access;
 import io.parley.node.admin.Administration;
@@ -27,6 +28,7 @@ import io.parley.node.writer.ReplicationWaits;
 import io.parley.node.writer.Writer;
 import io.parley.node.writer.WriterObserver;
 import io.parley.persistence.GlobalCheckpoints;
+import io.parley.persistence.JpaRepairStore;
 import io.parley.persistence.JpaStore;
 import io.parley.persistence.LogReader;
 import io.parley.persistence.NamedCellReader;
@@ -39,6 +41,7 @@ import io.parley.persistence.chunk.JpaChunkStore;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
+import io.parley.replica.RepairStore;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import jakarta.persistence.EntityManagerFactory;
@@ -99,6 +102,7 @@ final class RunningNode implements AutoCloseable {
   private final SerialTask auditing;
   private final SerialTask relieving;
   final Verifier verifier;
+  private final Integrity integrity;
 
   static RunningNode start(
       DataSource dataSource,
@@ -173,6 +177,17 @@ final class RunningNode implements AutoCloseable {
             executor,
             database.failure(),
             new Observer());
+    RepairStore rows = new JpaRepairStore(jpa);
+    Repairs repairs =
+        new Repairs(replica, rows, gossip, committer, transport, new Random(entropy.nextLong()));
+    gossip.onRepair(repairs::receive);
+    this.integrity = new Integrity(rows, repairs, writer, executor);
+    integrity.register(metrics);
+    metrics.gauge(
+        "parley.database.warnings",
+        "Warnings about this node's database, such as lost commits; the status has their text",
+        database::warnings,
+        List::size);
     this.monitor =
         new NodeMonitor(
             writer,
@@ -183,8 +198,9 @@ final class RunningNode implements AutoCloseable {
             executor,
             settings.get(Settings.READY_CAUGHT_UP),
             database::problems,
-            database::warnings);
-    this.verifier = new Verifier(store, writer, executor);
+            database::warnings,
+            integrity::damage);
+    this.verifier = new Verifier(store, writer, executor, integrity::verified);
     StorageLimits limits = StorageLimits.of(settings);
     this.log = new EventLog(writer, store, limits);
     this.cells = new CellService(writer, store, limits);
@@ -298,6 +314,7 @@ final class RunningNode implements AutoCloseable {
     }
     checkpoints.beat();
     relieving.ask();
+    integrity.tick();
     monitor.beat();
     if (audit.isDue()) {
       auditing.ask();
@@ -308,6 +325,7 @@ final class RunningNode implements AutoCloseable {
   @Override
   public void close() {
     end("checkpoints", () -> checkpoints.stop(STOP_DEADLINE));
+    end("the scrub", () -> integrity.stop(STOP_DEADLINE));
     end("the audit", audit::flush);
     end("the monitor", () -> monitor.stop(STOP_DEADLINE));
     end("the Hazelcast member", transport::close);

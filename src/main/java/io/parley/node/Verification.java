@@ -6,6 +6,7 @@ import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import io.parley.merkle.SetHash;
 import io.parley.node.VerificationReport.Mismatch;
+import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
 import io.parley.replica.LogHead;
 import io.parley.replica.NamedCell;
@@ -27,6 +28,9 @@ import java.util.function.Supplier;
 final class Verification {
   /** How many times to try reading counters and registers, which may change during a read. */
   private static final int TRIES = 3;
+
+  /** Begins the description of a part that has a damaged row. */
+  static final String UNREADABLE = "unreadable: ";
 
   private final Store store;
   private final Supplier<ReplicaState> states;
@@ -116,10 +120,10 @@ final class Verification {
    * is not a mismatch.
    */
   private static String unreadable(StoreException e) {
-    if (!(e.getCause() instanceof IllegalArgumentException)) {
+    if (!(e instanceof DamagedException || e.getCause() instanceof IllegalArgumentException)) {
       throw e;
     }
-    return "unreadable: " + e.getMessage();
+    return UNREADABLE + e.getMessage();
   }
 
   private static String text(LogHead head) {

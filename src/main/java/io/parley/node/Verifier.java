@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies the store on request. Concurrent callers get the same report. Thread-safe. */
@@ -14,11 +15,13 @@ final class Verifier {
   private final Store store;
   private final Writer writer;
   private final Executor executor;
+  private final Consumer<VerificationReport> reports;
   private final AtomicReference<@Nullable CompletableFuture<VerificationReport>> running =
       new AtomicReference<>();
   private volatile @Nullable Verification current;
 
-  Verifier(Store store, Writer writer, Executor executor) {
+  Verifier(Store store, Writer writer, Executor executor, Consumer<VerificationReport> reports) {
+    this.reports = reports;
     this.store = store;
     this.writer = writer;
     this.executor = executor;
@@ -44,6 +47,7 @@ final class Verifier {
       Verification started = new Verification(store, writer::state, this::quietly);
       current = started;
       VerificationReport report = started.run();
+      reports.accept(report);
       end();
       answer.complete(report);
     } catch (RuntimeException | Error e) {

@@ -5,11 +5,11 @@ import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Cell;
 import io.parley.replica.Entry;
 import io.parley.replica.NamedCell;
-import io.parley.replica.Stamp;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one origin's cells in version order. Sizes are read before values, so that no more values
@@ -25,7 +25,8 @@ final class CellReader {
   private final Origin origin;
   private final int number;
   private final long after;
-  private long first = -1;
+  private long first;
+  private @Nullable LogTree tree;
 
   /**
    * @param number the origin's number
@@ -41,18 +42,12 @@ final class CellReader {
 
   List<Entry> entries(long upTo, int max, long bytes) {
     List<Sized> sizes = entrySizes(upTo, max);
-    return sizes.isEmpty() ? List.of() : within(entryRows(last(sizes, max, bytes), max), bytes);
+    return sizes.isEmpty() ? List.of() : within(entryRows(sizes, last(sizes, max, bytes)), bytes);
   }
 
   /** All but the entries. */
   List<NamedCell> named(long upTo, int max, long bytes) {
-    List<Sized> sizes = namedSizes(upTo, max);
-    if (sizes.isEmpty()) {
-      return List.of();
-    }
-    long last = last(sizes, max, bytes);
-    List<NamedCell> cells = within(namedRows(last, max), bytes);
-    return cells.isEmpty() ? behind(last).named(upTo, max, bytes) : cells;
+    return within(CellRow.cells(em, origins, rows(upTo, max, bytes)), bytes);
   }
 
   /**
@@ -74,7 +69,7 @@ final class CellReader {
     long last = last(sizes, max, bytes);
     List<Cell> cells = new ArrayList<>();
     if (begins(entries, last)) {
-      cells.addAll(entryRows(last, max));
+      cells.addAll(entryRows(entries, last));
     }
     if (begins(named, last)) {
       cells.addAll(namedRows(last, max));
@@ -104,40 +99,57 @@ final class CellReader {
     return last;
   }
 
-  private List<Sized> entrySizes(long upTo, int max) {
-    return entries(
-        "version, size_bytes", row -> new Sized(row.getLong(1), row.getInt(2)), upTo, max);
-  }
-
-  private List<Entry> entryRows(long upTo, int max) {
-    return entries(
-        "version, stamp, id, media_type, salt, payload",
-        row ->
-            new Entry(
-                new Stamp(origin, row.getLong(1), row.getLong(2)),
-                OriginKey.number(row.getLong(3)),
-                row.getString(4),
-                row.getBytes(5),
-                row.getBytes(6)),
-        upTo,
-        max);
-  }
-
-  /** Plain SQL, because a node that catches up reads millions of these rows from its peer. */
-  private <R> List<R> entries(String columns, Statements.RowMapper<R> mapper, long upTo, int max) {
-    if (first < 0) {
-      first = origins.sequenceAfter(em, number, after);
+  private LogTree tree() {
+    if (tree == null) {
+      tree = new LogTree(em, number, origin);
     }
+    return tree;
+  }
+
+  /** Also checks the rows on either side, because a damaged version would hide its entry. */
+  private List<Sized> entrySizes(long upTo, int max) {
+    long size = tree().size();
+    first = Math.min(size, origins.sequenceAfter(em, number, after));
     // Sequences have no gaps, so the query scans only the wanted rows.
-    return Statements.query(
-        em,
-        "select "
-            + columns
-            + " from parley_entry where id >= ? and id < ? and version <= ? order by id",
-        mapper,
-        OriginKey.of(number, first),
-        OriginKey.of(number, Math.min(upTo, first + (long) max)),
-        upTo);
+    long end = Math.min(Math.min(size, upTo), first + max);
+    long next = Math.max(0, first - 1);
+    List<Sized> sizes = new ArrayList<>();
+    long version = after;
+    for (EntryRow row : EntryRow.headers(em, number, next, end)) {
+      if (row.sequence() != next) {
+        break;
+      }
+      if (next < first || row.version != version + 1 || row.version > upTo) {
+        tree().check(row);
+      }
+      if (row.version > upTo) {
+        return sizes;
+      }
+      if (next++ >= first) {
+        sizes.add(new Sized(row.version, row.sizeBytes));
+        version = row.version;
+      }
+    }
+    if (next < end) {
+      throw tree().damaged(next);
+    }
+    return sizes;
+  }
+
+  private List<Entry> entryRows(List<Sized> sizes, long upTo) {
+    long count = sizes.stream().filter(one -> one.version() <= upTo).count();
+    return EntryRow.range(em, number, first, first + count).stream().map(tree()::entry).toList();
+  }
+
+  /** The rows of named cells, unchecked. */
+  List<CellRow> rows(long upTo, int max, long bytes) {
+    List<Sized> sizes = namedSizes(upTo, max);
+    if (sizes.isEmpty()) {
+      return List.of();
+    }
+    long last = last(sizes, max, bytes);
+    List<CellRow> rows = named(CellRow.COLUMNS, CellRow::new, last, max);
+    return rows.isEmpty() ? behind(last).rows(upTo, max, bytes) : rows;
   }
 
   private List<Sized> namedSizes(long upTo, int max) {
@@ -150,9 +162,7 @@ final class CellReader {
   }
 
   private List<NamedCell> namedRows(long upTo, int max) {
-    return named(CellRow.COLUMNS, CellRow::new, upTo, max).stream()
-        .map(row -> row.cell(origin))
-        .toList();
+    return CellRow.cells(em, origins, named(CellRow.COLUMNS, CellRow::new, upTo, max));
   }
 
   /** Plain SQL, because each snapshot reads all of these rows. */

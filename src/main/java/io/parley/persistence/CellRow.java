@@ -2,21 +2,29 @@ package io.parley.persistence;
 
 import io.parley.crdt.Origin;
 import io.parley.replica.CellKinds;
+import io.parley.replica.Damage;
+import io.parley.replica.DamagedException;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Stamp;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
+import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A register, a share of a counter, or any other cell but a log entry. */
 @Entity
 @Table(name = "parley_cell")
 class CellRow {
   /** What {@link #cell} needs. */
-  static final String COLUMNS = "id, kind, name, stamp, content";
+  static final String COLUMNS = "id, kind, name, stamp, content, size_bytes, checksum";
 
   /** {@link OriginKey} with the version. */
   @Id long id;
@@ -38,6 +46,9 @@ class CellRow {
   @Column(nullable = false)
   byte[] content;
 
+  /** A {@link CellChecksum}; null if the origin was damaged before there were checksums. */
+  byte @Nullable [] checksum;
+
   protected CellRow() {}
 
   /** A row that is read without a persistence context, in the order of {@link #COLUMNS}. */
@@ -47,6 +58,8 @@ class CellRow {
     name = row.getString(3);
     stamp = row.getLong(4);
     content = row.getBytes(5);
+    sizeBytes = row.getObject(6, Integer.class);
+    checksum = row.getBytes(7);
   }
 
   CellRow(int originNo, NamedCell cell) {
@@ -56,20 +69,57 @@ class CellRow {
     stamp = cell.timestamp();
     content = cell.content();
     sizeBytes = cell.live() ? content.length : null;
+    checksum = CellChecksum.of(cell.origin(), this);
   }
 
   /**
-   * The cell. A damaged row is refused with an {@link IllegalArgumentException}.
+   * The cell. A damaged row is refused with a {@link DamagedException}.
    *
    * @param origin the origin that the key refers to
    */
   NamedCell cell(Origin origin) {
-    NamedCell cell = CellKinds.read(new Stamp(origin, OriginKey.number(id), stamp), content);
-    if (cell.kind().tag() != kind || !cell.name().equals(name)) {
-      throw new IllegalArgumentException(
-          "row of %s: got kind %d and name \"%s\", want those of its content"
-              .formatted(cell, kind, name));
+    return intact(origin).orElseThrow(() -> new DamagedException(damage(origin)));
+  }
+
+  /** The cells of these rows. A {@link DamagedException} tells the intact ones from the others. */
+  static List<NamedCell> cells(EntityManager em, Origins origins, List<CellRow> rows) {
+    List<NamedCell> cells = new ArrayList<>();
+    List<Damage> damage = new ArrayList<>();
+    for (CellRow row : rows) {
+      Origin origin = origins.origin(em, OriginKey.originNo(row.id));
+      row.intact(origin).ifPresentOrElse(cells::add, () -> damage.add(row.damage(origin)));
     }
-    return cell;
+    if (!damage.isEmpty()) {
+      throw new DamagedException(damage, cells);
+    }
+    return cells;
+  }
+
+  Damage damage(Origin origin) {
+    return Damage.cell(origin, OriginKey.number(id));
+  }
+
+  /** The cell, unless the row is damaged. */
+  Optional<NamedCell> intact(Origin origin) {
+    return Arrays.equals(checksum, CellChecksum.of(origin, this))
+        ? unchecked(origin)
+        : Optional.empty();
+  }
+
+  /** What the row decodes to, if that agrees with its kind and name. It may be damaged. */
+  Optional<NamedCell> unchecked(Origin origin) {
+    try {
+      return Optional.of(CellKinds.read(new Stamp(origin, OriginKey.number(id), stamp), content))
+          .filter(cell -> cell.kind().tag() == kind && cell.name().equals(name));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Whether this damaged row once held the cell: either its checksum or its data has survived. */
+  boolean held(NamedCell cell) {
+    CellRow whole = new CellRow(OriginKey.originNo(id), cell);
+    return Arrays.equals(checksum, whole.checksum)
+        || (stamp == whole.stamp && Arrays.equals(content, whole.content));
   }
 }

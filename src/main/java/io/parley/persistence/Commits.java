@@ -10,6 +10,7 @@ import io.parley.persistence.transaction.RedoLog;
 import io.parley.persistence.transaction.StoreFailure;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.NamedCell;
+import io.parley.replica.RegisterCell;
 import io.parley.replica.Stamp;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -121,8 +122,8 @@ final class Commits {
 
               @Override
               public NamedCell cell(Stamp stamp) {
-                long id = OriginKey.of(number(em, stamp.origin()), stamp.version());
-                return row(em, CellRow.class, id).cell(stamp.origin());
+                // Its row may be damaged, and the stamp is enough to delete it.
+                return new RegisterCell(stamp, "removed", null, null);
               }
             });
     // Statements that the provider does not see will change the loaded rows.

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 
 /**
  * The replica's store in a relational database.
@@ -50,6 +51,7 @@ public final class JpaStore implements Store {
   private final Reads reads;
   private final Origins origins = new Origins();
   private final Commits commits;
+  private final Suspects suspects = new Suspects();
   private final IdempotentAnswers answers;
   private final CellBounds bounds = new CellBounds();
   private final DatabaseHealth health;
@@ -75,7 +77,7 @@ public final class JpaStore implements Store {
     this.health = health;
     this.versions = new StoredVersions(counter);
     this.commits = new Commits(factory, transactions, origins, counter);
-    this.reads = new Reads(factory, counter);
+    this.reads = new Reads(factory, counter, suspects::add);
     this.answers = new IdempotentAnswers(reads, this.commits);
   }
 
@@ -86,6 +88,16 @@ public final class JpaStore implements Store {
 
   Reads reads() {
     return reads;
+  }
+
+  Suspects suspects() {
+    return suspects;
+  }
+
+  /** Runs a transaction that puts these cells back. */
+  void repair(List<? extends Cell> cells, Consumer<EntityManager> work) {
+    bounds.include(cells);
+    commits.run(work);
   }
 
   Origins origins() {
@@ -127,7 +139,8 @@ public final class JpaStore implements Store {
             .setParameter("kinds", CHECKPOINTS)
             .getResultList()
             .stream()
-            .map(row -> (CheckpointCell) cell(em, row))
+            .flatMap(row -> intact(em, row).stream())
+            .map(CheckpointCell.class::cast)
             .toList();
     return new Contents(current.map(row -> Origin.parse(row.content)), states, checkpoints);
   }
@@ -156,8 +169,14 @@ public final class JpaStore implements Store {
     return states;
   }
 
-  private NamedCell cell(EntityManager em, CellRow row) {
-    return row.cell(origins.origin(em, OriginKey.originNo(row.id)));
+  /** The node starts without a damaged cell, and loads it after its repair. */
+  private Optional<NamedCell> intact(EntityManager em, CellRow row) {
+    Origin origin = origins.origin(em, OriginKey.originNo(row.id));
+    Optional<NamedCell> cell = row.intact(origin);
+    if (cell.isEmpty()) {
+      suspects.add(row.damage(origin));
+    }
+    return cell;
   }
 
   @Override
@@ -185,19 +204,17 @@ public final class JpaStore implements Store {
 
   private <C extends NamedCell> List<C> named(
       EntityManager em, CellKind<C> kind, String name, long from, long to) {
-    return em
-        .createQuery(
-            "select c from CellRow c where c.kind = :kind and c.name = :name"
-                + " and c.id >= :from and c.id <= :to order by c.id",
-            CellRow.class)
-        .setParameter("kind", kind.tag())
-        .setParameter("name", name)
-        .setParameter("from", from)
-        .setParameter("to", to)
-        .getResultList()
-        .stream()
-        .map(row -> kind.type().cast(cell(em, row)))
-        .toList();
+    List<CellRow> rows =
+        em.createQuery(
+                "select c from CellRow c where c.kind = :kind and c.name = :name"
+                    + " and c.id >= :from and c.id <= :to order by c.id",
+                CellRow.class)
+            .setParameter("kind", kind.tag())
+            .setParameter("name", name)
+            .setParameter("from", from)
+            .setParameter("to", to)
+            .getResultList();
+    return CellRow.cells(em, origins, rows).stream().map(kind.type()::cast).toList();
   }
 
   @Override

@@ -43,8 +43,14 @@ public final class LogReader {
         em ->
             origins
                 .number(em, origin)
-                .map(number -> em.find(EntryRow.class, OriginKey.of(number, sequence)))
-                .map(row -> row.entry(origin)));
+                .map(
+                    number -> {
+                      LogTree tree = new LogTree(em, number, origin);
+                      return EntryRow.range(em, number, sequence, sequence + 1).stream()
+                          .findFirst()
+                          .map(tree::entry)
+                          .orElseThrow(() -> tree.damaged(sequence));
+                    }));
   }
 
   /**
@@ -120,6 +126,7 @@ public final class LogReader {
 
   private List<Entry> load(EntityManager em, List<LogPosition> chosen) {
     List<Entry> entries = new ArrayList<>();
+    Map<Integer, LogTree> trees = new HashMap<>();
     for (int from = 0; from < chosen.size(); from += CHUNK) {
       List<LogPosition> some = chosen.subList(from, Math.min(chosen.size(), from + CHUNK));
       Map<LogPosition, Entry> loaded = new HashMap<>();
@@ -135,7 +142,13 @@ public final class LogReader {
                   .toList())
           .getResultList()
           .stream()
-          .map(row -> row.entry(origins.origin(em, OriginKey.originNo(row.id))))
+          .map(
+              row ->
+                  trees
+                      .computeIfAbsent(
+                          OriginKey.originNo(row.id),
+                          number -> new LogTree(em, number, origins.origin(em, number)))
+                      .entry(row))
           .forEach(entry -> loaded.put(LogPosition.of(entry), entry));
       for (LogPosition at : some) {
         Entry entry = loaded.get(at);

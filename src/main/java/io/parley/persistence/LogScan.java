@@ -1,6 +1,8 @@
 package io.parley.persistence;
 
 import io.parley.crdt.Origin;
+import io.parley.replica.Damage;
+import io.parley.replica.DamagedException;
 import io.parley.replica.ReplicaState;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayDeque;
@@ -57,8 +59,14 @@ final class LogScan {
                 .setMaxResults(Math.min(rows, max + 1))
                 .getResultList()) {
           LogPosition at = new LogPosition((Long) row[1], origin, OriginKey.number((Long) row[0]));
+          if (at.sequence() != next) {
+            break;
+          }
           read.add(new Found(at, (Integer) row[2]));
           next = at.sequence() + 1;
+        }
+        if (read.isEmpty()) {
+          throw new DamagedException(Damage.entry(origin, next));
         }
         rows = MAX_ROWS;
       }
@@ -138,8 +146,12 @@ final class LogScan {
       return new Log(origin, number, 0);
     }
     long size = state.of(origin).log().size();
-    Log log =
-        new Log(origin, number, new LogSearch(em, number).fromTimestamp(after.timestamp(), size));
+    long from = new LogSearch(em, number).fromTimestamp(after.timestamp(), size);
+    // A damaged timestamp would mislead the search.
+    LogTree tree = new LogTree(em, number, origin);
+    EntryRow.headers(em, number, Math.max(0, from - 1), Math.min(size, from + 1))
+        .forEach(tree::check);
+    Log log = new Log(origin, number, from);
     // An origin has at most one entry with that timestamp.
     if (log.hasNext() && log.position().compareTo(after) <= 0) {
       log.read.remove();

@@ -1,5 +1,7 @@
 package io.parley.persistence;
 
+import io.parley.replica.Damage;
+import io.parley.replica.DamagedException;
 import io.parley.replica.OriginState;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
@@ -52,22 +54,30 @@ final class LogTail {
   private void read(OriginState state) {
     int number = origins.number(em, state.origin()).orElseThrow();
     long size = state.log().size();
+    long next = Math.max(0, size - max);
     // Sequences have no gaps, so the last ones are known; H2 would read all of them to find the
     // end.
     for (Object[] row :
         em.createQuery(
                 "select e.id, e.stamp, e.sizeBytes from EntryRow e"
-                    + " where e.id >= :from and e.id < :to",
+                    + " where e.id >= :from and e.id < :to order by e.id",
                 Object[].class)
-            .setParameter("from", OriginKey.of(number, Math.max(0, size - max)))
+            .setParameter("from", OriginKey.of(number, next))
             .setParameter("to", OriginKey.of(number, size))
             .getResultList()) {
+      if (OriginKey.number((Long) row[0]) != next) {
+        break;
+      }
+      next++;
       latest.put(
           new LogPosition((Long) row[1], state.origin(), OriginKey.number((Long) row[0])),
           (Integer) row[2]);
       if (latest.size() > max) {
         latest.pollFirstEntry();
       }
+    }
+    if (next < size) {
+      throw new DamagedException(Damage.entry(state.origin(), next));
     }
   }
 }

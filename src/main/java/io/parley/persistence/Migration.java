@@ -93,7 +93,7 @@ public final class Migration {
         .target(version)
         .resourceProvider(new Scripts())
         .javaMigrationClassProvider(List::of)
-        .javaMigrations(new CellMigration())
+        .javaMigrations(new CellMigration(), new ChecksumMigration())
         .baselineOnMigrate(true)
         .baselineVersion("0")
         // By default, Flyway lets an older version run on a newer one's schema.

@@ -1,12 +1,13 @@
 package io.parley.persistence;
 
+import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
 import io.parley.persistence.transaction.Reads;
 import io.parley.replica.CanonicalReader;
 import io.parley.replica.CellKind;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Counters;
-import io.parley.replica.Limits;
+import io.parley.replica.DamagedException;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.ReplicaState;
@@ -38,13 +39,13 @@ public final class NamedCellReader {
   private static final int MAX_DELETED = 2 * CHUNK;
 
   /**
-   * Selects only the content before the value: the name, the media type and some headers. Each
-   * UTF-16 unit takes at most 3 bytes. Native SQL, because JPQL has no substring for bytes.
+   * Selects only the content before the value: the name, the media type and some headers. Native
+   * SQL, because JPQL has no substring for bytes.
    */
   private static final String REGISTERS =
       "select c.id, c.name, c.stamp, substring(c.content from 1 for "
-          + (16 + 3 * 2 * (Limits.MAX_NAME_CHARS + Limits.MAX_MEDIA_TYPE_CHARS))
-          + "), c.size_bytes from parley_cell c where c.kind = :kind and c.name > :after"
+          + CellChecksum.HEAD_BYTES
+          + "), c.size_bytes, c.checksum from parley_cell c where c.kind = :kind and c.name > :after"
           + " and c.name like :prefix escape '!'";
 
   private static final String IN_ORDER = " order by c.kind, c.name";
@@ -167,15 +168,15 @@ public final class NamedCellReader {
           for (int asked = max + 1; deleted < MAX_DELETED; asked = CHUNK) {
             List<?> rows = registers(em, prefix, name, asked);
             for (Object each : rows) {
-              Object[] row = (Object[]) each;
-              if (row[4] == null) {
+              CellRow row = checkedHead(em, (Object[]) each);
+              if (row.sizeBytes == null) {
                 deleted++;
               } else if (heads.size() < max) {
                 heads.add(head(em, row));
               } else {
                 return new NamedPage<>(heads, Optional.of(name));
               }
-              name = (String) row[1];
+              name = row.name;
             }
             if (rows.size() < asked) {
               return new NamedPage<>(heads, Optional.empty());
@@ -232,16 +233,32 @@ public final class NamedCellReader {
         });
   }
 
-  private RegisterHead head(EntityManager em, Object[] row) {
-    long id = ((Number) row[0]).longValue();
-    CanonicalReader content = new CanonicalReader((byte[]) row[3]);
+  /** A row of {@link #REGISTERS}, whose content is cut. */
+  private CellRow checkedHead(EntityManager em, Object[] columns) {
+    CellRow row = new CellRow();
+    row.id = ((Number) columns[0]).longValue();
+    row.kind = RegisterCell.KIND.tag();
+    row.name = (String) columns[1];
+    row.stamp = ((Number) columns[2]).longValue();
+    row.content = (byte[]) columns[3];
+    row.sizeBytes = (Integer) columns[4];
+    row.checksum = (byte[]) columns[5];
+    Origin origin = origins.origin(em, OriginKey.originNo(row.id));
+    if (!CellChecksum.matchesHead(origin, row)) {
+      throw new DamagedException(row.damage(origin));
+    }
+    return row;
+  }
+
+  private RegisterHead head(EntityManager em, CellRow row) {
+    CanonicalReader content = new CanonicalReader(row.content);
     content.number();
     content.text();
     return new RegisterHead(
-        (String) row[1],
-        origins.origin(em, OriginKey.originNo(id)),
-        OriginKey.number(id),
-        ((Number) row[2]).longValue(),
+        row.name,
+        origins.origin(em, OriginKey.originNo(row.id)),
+        OriginKey.number(row.id),
+        row.stamp,
         Objects.requireNonNull(content.text(), "media type"),
         content.length());
   }

@@ -9,9 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A full tile of a log's Merkle tree. Proofs of entries will be made from them without reading the
- * log, so they are written from the first entry on, though nothing serves them yet. It has the
- * hashes of {@value #WIDTH} entries or, at the levels above, of as many tiles below.
+ * A full tile of a log's Merkle tree. Entries are checked against it. It has the hashes of {@value
+ * #WIDTH} entries or, at the levels above, of as many tiles below.
  *
  * <p>Source: C2SP, "Tiled Transparency Logs", section "Merkle Tree".
  */
@@ -56,7 +55,7 @@ class TileRow {
     return OriginKey.of(originNo, (long) level << INDEX_BITS | index);
   }
 
-  List<Hash> hashes() {
+  static List<Hash> decode(byte[] hashes) {
     List<Hash> all = new ArrayList<>(WIDTH);
     for (int at = 0; at < hashes.length; at += Hash.SIZE) {
       all.add(Hash.of(hashes, at));

@@ -2,13 +2,8 @@ package io.parley.persistence;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
-import io.parley.merkle.MerkleTree;
 import io.parley.persistence.transaction.Statements;
-import io.parley.replica.Entry;
-import io.parley.replica.Stamp;
 import jakarta.persistence.EntityManager;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.List;
 
 /** Writes the tiles of one log, each once, in the transaction that completes it. */
@@ -26,9 +21,27 @@ final class TileWriter {
     this.origin = origin;
   }
 
-  /** Writes a lowest-level tile whose entries are all stored. */
+  /**
+   * Writes a lowest-level tile whose entries are all stored. A damaged row must not get into it.
+   */
   void completed(long index) {
-    write(0, index, leaves(index * TileRow.WIDTH));
+    write(0, index, tree().proved(tile(0, index)));
+  }
+
+  /** Replaces a damaged lowest-level tile, and the tiles above that may have been made from it. */
+  void repaired(long index, List<Hash> leaves) {
+    LogTree tree = tree();
+    for (LogTree.Span span = tile(0, index);
+        span.isTile();
+        span = tree.span(span.level() + 1, span.index())) {
+      long id = TileRow.id(originNo, span.level(), span.index());
+      Statements.update(em, "delete from parley_tile where id = ?", id);
+      Statements.update(
+          em,
+          TileRow.INSERT,
+          id,
+          TileRow.encode(id, span.level() == 0 ? leaves : tree.computed(span)));
+    }
   }
 
   /** Writes a lowest-level tile with these leaves. */
@@ -47,8 +60,7 @@ final class TileWriter {
       index /= TileRow.WIDTH;
     }
     for (long tile = first / TileRow.WIDTH; tile < size / TileRow.WIDTH; tile++) {
-      completed(tile);
-      em.clear();
+      completed(tile, tree().computed(tile(0, tile)));
     }
   }
 
@@ -56,40 +68,16 @@ final class TileWriter {
     long id = TileRow.id(originNo, level, index);
     Statements.update(em, TileRow.INSERT, id, TileRow.encode(id, hashes));
     if ((index + 1) % TileRow.WIDTH == 0) {
-      write(level + 1, index / TileRow.WIDTH, roots(level, index + 1 - TileRow.WIDTH));
+      long above = index / TileRow.WIDTH;
+      write(level + 1, above, tree().computed(tile(level + 1, above)));
     }
   }
 
-  private List<Hash> leaves(long from) {
-    return Statements.query(
-        em,
-        "select id, version, stamp, media_type, size_bytes, digest"
-            + " from parley_entry where id >= ? and id < ? order by id",
-        this::leaf,
-        OriginKey.of(originNo, from),
-        OriginKey.of(originNo, from + TileRow.WIDTH));
+  private LogTree tree() {
+    return new LogTree(em, originNo, origin);
   }
 
-  private Hash leaf(ResultSet row) throws SQLException {
-    return MerkleTree.leafHash(
-        Entry.canonical(
-            new Stamp(origin, row.getLong(2), row.getLong(3)),
-            OriginKey.number(row.getLong(1)),
-            row.getString(4),
-            row.getInt(5),
-            Hash.of(row.getBytes(6))));
-  }
-
-  private List<Hash> roots(int level, long from) {
-    return em
-        .createQuery(
-            "select t from TileRow t where t.id >= :from and t.id < :to order by t.id",
-            TileRow.class)
-        .setParameter("from", TileRow.id(originNo, level, from))
-        .setParameter("to", TileRow.id(originNo, level, from + TileRow.WIDTH))
-        .getResultList()
-        .stream()
-        .map(tile -> MerkleTree.root(tile.hashes()))
-        .toList();
+  private static LogTree.Span tile(int level, long index) {
+    return new LogTree.Span(level, index * TileRow.WIDTH, TileRow.WIDTH);
   }
 }

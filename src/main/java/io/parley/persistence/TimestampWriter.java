@@ -1,10 +1,15 @@
 package io.parley.persistence;
 
+import io.parley.replica.CellKinds;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.Limits;
+import io.parley.replica.NamedCell;
+import io.parley.replica.OriginPages;
 import io.parley.replica.OriginState;
 import io.parley.replica.Restamping;
+import io.parley.replica.Stamp;
 import jakarta.persistence.EntityManager;
+import java.util.List;
 
 /** The statements that replace timestamps, in one transaction. */
 final class TimestampWriter {
@@ -28,21 +33,21 @@ final class TimestampWriter {
         .setParameter("last", OriginKey.of(number, Limits.MAX_VERSION))
         .executeUpdate();
     new TileWriter(em, number, state.origin()).changed(firstEntry, state.log().size());
-    em.createQuery(
-            "update CellRow c set c.stamp = c.id - :least + :offset"
-                + " where c.id >= :first and c.id <= :last")
-        .setParameter("least", OriginKey.of(number, 0))
-        .setParameter("offset", restamping.offset())
-        .setParameter("first", OriginKey.of(number, restamping.first()))
-        .setParameter("last", OriginKey.of(number, Limits.MAX_VERSION))
-        .executeUpdate();
-    // Checkpoint cells also contain the timestamps of other cells.
-    for (CheckpointCell cell : restamping.checkpoints()) {
-      em.createQuery("update CellRow c set c.content = :content where c.id = :id")
-          .setParameter("content", cell.content())
-          .setParameter("id", OriginKey.of(number, cell.version()))
-          .executeUpdate();
+    OriginPages.Read<NamedCell> moved =
+        (origin, after, upTo, max, bytes) ->
+            new CellReader(em, origins, origin, number, Math.max(after, restamping.first() - 1))
+                .named(upTo, max, bytes);
+    for (List<NamedCell> page : OriginPages.of(moved, state)) {
+      for (NamedCell cell : page) {
+        if (!(cell instanceof CheckpointCell)) {
+          Stamp stamp =
+              new Stamp(cell.origin(), cell.version(), restamping.timestamp(cell.version()));
+          update(new CellRow(number, CellKinds.read(stamp, cell.content())));
+        }
+      }
     }
+    // Checkpoint cells also contain the timestamps of other cells.
+    restamping.checkpoints().forEach(cell -> update(new CellRow(number, cell)));
     em.createQuery(
             "update OriginRow o set o.stamp = :stamp, o.frontier = :frontier, o.setHash = :hash"
                 + " where o.originNo = :number")
@@ -51,5 +56,11 @@ final class TimestampWriter {
         .setParameter("hash", state.cells().encode())
         .setParameter("number", number)
         .executeUpdate();
+  }
+
+  private void update(CellRow row) {
+    em.merge(row);
+    em.flush();
+    em.clear();
   }
 }

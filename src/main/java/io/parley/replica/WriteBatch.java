@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * the same batch and to nobody else.
  *
  * <p>Each operation happens as a whole or, when it throws, not at all. Only a {@link
- * StoreException} forces the caller to abandon the whole batch. Remote deltas come first, local
- * writes after them. Not thread-safe.
+ * StoreException} other than a {@link DamagedException} forces the caller to abandon the whole
+ * batch. Remote deltas come first, local writes after them. Not thread-safe.
  */
 public final class WriteBatch {
 
@@ -166,8 +166,6 @@ public final class WriteBatch {
     boolean wroteBefore = wrote;
     try {
       operations.run();
-    } catch (StoreException e) {
-      throw e;
     } catch (RuntimeException e) {
       writeSet = before;
       wrote = wroteBefore;
@@ -177,7 +175,7 @@ public final class WriteBatch {
 
   /** The cells of a kind under a name, including staged writes. */
   public <C extends NamedCell> List<C> named(CellKind<C> kind, String name) {
-    return writeSet.named(kind, name);
+    return writeSet.read(kind, name);
   }
 
   private PnCounter count(String name, long up, long down) {

@@ -60,14 +60,23 @@ final class WriteSet {
     return base.states().withAll(origins);
   }
 
-  /** As {@link Store#named(CellKind, String)}. */
-  <C extends NamedCell> List<C> named(CellKind<C> kind, String name) {
+  /** As {@link Store#named(CellKind, String)}, for a write that builds on the result. */
+  <C extends NamedCell> List<C> read(CellKind<C> kind, String name) {
     return with(store.named(kind, name), kind, name).toList();
   }
 
-  /** As {@link Store#named(CellKind, String, Origin)}. */
+  /**
+   * As {@link #read}, but without damaged cells. Merging is commutative, so it can go on without
+   * them; each is merged when it is repaired.
+   */
+  <C extends NamedCell> List<C> named(CellKind<C> kind, String name) {
+    return with(DamagedException.skipping(kind, () -> store.named(kind, name)), kind, name)
+        .toList();
+  }
+
+  /** As {@link #named(CellKind, String)}, but only for one origin. */
   <C extends NamedCell> List<C> named(CellKind<C> kind, String name, Origin origin) {
-    return with(store.named(kind, name, origin), kind, name)
+    return with(DamagedException.skipping(kind, () -> store.named(kind, name, origin)), kind, name)
         .filter(cell -> cell.origin().equals(origin))
         .toList();
   }

@@ -59,7 +59,11 @@ final class Chaos {
       case 0 -> when(scenario.partitions(), this::partition);
       case 1 -> when(scenario.crashes() && node.up(), () -> died(node));
       case 2 -> when(scenario.storeFailures() && node.up(), () -> failStore(node));
-      case 3 -> when(scenario.lostDisks(), () -> loseDisk(node));
+      case 3 ->
+          when(
+              scenario.lostDisks()
+                  && world.nodes().stream().noneMatch(one -> one.rows().isDamaged()),
+              () -> loseDisk(node));
       case 4 -> when(scenario.clockJumps(), () -> jumpClock(node));
       case 5 -> when(scenario.clocksFarOff(), () -> putClockFarOff(node));
       // Removing a peer declares that it no longer needs to understand new messages.
@@ -67,7 +71,7 @@ final class Chaos {
           when(
               scenario.administration() && !scenario.mixedVersions() && node.up(),
               () -> administrate(node));
-      default -> when(node.durable() != null, () -> copyDisk(node));
+      default -> when(node.durable() != null && !node.rows().isDamaged(), () -> copyDisk(node));
     }
   }
 
@@ -96,7 +100,7 @@ final class Chaos {
   }
 
   /** When a node returns with an older disk, the others must be up to tell it that it is behind. */
-  private boolean calm() {
+  boolean calm() {
     return restored != null;
   }
 
@@ -238,6 +242,10 @@ final class Chaos {
       return;
     }
     VersionVector remains = left;
+    if (copy != null && isAhead(node, copy) && random.nextBoolean()) {
+      loseCommits(node, copy, left);
+      return;
+    }
     node.die();
     world.membership().died(node);
     world.lose(envelope -> speaksOfWhatIsLost(envelope, copy != null, remains));
@@ -256,6 +264,22 @@ final class Chaos {
       world.membership().linksChanged();
       later(2_000, () -> startAgain(node));
     }
+  }
+
+  private static boolean isAhead(SimulatedNode node, Copy copy) {
+    return node.up()
+        && node.vector().covers(copy.holds().version())
+        && !copy.holds().version().covers(node.state().version());
+  }
+
+  /** The database fails over to a lagging standby while the node runs. */
+  private void loseCommits(SimulatedNode node, Copy copy, VersionVector left) {
+    world.count("commits lost");
+    world.lose(envelope -> speaksOfWhatIsLost(envelope, true, left));
+    world.onlyLeft(left);
+    faults.remove(node.id());
+    node.disk(copy.store().copy(), copy.holds(), copy.lacks());
+    node.noticeLostCommits();
   }
 
   private void startAgain(SimulatedNode node) {

@@ -57,7 +57,13 @@ final class Checker {
 
   /** A message may describe only committed data (I1). */
   void sending(SimulatedNode node, Message message) {
-    if (message instanceof DigestMessage digest) {
+    if (message instanceof RepairMessage.Entries entries) {
+      entries.delta().cells().forEach(cell -> isAsWritten(node, cell));
+    } else if (message instanceof RepairMessage.Cells cells) {
+      cells.delta().cells().stream()
+          .filter(cell -> !(cell instanceof CheckpointCell))
+          .forEach(cell -> isAsWritten(node, cell));
+    } else if (message instanceof DigestMessage digest) {
       sends(node, digest.digest().vector());
     } else if (message instanceof BriefMessage brief) {
       sends(node, brief.digest().listed().vector());
@@ -171,7 +177,7 @@ final class Checker {
 
   /** Registers and counters must match the version vector, with no losses or duplicates. */
   void followsFromVector(SimulatedNode node) {
-    if (node.durable() == null) {
+    if (node.durable() == null || node.rows().hasDamagedCells()) {
       return;
     }
     VersionVector have = node.vector();
@@ -222,7 +228,7 @@ final class Checker {
    */
   void rebuild(SimulatedNode node) {
     ReplicaState state = node.durable();
-    if (state == null) {
+    if (state == null || node.rows().hasDamagedCells()) {
       return;
     }
     List<String> cells = new ArrayList<>();

@@ -37,6 +37,7 @@ class GossipSimulationTest {
           Stream.of(
                   CheckpointChecker.REACHED,
                   Adversary.ACTS,
+                  SimulatedDamage.ACTS,
                   TakenOverNode.ACTS,
                   List.of(
                       "BriefMessage",

@@ -4,10 +4,13 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.local.MemoryStore;
 import io.parley.replica.Changes;
+import io.parley.replica.DamagedException;
 import io.parley.replica.Delta;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.Scrub;
+import io.parley.replica.Store;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
 import java.time.Duration;
@@ -38,6 +41,8 @@ final class SimulatedNode implements Transport {
 
   // The disk.
   private MemoryStore store;
+  private final SimulatedDisk rows = new SimulatedDisk(this::writeAside);
+  private boolean aside;
   private ReplicaState durable;
   private VersionVector lacks = VersionVector.empty();
   private Changes written;
@@ -46,6 +51,8 @@ final class SimulatedNode implements Transport {
   private Gossip gossip;
   private Committer committer;
   private Replica replica;
+  private Repairs repairs;
+  private Scrub scrub;
   private boolean up;
   private boolean turnDue;
   private int life;
@@ -80,16 +87,63 @@ final class SimulatedNode implements Transport {
   /** Replaces the disk. */
   void disk(MemoryStore newStore, ReplicaState holds, VersionVector newLacks) {
     store = newStore;
+    rows.use(store);
     durable = holds;
     lacks = newLacks;
     world.checkpoints().otherDisk(this);
     store.afterCommit(
         changes -> {
+          if (aside) {
+            return;
+          }
           written = changes;
           committing.run();
           world.chaos().afterCommit(this);
         });
-    store.beforeCommit(changes -> world.chaos().beforeCommit(this));
+    store.beforeCommit(
+        changes -> {
+          if (!aside) {
+            world.chaos().beforeCommit(this);
+          }
+        });
+  }
+
+  private void writeAside(Changes changes) {
+    aside(() -> store.write(changes));
+  }
+
+  /** Runs a write that is no batch, and takes its result as committed. */
+  private void aside(Runnable write) {
+    aside = true;
+    write.run();
+    aside = false;
+    Store.Contents contents = store.load();
+    durable =
+        new ReplicaState(
+            contents.current().orElseThrow(), contents.states(), durable.checkpoints());
+  }
+
+  /** The running process notices that its disk has gone back. */
+  void noticeLostCommits() {
+    lingering = Optional.empty();
+    committer.abandon();
+    aside(committer::refresh);
+  }
+
+  SimulatedDisk rows() {
+    return rows;
+  }
+
+  /** One tick of the scrub and of the repairs. */
+  void repair() {
+    try {
+      while (rows.isDamaged() && !scrub.step(state())) {
+        // A whole pass, because the quiet phase is short.
+      }
+      repairs.tick();
+    } catch (StoreException e) {
+      // The next tick tries again.
+    }
   }
 
   MemoryStore store() {
@@ -126,7 +180,7 @@ final class SimulatedNode implements Transport {
 
   void start() {
     Random random = new Random(world.random().nextLong());
-    replica = Replica.open(id, store, random.nextLong(), MAX_AHEAD, random);
+    replica = Replica.open(id, rows, random.nextLong(), MAX_AHEAD, random);
     world.checker().reopened(this, replica.state());
     // An upgrade is never rolled back.
     if (life == 0 && world.scenario().mixedVersions()) {
@@ -139,6 +193,9 @@ final class SimulatedNode implements Transport {
     told.clear();
     gossip = new Gossip(replica, this, random, world.scenario().settings());
     committer = new Committer(replica, gossip);
+    repairs = new Repairs(replica, rows, gossip, committer, this, random);
+    gossip.onRepair(repairs::receive);
+    scrub = new Scrub(rows);
     told.put(TakenOverNode.ID, ProtocolVersions.ALL);
     gossip.peerUp(TakenOverNode.ID, "virtual");
     if (world.scenario().mixedVersions()) {
@@ -220,6 +277,9 @@ final class SimulatedNode implements Transport {
     if (message instanceof Ack || message instanceof AckRequest || message instanceof PageRequest) {
       return versions.highest() >= 8;
     }
+    if (message instanceof RepairMessage) {
+      return versions.highest() >= RepairMessage.SINCE;
+    }
     List<Delta> deltas =
         message instanceof PageMessage page
             ? page.deltas()
@@ -277,8 +337,14 @@ final class SimulatedNode implements Transport {
           batch.startIncarnation(world.random().nextLong());
         }
         world.chaos().takesWrites(this);
-        waiting.forEach(operation -> operation.run(batch, world.history(), writes));
-        ran.addAll(waiting);
+        for (Request operation : waiting) {
+          try {
+            operation.run(batch, world.history(), writes);
+            ran.add(operation);
+          } catch (DamagedException e) {
+            world.count("writes refused for damage");
+          }
+        }
       }
       waiting.clear();
     } catch (StoreException e) {
@@ -301,6 +367,10 @@ final class SimulatedNode implements Transport {
   private void receive(Envelope envelope, WriteBatch batch) {
     if (envelope.message() instanceof BriefMessage) {
       briefs.add(envelope.vector());
+    }
+    if (envelope.message() instanceof RepairMessage.Cells && rows.hasDamagedCells()) {
+      // The sender may itself wait for the cell that replaced the damaged one.
+      lacks = lacks.merge(envelope.lacks());
     }
     VersionVector before = known(envelope.from());
     gossip.receive(envelope.message(), batch);
@@ -415,7 +485,9 @@ final class SimulatedNode implements Transport {
     endLingering();
     if (node.equals(TakenOverNode.ID)) {
       sending(message);
-      world.takenOver().hears(envelope(node, message));
+      if (!(message instanceof RepairMessage)) {
+        world.takenOver().hears(envelope(node, message));
+      }
       return;
     }
     // This node's view of the peer may be out of date.

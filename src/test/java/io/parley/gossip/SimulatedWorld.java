@@ -75,6 +75,9 @@ final class SimulatedWorld {
     adversary = new Adversary(this, random.nextLong());
     takenOver = new TakenOverNode(this, random.nextLong());
     frozen = scenario.frozenClocks();
+    if (seed % 3 == 2) {
+      after(1_000_000, new SimulatedDamage(this, seed)::strike);
+    }
     for (int i = 0; i < scenario.nodes(); i++) {
       nodes.add(new SimulatedNode("n" + i, this));
     }
@@ -127,6 +130,7 @@ final class SimulatedWorld {
         node.ask(CheckpointWorkload.contribution(node, this));
       }
       node.gossip().round(node.clocks());
+      node.repair();
     }
   }
 
@@ -230,9 +234,10 @@ final class SimulatedWorld {
     while (!equal()) {
       Violation.unless(
           rounds < MAX_ROUNDS,
-          "not equal after %d rounds of peace: %s, refused %s",
+          "not equal after %d rounds of peace: %s, damaged %s, refused %s",
           rounds,
           digests(),
+          nodes.stream().map(node -> node.rows().damage()).toList(),
           nodes.stream().map(node -> node.gossip().statistics().refused()).toList());
       runRounds(1);
       rounds++;
@@ -252,6 +257,7 @@ final class SimulatedWorld {
   private boolean equal() {
     // After an ambiguous commit a node's memory is behind its disk until the next turn.
     return nodes.stream().allMatch(node -> node.gossip().writable())
+        && nodes.stream().noneMatch(node -> node.rows().isDamaged())
         && nodes.stream().allMatch(node -> node.state().version().equals(node.vector()))
         && nodes.stream().map(node -> node.replica().digest()).distinct().count() == 1;
   }

@@ -22,6 +22,7 @@ import io.parley.gossip.NodeReport;
 import io.parley.gossip.PageMessage;
 import io.parley.gossip.PageRequest;
 import io.parley.gossip.PushMessage;
+import io.parley.gossip.RepairMessage;
 import io.parley.merkle.Hash;
 import io.parley.replica.BriefDigest;
 import io.parley.replica.Cell;
@@ -32,6 +33,7 @@ import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
 import io.parley.replica.PageEnd;
 import io.parley.replica.RandomCells;
+import io.parley.replica.RepairStore;
 import io.parley.replica.Stamp;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -58,10 +60,11 @@ final class RandomMessages {
 
   Message next() {
     Origin sender = origin();
-    return switch (random.nextInt(10)) {
+    return switch (random.nextInt(11)) {
       case 7 -> new Ack(sender, vector(random.nextInt(4)));
       case 8 -> new AckRequest(sender, vector(random.nextInt(4)));
       case 9 -> new PageRequest(sender, vector(random.nextInt(4)));
+      case 10 -> repair(sender);
       case 5 ->
           new BucketRequest(
               sender, hash(), List.of(Bucket.ALL, new Bucket(3, random.nextInt(4096))));
@@ -108,7 +111,22 @@ final class RandomMessages {
         "\u20ac".repeat(random.nextInt(NodeReport.MAX_PROBLEM_CHARS + 1)),
         atLeast(0),
         atLeast(0),
-        hash());
+        hash(),
+        atLeast(0));
+  }
+
+  private RepairMessage repair(Origin sender) {
+    if (random.nextInt(3) == 0) {
+      return new RepairMessage.Request(
+          sender, origin(), random.nextBoolean(), random.nextLong(Limits.MAX_VERSION));
+    }
+    Delta delta = delta(origin(), random.nextInt(3));
+    return !delta.cells().isEmpty() && delta.cells().stream().allMatch(Entry.class::isInstance)
+        ? new RepairMessage.Entries(
+            sender,
+            delta,
+            Stream.generate(this::hash).limit(random.nextInt(RepairStore.BLOCK + 1)).toList())
+        : new RepairMessage.Cells(sender, delta, vector(random.nextInt(4)), hash());
   }
 
   /** A message of either kind. */

@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
-import io.parley.merkle.Frontier;
-import io.parley.merkle.MerkleTree;
 import io.parley.merkle.SetHash;
 import io.parley.replica.Entry;
 import io.parley.replica.OriginState;
@@ -75,6 +73,7 @@ class LogReaderTest {
     for (Origin origin : ORIGINS) {
       long stamp = 0;
       long lastVisible = 0;
+      List<Entry> all = new ArrayList<>();
       for (int sequence = 0; sequence < 60; sequence++) {
         // Few stamps for many entries: most of them are ties.
         stamp += 1 + random.nextInt(3);
@@ -85,11 +84,12 @@ class LogReaderTest {
                 "x",
                 new byte[Entry.SALT_BYTES],
                 new byte[random.nextInt(100)]);
+        all.add(entry);
         (sequence < 50 ? entries : hidden).add(entry);
         lastVisible = sequence < 50 ? stamp : lastVisible;
       }
-      origins.put(origin, logOf(origin, 50, lastVisible));
-      committed.add(logOf(origin, 60, stamp));
+      origins.put(origin, logOf(origin, all.subList(0, 50), lastVisible));
+      committed.add(logOf(origin, all, stamp));
     }
     // An origin that the state does not know yet. Its stamps tie with all the others.
     for (int sequence = 0; sequence < 40; sequence++) {
@@ -103,13 +103,12 @@ class LogReaderTest {
     state = new ReplicaState(ORIGINS.get(0), origins);
   }
 
-  private static OriginState logOf(Origin origin, int entries, long timestamp) {
-    var leaf = MerkleTree.leafHash(new byte[0]);
+  private static OriginState logOf(Origin origin, List<Entry> entries, long timestamp) {
     return new OriginState(
         origin,
-        2L * entries,
+        2L * entries.size(),
         timestamp,
-        Frontier.empty().appendAll(java.util.Collections.nCopies(entries, leaf)),
+        StoreContract.log(entries),
         SetHash.empty(),
         Usage.NONE);
   }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,7 +66,11 @@ class PostgresFailureTest {
   private static Changes write(long version) {
     return changes(
         A,
-        List.of(state(A, version)),
+        List.of(
+            state(
+                A,
+                version,
+                LongStream.rangeClosed(1, version).mapToObj(v -> entry(A, v, v - 1, 10)).toList())),
         List.of(entry(A, version, version - 1, 10)),
         List.of(),
         List.of());

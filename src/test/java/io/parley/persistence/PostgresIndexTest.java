@@ -8,21 +8,22 @@ import io.parley.crdt.Origin;
 import io.parley.it.Tier;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
-import io.parley.merkle.MerkleTree;
 import io.parley.merkle.SetHash;
 import io.parley.persistence.chunk.JpaChunkStore;
 import io.parley.postgres.PostgresServer;
 import io.parley.postgres.SharedPostgres;
+import io.parley.replica.Entry;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
 import io.parley.replica.Usage;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -60,7 +61,9 @@ class PostgresIndexTest {
               changes(
                   state.current(),
                   List.copyOf(state.origins().values()),
-                  List.of(),
+                  state.origins().keySet().stream()
+                      .flatMap(origin -> entries(origin).stream())
+                      .toList(),
                   List.of(),
                   List.of()));
       fill(database);
@@ -92,28 +95,31 @@ class PostgresIndexTest {
   }
 
   private static ReplicaState state() {
-    var leaf = MerkleTree.leafHash(new byte[0]);
-    Frontier log = Frontier.empty().appendAll(Collections.nCopies(ENTRIES, leaf));
+
     TreeMap<Origin, OriginState> origins = new TreeMap<>();
     for (int i = 0; i < ORIGINS; i++) {
       Origin origin = new Origin("n" + i, 1);
+      Frontier log = StoreContract.log(entries(origin));
       origins.put(
           origin, new OriginState(origin, ENTRIES, 2L * ENTRIES, log, SetHash.empty(), Usage.NONE));
     }
     return new ReplicaState(origins.firstKey(), origins);
   }
 
+  /** The logs of the origins take turns. */
+  private static List<Entry> entries(Origin origin) {
+    int turn = 1 + Integer.parseInt(origin.node().substring(1));
+    byte[] payload = new byte[200];
+    return LongStream.range(0, ENTRIES)
+        .mapToObj(
+            s ->
+                new Entry(
+                    new Stamp(origin, s + 1, 2 * s + turn), s, "text/plain", new byte[0], payload))
+        .toList();
+  }
+
   private static void fill(Database database) {
-    database.execute(
-        "insert into parley_entry (id, version, stamp, media_type, size_bytes, salt, digest,"
-            + " payload)"
-            + " select o * 1099511627776 + s, s + 1, 2 * s + o, 'text/plain', 200, '', '',"
-            + " decode(repeat('61', 200), 'hex')"
-            + " from generate_series(1, "
-            + ORIGINS
-            + ") o, generate_series(0, "
-            + (ENTRIES - 1)
-            + ") s");
+
     database.execute(
         "insert into parley_state values (1, '" + ROOT.hex() + "', " + CHUNKS * 65_536L + ")");
     for (String table : List.of("state_chunk", "missing_chunk")) {

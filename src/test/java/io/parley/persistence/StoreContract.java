@@ -114,7 +114,7 @@ abstract class StoreContract {
             origin,
             last,
             last,
-            frontier(63),
+            log(List.of(small, huge)),
             SetHash.empty().add(share.canonical()).add(value.canonical()),
             Usage.NONE);
 
@@ -329,6 +329,7 @@ abstract class StoreContract {
   void aBatchOfAnySizeIsWrittenWhole() {
     long version = 0;
     long sequence = 0;
+    List<Entry> log = new ArrayList<>();
     for (int size : new int[] {1, 2, 3, 5, 17, 63, 64, 65, 85, 300}) {
       List<Entry> entries = new ArrayList<>();
       List<CounterCell> counters = new ArrayList<>();
@@ -342,7 +343,8 @@ abstract class StoreContract {
             new CounterCell(
                 new Stamp(A, version, version), "c" + i, new PnCounter.Share(version, 0)));
       }
-      store.write(changes(A, List.of(state(A, version)), entries, counters, List.of()));
+      log.addAll(entries);
+      store.write(changes(A, List.of(state(A, version, log)), entries, counters, List.of()));
       List<Cell> all = new ArrayList<>(entries);
       all.addAll(counters);
       assertEquals(all, store.cells(A, version - 2L * size, version, 1_000, Long.MAX_VALUE));
@@ -357,7 +359,7 @@ abstract class StoreContract {
     List<Cell> all = new ArrayList<>();
     for (int v = 1; v <= 90; v++) {
       switch (v % 3) {
-        case 0 -> entries.add(entry(A, v, v / 3, 10 * v));
+        case 0 -> entries.add(entry(A, v, entries.size(), 10 * v));
         case 1 ->
             counters.add(new CounterCell(new Stamp(A, v, v), "c" + v, new PnCounter.Share(v, 0)));
         default -> registers.add(new RegisterCell(new Stamp(A, v, v), "r" + v, "x", new byte[v]));
@@ -368,7 +370,7 @@ abstract class StoreContract {
     all.addAll(registers);
     all.sort(java.util.Comparator.comparingLong(Cell::version));
     List<Cell> named = all.stream().filter(cell -> !(cell instanceof Entry)).toList();
-    store.write(changes(A, List.of(state(A, 90)), entries, counters, registers));
+    store.write(changes(A, List.of(state(A, 90, entries)), entries, counters, registers));
 
     for (int max : new int[] {1, 2, 7, 90, 1_000}) {
       for (long bytes : new long[] {0, 1, 96, 500, 5_000, Long.MAX_VALUE}) {
@@ -406,7 +408,7 @@ abstract class StoreContract {
       registers.add(
           new RegisterCell(new Stamp(A, 2 * i + 2, 2 * i + 2), "r" + i, "x", new byte[100_000]));
     }
-    store.write(changes(A, List.of(state(A, 40)), entries, List.of(), registers));
+    store.write(changes(A, List.of(state(A, 40, entries)), entries, List.of(), registers));
 
     BytesRead read = new BytesRead();
     try (var factory = LocalTransactions.open(read.watch(DataSource.class, database.pool()))) {
@@ -423,7 +425,8 @@ abstract class StoreContract {
   @Test
   void aFailureInTheMiddleLeavesAllAsItWasAndTheStoreGoesOn() {
     var first = entry(A, 1, 0, 3);
-    store.write(changes(A, List.of(state(A, 1)), List.of(first), List.of(), List.of()));
+    store.write(
+        changes(A, List.of(state(A, 1, List.of(first))), List.of(first), List.of(), List.of()));
     var before = store.load();
     var count = new CounterCell(new Stamp(B, 1, 2), "c", new PnCounter.Share(1, 0));
     var value = new RegisterCell(new Stamp(B, 2, 3), "r", "x", new byte[1]);
@@ -449,13 +452,13 @@ abstract class StoreContract {
     assertEquals(Optional.empty(), store.answers().find("k"));
 
     var second = entry(A, 2, 1, 1);
+    var both = state(A, 2, List.of(first, second));
     store.write(
-        changes(
-            B, List.of(state(A, 2), state(B, 2)), List.of(second), List.of(count), List.of(value)));
+        changes(B, List.of(both, state(B, 2)), List.of(second), List.of(count), List.of(value)));
     assertEquals(List.of(first, second), store.cells(A, 0, 10, 10, 1_000));
     assertEquals(List.of(count, value), store.cells(B, 0, 10, 10, 1_000));
     assertEquals(Optional.of(B), store.load().current());
-    assertEquals(List.of(state(B, 2), state(A, 2)), store.load().origins());
+    assertEquals(List.of(state(B, 2), both), store.load().origins());
   }
 
   @Test
@@ -629,6 +632,14 @@ abstract class StoreContract {
   /** Returns a state with no cells behind it. The store does not check for them. */
   static OriginState state(Origin origin, long version) {
     return new OriginState(origin, version, version, Frontier.empty(), SetHash.empty(), Usage.NONE);
+  }
+
+  static OriginState state(Origin origin, long version, List<Entry> log) {
+    return new OriginState(origin, version, version, log(log), SetHash.empty(), Usage.NONE);
+  }
+
+  static Frontier log(List<Entry> entries) {
+    return Frontier.empty().appendAll(entries.stream().map(Entry::leaf).toList());
   }
 
   static Changes changes(

@@ -12,6 +12,7 @@ import io.parley.node.error.StaleStateException;
 import io.parley.node.error.UnconfirmedException;
 import io.parley.node.error.UnknownNameException;
 import io.parley.node.state.PartRefusedException;
+import io.parley.replica.DamagedException;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
 import jakarta.ws.rs.HttpMethod;
@@ -64,6 +65,11 @@ public final class Problems {
       return Problem.of(
           ProblemKind.UNCONFIRMED,
           "store: it failed during the commit; the write may have taken effect");
+    }
+    if (cause instanceof DamagedException) {
+      return Problem.of(
+          ProblemKind.REPLICATION,
+          "store: " + cause.getMessage() + "; try another node, or retry after its repair");
     }
     if (cause instanceof StoreException) {
       LOG.log(storeLevel(), "The store failed", cause);

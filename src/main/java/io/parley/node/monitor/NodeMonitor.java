@@ -41,6 +41,7 @@ public final class NodeMonitor {
   private final boolean awaitsCatchUp;
   private final Supplier<List<String>> storeProblems;
   private final Supplier<List<String>> storeWarnings;
+  private final Supplier<List<String>> damage;
   private final SerialTask looking;
   private Digest digest = Digest.EMPTY;
   private Hash stateDigest = Digest.EMPTY.stateDigest();
@@ -62,7 +63,9 @@ public final class NodeMonitor {
       Executor executor,
       boolean awaitsCatchUp,
       Supplier<List<String>> storeProblems,
-      Supplier<List<String>> storeWarnings) {
+      Supplier<List<String>> storeWarnings,
+      Supplier<List<String>> damage) {
+    this.damage = damage;
     this.storeProblems = storeProblems;
     this.storeWarnings = storeWarnings;
     this.awaitsCatchUp = awaitsCatchUp;
@@ -99,7 +102,8 @@ public final class NodeMonitor {
             problems.isEmpty() ? "" : cut(problems.get(0)),
             history.writes(),
             writer.queued(),
-            stateDigest(state.digest()));
+            stateDigest(state.digest()),
+            damaged());
     writer.tell(gossip -> gossip.report(report));
     List<NodeView> all = new ArrayList<>(others);
     all.add(
@@ -161,7 +165,35 @@ public final class NodeMonitor {
     List<String> warnings = ReadinessProblems.warnings(writer.status(), transport);
     catchingUp().filter(text -> !awaitsCatchUp).ifPresent(warnings::add);
     warnings.addAll(storeWarnings.get());
+    damage.get().stream()
+        .findFirst()
+        .ifPresent(
+            first ->
+                warnings.add(
+                    damageWarning(writer.state().current().node(), damaged())
+                        + ", first "
+                        + first));
+    for (NodeView peer : nodes) {
+      long rows = peer.report().map(NodeReport::damaged).orElse(0L);
+      if (rows > 0 && !peer.self() && peer.presence() == Presence.LIVE) {
+        warnings.add(damageWarning(peer.node(), rows));
+      }
+    }
     return warnings;
+  }
+
+  private static String damageWarning(String node, long rows) {
+    return "damage: the database of "
+        + node
+        + " has "
+        + rows
+        + (rows == 1 ? " row" : " rows")
+        + " awaiting repair from a peer";
+  }
+
+  /** How many rows of this node's database are damaged and not repaired yet. */
+  public int damaged() {
+    return damage.get().size();
   }
 
   private Optional<String> catchingUp() {

@@ -1,6 +1,7 @@
 package io.parley.node.state;
 
 import io.parley.node.writer.Write;
+import io.parley.replica.DamagedException;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
 import java.util.Objects;
@@ -26,6 +27,8 @@ public final class Part<T> {
   void stage(WriteBatch batch) {
     try {
       result = write.operation().stage(batch);
+    } catch (DamagedException e) {
+      refusal = e;
     } catch (StoreException e) {
       throw e;
     } catch (RuntimeException e) {

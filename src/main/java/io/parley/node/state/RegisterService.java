@@ -7,7 +7,9 @@ import io.parley.node.error.PreconditionFailedException;
 import io.parley.node.writer.NodeStore;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writer;
+import io.parley.replica.DamagedException;
 import io.parley.replica.RegisterCell;
+import io.parley.replica.WriteBatch;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -49,7 +51,7 @@ public final class RegisterService {
     refuseReserved(name);
     return new Write<>(
         batch -> {
-          Optional<RegisterCell> present = batch.register(name);
+          Optional<RegisterCell> present = present(batch, name, precondition);
           precondition.check(name, present);
           limits.requireForRegister(batch, present, value.length);
           return batch.put(name, mediaType, value);
@@ -71,12 +73,27 @@ public final class RegisterService {
     refuseReserved(name);
     return new Write<>(
         batch -> {
-          Optional<RegisterCell> present = batch.register(name);
+          Optional<RegisterCell> present = present(batch, name, precondition);
           precondition.check(name, present);
           limits.requireForDeletion(batch, present);
           return batch.delete(name);
         },
         400);
+  }
+
+  /**
+   * An unconditional write does not build on the present value, so it may replace a damaged one.
+   */
+  private static Optional<RegisterCell> present(
+      WriteBatch batch, String name, Precondition precondition) {
+    try {
+      return batch.register(name);
+    } catch (DamagedException e) {
+      if (precondition.equals(Precondition.NONE)) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
   private static void refuseReserved(String name) {

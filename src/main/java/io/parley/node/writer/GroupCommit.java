@@ -10,6 +10,7 @@ import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.error.UnconfirmedException;
 import io.parley.replica.Changes;
+import io.parley.replica.DamagedException;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.Limits;
 import io.parley.replica.ReplicaState;
@@ -206,6 +207,8 @@ public final class GroupCommit {
     }
     try {
       return write.stage(batch);
+    } catch (DamagedException e) {
+      return write.failing(e);
     } catch (StoreException e) {
       throw e;
     } catch (RuntimeException e) {

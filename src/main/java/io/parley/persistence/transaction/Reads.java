@@ -1,7 +1,9 @@
 package io.parley.persistence.transaction;
 
+import io.parley.replica.DamagedException;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -10,12 +12,16 @@ import org.jspecify.annotations.Nullable;
  * managed, and nothing is shared between threads. Every statement sees what is committed.
  *
  * @param counter of a database that may lack commits for a while; reads fail then
+ * @param damage is told of damaged rows
  */
-public record Reads(EntityManagerFactory factory, @Nullable CommitCounter counter) {
+public record Reads(
+    EntityManagerFactory factory,
+    @Nullable CommitCounter counter,
+    Consumer<DamagedException> damage) {
 
   /** Uses a database that always has what was committed. */
   public Reads(EntityManagerFactory factory) {
-    this(factory, null);
+    this(factory, null, e -> {});
   }
 
   /**
@@ -25,6 +31,9 @@ public record Reads(EntityManagerFactory factory, @Nullable CommitCounter counte
   public <T> T read(String what, Function<EntityManager, T> read) {
     try (EntityManager em = factory.createEntityManager()) {
       return counter == null ? read.apply(em) : counter.read(em, read);
+    } catch (DamagedException e) {
+      damage.accept(e);
+      throw e;
     } catch (RuntimeException e) {
       throw StoreFailure.of("read " + what, e);
     }

@@ -24,6 +24,8 @@ import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.error.UnconfirmedException;
 import io.parley.replica.Changes;
+import io.parley.replica.Damage;
+import io.parley.replica.DamagedException;
 import io.parley.replica.Digest;
 import io.parley.replica.Entry;
 import io.parley.replica.InDoubtException;
@@ -151,6 +153,25 @@ class WriterTest {
     assertEquals(1, pushed.size());
     assertEquals(3, pushed.get(0).delta().cells().size());
     assertEquals(3, writer.state().entries());
+  }
+
+  @Test
+  void aWriteThatMeetsADamagedRowFailsAlone() {
+    var damaged = new DamagedException(Damage.cell(writer.state().current(), 1));
+    var before = append("a");
+    var failing =
+        writer.submit(
+            batch -> {
+              throw damaged;
+            },
+            1);
+    var after = append("b");
+
+    runTasks();
+
+    assertEquals(damaged, failure(failing));
+    assertEquals(List.of(before.join(), after.join()), committed.get(0).entries());
+    assertFalse(writer.doubtful());
   }
 
   @Test

@@ -1,0 +1,84 @@
+package io.parley.gossip;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.Cell;
+import io.parley.replica.Delta;
+import io.parley.replica.OriginState;
+import io.parley.replica.RepairStore;
+import io.parley.replica.ReplicaState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Reads the copies that a peer asks for. They end before any that is damaged here too. */
+final class RepairResponder {
+  /** With one more cell of the largest size, a response still fits the smallest message limit. */
+  static final long BYTES = 128 * 1024;
+
+  private RepairResponder() {}
+
+  static Optional<RepairMessage> respond(
+      RepairMessage.Request request, ReplicaState state, RepairStore store) {
+    return request.entries()
+        ? entries(request.origin(), request.from(), state, store)
+        : cells(state.of(request.origin()), request.from(), state, store);
+  }
+
+  private static Optional<RepairMessage> entries(
+      Origin origin, long from, ReplicaState state, RepairStore store) {
+    List<Cell> copies = intact(store.entries(origin, from, BYTES));
+    if (copies.isEmpty()) {
+      return Optional.empty();
+    }
+    Delta delta =
+        new Delta(
+            origin,
+            copies.get(0).version() - 1,
+            copies.get(copies.size() - 1).version(),
+            copies,
+            null);
+    return Optional.of(
+        new RepairMessage.Entries(state.current(), delta, store.leaves(origin, from)));
+  }
+
+  private static Optional<RepairMessage> cells(
+      OriginState of, long after, ReplicaState state, RepairStore store) {
+    List<RepairStore.Row> rows = store.rows(of.origin(), after, of.version(), BYTES);
+    List<Cell> copies =
+        intact(rows.stream().map(row -> row.cell().filter(cell -> row.intact())).toList());
+    long to =
+        rows.isEmpty()
+            ? of.version()
+            : copies.size() < rows.size()
+                ? rows.get(copies.size()).version() - 1
+                : rows.get(rows.size() - 1).version();
+    if (to <= after) {
+      return Optional.empty();
+    }
+    VersionVector has =
+        VersionVector.of(
+            state.latestWritten().stream()
+                .collect(Collectors.toMap(OriginState::origin, OriginState::version)));
+    return Optional.of(
+        new RepairMessage.Cells(
+            state.current(),
+            new Delta(of.origin(), after, to, copies, null),
+            has,
+            of.cells().digest()));
+  }
+
+  private static <C extends Cell> List<Cell> intact(List<Optional<C>> read) {
+    List<Cell> cells = new ArrayList<>();
+    long weight = 0;
+    for (Optional<C> cell : read) {
+      if (cell.isEmpty() || weight >= BYTES) {
+        break;
+      }
+      cells.add(cell.get());
+      weight += cell.get().weight();
+    }
+    return cells;
+  }
+}

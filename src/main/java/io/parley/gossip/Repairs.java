@@ -1,0 +1,246 @@
+package io.parley.gossip;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.CellRepair;
+import io.parley.replica.Damage;
+import io.parley.replica.Delta;
+import io.parley.replica.Entry;
+import io.parley.replica.RepairStore;
+import io.parley.replica.Replica;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Confirms the damage that reads have found, and repairs it with copies from peers. Nothing about a
+ * repair is stored: after a restart, the damage is found again. Only the writer may use it.
+ */
+public final class Repairs {
+  /** Further damage is found again once this is repaired. */
+  private static final int MAX_KNOWN = 1024;
+
+  private static final int REQUESTS_PER_TICK = 8;
+
+  /** The longest backoff of a repair that reads all named cells of an origin, in ticks. */
+  private static final int MAX_BACKOFF = 512;
+
+  private static final class Attempt {
+    final CellRepair repair;
+    long due;
+    int backoff = 1;
+
+    Attempt(CellRepair repair) {
+      this.repair = repair;
+    }
+  }
+
+  private final Replica replica;
+  private final RepairStore store;
+  private final Gossip gossip;
+  private final Committer committer;
+  private final Transport transport;
+  private final Random random;
+  private final Set<Damage> known = new TreeSet<>();
+  private final Map<Origin, Attempt> attempts = new TreeMap<>();
+  private final Deque<RepairMessage> responses = new ArrayDeque<>();
+  private long ticks;
+  private long repaired;
+
+  /** All arguments belong to one node. Pass {@link #receive} to {@link Gossip#onRepair}. */
+  public Repairs(
+      Replica replica,
+      RepairStore store,
+      Gossip gossip,
+      Committer committer,
+      Transport transport,
+      Random random) {
+    this.replica = replica;
+    this.store = store;
+    this.gossip = gossip;
+    this.committer = committer;
+    this.transport = transport;
+    this.random = random;
+  }
+
+  /** The confirmed damage that is not repaired yet. */
+  public List<Damage> damage() {
+    return List.copyOf(known);
+  }
+
+  /** How much damage was repaired. */
+  public long repaired() {
+    return repaired;
+  }
+
+  /** Responds to a request, or keeps a response for the next tick. */
+  public void receive(RepairMessage message) {
+    if (message instanceof RepairMessage.Request request) {
+      // A missing cell would pass for a replaced one.
+      boolean incomplete = !request.entries() && known.contains(Damage.cellSet(request.origin()));
+      if (!gossip.restamping() && !incomplete) {
+        RepairResponder.respond(request, replica.state(), store)
+            .ifPresent(response -> transport.send(request.sender().node(), response));
+      }
+    } else if (!known.isEmpty() && responses.size() < 2 * REQUESTS_PER_TICK) {
+      responses.add(message);
+    }
+  }
+
+  /**
+   * Stores the copies that have arrived and asks for more. Call it about once a second, between
+   * turns. Without damage it does not use the store.
+   *
+   * @throws io.parley.replica.StoreException if the store fails
+   */
+  public void tick() {
+    ticks++;
+    List<Damage> suspects = store.takeSuspects();
+    if (suspects.isEmpty() && known.isEmpty()) {
+      return;
+    }
+    committer.refresh();
+    while (!responses.isEmpty()) {
+      apply(responses.remove());
+    }
+    for (Damage suspect :
+        Stream.concat(suspects.stream(), store.takeSuspects().stream()).distinct().toList()) {
+      if (known.size() < MAX_KNOWN && !known.contains(suspect) && isDamaged(suspect)) {
+        known.add(suspect);
+      }
+    }
+    List.copyOf(attempts.keySet()).forEach(this::finish);
+    request();
+  }
+
+  private boolean isDamaged(Damage damage) {
+    Origin origin = damage.origin();
+    long number = damage.number();
+    return switch (damage.part()) {
+      case ENTRY -> store.entries(origin, number, 1).contains(Optional.empty());
+      case CELL ->
+          store.rows(origin, Math.max(0, number - 1), number, 1).stream()
+              .anyMatch(row -> !row.intact());
+      case CELL_SET -> new CellRepair(replica, store, origin).isIncomplete();
+    };
+  }
+
+  private void recheck(List<Damage> some) {
+    for (Damage damage : some) {
+      if (!isDamaged(damage) && known.remove(damage)) {
+        repaired++;
+      }
+    }
+  }
+
+  private List<Damage> known(Origin origin, Predicate<Damage> wanted) {
+    return known.stream().filter(damage -> damage.origin().equals(origin)).filter(wanted).toList();
+  }
+
+  private void apply(RepairMessage response) {
+    if (response instanceof RepairMessage.Entries entries) {
+      Entry first = entries.copies().get(0);
+      if (known.contains(Damage.entry(first.origin(), first.sequence()))) {
+        store.restore(entries.copies(), entries.leaves());
+        recheck(
+            known(
+                first.origin(),
+                damage ->
+                    damage.part() == Damage.Part.ENTRY
+                        && damage.number() / RepairStore.BLOCK
+                            == first.sequence() / RepairStore.BLOCK));
+      }
+    } else if (response instanceof RepairMessage.Cells cells
+        && attempts.containsKey(cells.delta().origin())) {
+      Delta delta = cells.delta();
+      attempt(delta.origin())
+          .repair
+          .offer(cells.sender().node(), delta, cells.has(), cells.hash())
+          .ifPresent(
+              rewrite -> {
+                write(rewrite);
+                recheck(
+                    known(
+                        delta.origin(),
+                        damage ->
+                            damage.part() == Damage.Part.CELL
+                                && damage.number() > delta.from()
+                                && damage.number() <= delta.to()));
+                // Damage often goes on in the next rows, and reading them reports it.
+                store.rows(
+                    delta.origin(),
+                    delta.to(),
+                    replica.state().version(delta.origin()),
+                    RepairResponder.BYTES);
+              });
+    }
+  }
+
+  private Attempt attempt(Origin origin) {
+    return attempts.computeIfAbsent(
+        origin, same -> new Attempt(new CellRepair(replica, store, origin)));
+  }
+
+  private void finish(Origin origin) {
+    Attempt attempt = attempt(origin);
+    List<Damage> open = known(origin, damage -> damage.part() != Damage.Part.ENTRY);
+    if (open.isEmpty()) {
+      attempts.remove(origin);
+    } else if (ticks >= attempt.due && open.stream().allMatch(attempt.repair::covers)) {
+      attempt.due = ticks + attempt.backoff;
+      attempt.backoff = Math.min(MAX_BACKOFF, 2 * attempt.backoff);
+      attempt
+          .repair
+          .finish(open.contains(Damage.cellSet(origin)))
+          .ifPresent(
+              rewrite -> {
+                attempts.remove(origin);
+                write(rewrite);
+                recheck(open);
+              });
+    }
+  }
+
+  private void write(RepairStore.Rewrite rewrite) {
+    // The state is read again even if the outcome is unknown.
+    committer.abandon();
+    store.rewrite(rewrite);
+    committer.refresh();
+  }
+
+  /** Picks damage and peers at random, so that what cannot be repaired blocks nothing else. */
+  private void request() {
+    List<String> peers =
+        gossip.peers().stream()
+            .filter(peer -> peer.state() != Peer.State.REMOVED)
+            .map(Peer::node)
+            .filter(node -> gossip.version(node).orElse(0) >= RepairMessage.SINCE)
+            .toList();
+    List<Damage> all = new ArrayList<>(known);
+    Collections.shuffle(all, random);
+    List<Damage> some = all.subList(0, Math.min(all.size(), REQUESTS_PER_TICK));
+    recheck(some.stream().filter(damage -> damage.part() != Damage.Part.CELL_SET).toList());
+    some.retainAll(known);
+    for (Damage damage : some) {
+      if (damage.part() == Damage.Part.CELL) {
+        attempt(damage.origin()).repair.checkObsolete(damage.number());
+      }
+      boolean entry = damage.part() == Damage.Part.ENTRY;
+      long from = entry ? damage.number() : attempt(damage.origin()).repair.position(damage);
+      if (!peers.isEmpty()) {
+        transport.send(
+            peers.get(random.nextInt(peers.size())),
+            new RepairMessage.Request(replica.state().current(), damage.origin(), entry, from));
+      }
+    }
+  }
+}

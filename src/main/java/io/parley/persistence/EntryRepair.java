@@ -1,0 +1,79 @@
+package io.parley.persistence;
+
+import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
+import io.parley.persistence.transaction.Statements;
+import io.parley.replica.Damage;
+import io.parley.replica.Entry;
+import jakarta.persistence.EntityManager;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Replaces damaged entries of one span of a log with a peer's copies, in one transaction. */
+final class EntryRepair {
+  private final EntityManager em;
+  private final int originNo;
+  private final Origin origin;
+  private final LogTree tree;
+
+  EntryRepair(EntityManager em, int originNo, Origin origin) {
+    this.em = em;
+    this.originNo = originNo;
+    this.origin = origin;
+    this.tree = new LogTree(em, originNo, origin);
+  }
+
+  /** As {@link io.parley.replica.RepairStore#restore}. Returns the damage left in the span. */
+  List<Damage> restore(List<Entry> copies, List<Hash> peerLeaves) {
+    Entry first = copies.get(0);
+    if (first.sequence() >= tree.size()) {
+      return List.of();
+    }
+    LogTree.Span span = tree.span(0, first.sequence());
+    Optional<List<Hash>> known =
+        tree.has(first.sequence(), first.leaf())
+            ? Optional.of(tree.recorded(span))
+            : proved(span, peerLeaves);
+    if (known.isEmpty()) {
+      return List.of();
+    }
+    List<Hash> leaves = known.get();
+    if (span.isTile() && !leaves.equals(tree.recorded(span))) {
+      new TileWriter(em, originNo, origin).repaired(span.index(), leaves);
+    }
+    for (Entry copy : copies) {
+      if (span.has(copy.sequence())
+          && leaves.get(span.offset(copy.sequence())).equals(copy.leaf())) {
+        write(copy);
+      }
+    }
+    List<Hash> rows = tree.computed(span);
+    return IntStream.range(0, span.count())
+        .filter(i -> !rows.get(i).equals(leaves.get(i)))
+        .mapToObj(i -> Damage.entry(origin, span.from() + i))
+        .toList();
+  }
+
+  /** The peer's leaves, and the rows' where it lags, if the frontier or all rows confirm them. */
+  private Optional<List<Hash>> proved(LogTree.Span span, List<Hash> peerLeaves) {
+    List<Hash> rows = tree.computed(span);
+    List<Hash> offered =
+        peerLeaves.stream().skip(span.from() % TileRow.WIDTH).limit(span.count()).toList();
+    List<Hash> leaves =
+        Stream.concat(offered.stream(), rows.stream().skip(offered.size())).toList();
+    return offered.equals(rows) || tree.proves(span, leaves)
+        ? Optional.of(leaves)
+        : Optional.empty();
+  }
+
+  private void write(Entry entry) {
+    if (EntryRow.range(em, originNo, entry.sequence(), entry.sequence() + 1).stream()
+        .noneMatch(row -> row.unchecked(origin).equals(Optional.of(entry)))) {
+      Statements.update(
+          em, "delete from parley_entry where id = ?", OriginKey.of(originNo, entry.sequence()));
+      new EntryInsert(em).insert(List.of(entry), same -> originNo);
+    }
+  }
+}

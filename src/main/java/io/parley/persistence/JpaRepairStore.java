@@ -1,0 +1,163 @@
+package io.parley.persistence;
+
+import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
+import io.parley.persistence.transaction.Statements;
+import io.parley.replica.Damage;
+import io.parley.replica.Entry;
+import io.parley.replica.NamedCell;
+import io.parley.replica.OriginState;
+import io.parley.replica.RepairStore;
+import io.parley.replica.Stamp;
+import jakarta.persistence.EntityManager;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds and replaces the damaged rows of a {@link JpaStore}. */
+public final class JpaRepairStore implements RepairStore {
+  private static final int MAX_ROWS = 512;
+
+  private final JpaStore store;
+  private final Origins origins;
+
+  /** Uses the database of {@code store}. */
+  public JpaRepairStore(JpaStore store) {
+    this.store = store;
+    this.origins = store.origins();
+  }
+
+  @Override
+  public void suspect(Damage damage) {
+    store.suspects().add(damage);
+  }
+
+  @Override
+  public List<Damage> takeSuspects() {
+    return store.suspects().take();
+  }
+
+  private interface OriginRead<T> {
+    List<T> read(EntityManager em, int originNo);
+  }
+
+  private <T> List<T> read(Origin origin, OriginRead<T> read) {
+    return store
+        .reads()
+        .read(
+            "rows to check",
+            em ->
+                origins.number(em, origin).map(number -> read.read(em, number)).orElse(List.of()));
+  }
+
+  @Override
+  public List<Optional<Entry>> entries(Origin origin, long sequence, long bytes) {
+    return read(
+        origin,
+        (em, number) -> {
+          LogTree tree = new LogTree(em, number, origin);
+          long end = Math.min(blockEnd(tree, sequence), sequence + Math.min(bytes, BLOCK));
+          long sum = 0;
+          for (EntryRow row : EntryRow.headers(em, number, sequence, end)) {
+            sum += Math.max(0, row.sizeBytes);
+            if (sum >= bytes) {
+              end = row.sequence() + 1;
+              break;
+            }
+          }
+          Map<Long, Entry> intact = new HashMap<>();
+          for (EntryRow row : EntryRow.range(em, number, sequence, end)) {
+            tree.intact(row).ifPresent(entry -> intact.put(entry.sequence(), entry));
+          }
+          List<Optional<Entry>> entries = new ArrayList<>();
+          for (long at = sequence; at < end; at++) {
+            entries.add(Optional.ofNullable(intact.get(at)));
+            if (!intact.containsKey(at)) {
+              suspect(Damage.entry(origin, at));
+            }
+          }
+          return entries;
+        });
+  }
+
+  private static long blockEnd(LogTree tree, long sequence) {
+    return Math.min(tree.size(), (sequence / BLOCK + 1) * BLOCK);
+  }
+
+  @Override
+  public List<Hash> leaves(Origin origin, long sequence) {
+    return read(
+        origin,
+        (em, number) -> {
+          LogTree tree = new LogTree(em, number, origin);
+          long from = sequence - sequence % BLOCK;
+          List<Hash> leaves = new ArrayList<>();
+          while (from + leaves.size() < blockEnd(tree, sequence)) {
+            leaves.addAll(tree.recorded(tree.span(0, from + leaves.size())));
+          }
+          return leaves;
+        });
+  }
+
+  @Override
+  public void restore(List<Entry> copies, List<Hash> leaves) {
+    Origin origin = copies.get(0).origin();
+    store.repair(
+        copies,
+        em ->
+            new EntryRepair(em, number(em, origin), origin)
+                .restore(copies, leaves)
+                .forEach(this::suspect));
+  }
+
+  @Override
+  public List<Row> rows(Origin origin, long after, long upTo, long bytes) {
+    return read(
+        origin,
+        (em, number) ->
+            new CellReader(em, origins, origin, number, after)
+                .rows(upTo, MAX_ROWS, bytes).stream().map(row -> row(origin, row)).toList());
+  }
+
+  private Row row(Origin origin, CellRow row) {
+    Optional<NamedCell> intact = row.intact(origin);
+    if (intact.isEmpty()) {
+      suspect(row.damage(origin));
+    }
+    return new Row(
+        OriginKey.number(row.id),
+        intact.isPresent(),
+        intact.or(() -> row.unchecked(origin)),
+        row::held);
+  }
+
+  @Override
+  public void rewrite(Rewrite rewrite) {
+    store.repair(
+        rewrite.put(),
+        em -> {
+          for (OriginState state : rewrite.origins()) {
+            Statements.update(
+                em,
+                "update parley_origin set set_hash = ?, names = ?, used_bytes = ? where origin_no = ?",
+                state.cells().encode(),
+                state.usage().names(),
+                state.usage().bytes(),
+                number(em, state.origin()));
+          }
+          rewrite.put().forEach(cell -> em.merge(new CellRow(number(em, cell.origin()), cell)));
+          for (Stamp stamp : rewrite.removed()) {
+            Statements.update(
+                em,
+                "delete from parley_cell where id = ?",
+                OriginKey.of(number(em, stamp.origin()), stamp.version()));
+          }
+        });
+  }
+
+  private int number(EntityManager em, Origin origin) {
+    return origins.number(em, origin).orElseThrow();
+  }
+}

@@ -1,0 +1,171 @@
+package io.parley.persistence;
+
+import io.parley.crdt.Origin;
+import io.parley.merkle.Frontier;
+import io.parley.merkle.Hash;
+import io.parley.merkle.MerkleTree;
+import io.parley.persistence.transaction.Statements;
+import io.parley.replica.Damage;
+import io.parley.replica.DamagedException;
+import io.parley.replica.Entry;
+import jakarta.persistence.EntityManager;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The stored Merkle tree of one log, against which its entries are checked. A leaf covers every
+ * column of an entry. It is recorded in a tile or, after the last full tile, proved by the
+ * frontier. Use it for one read or transaction.
+ */
+final class LogTree {
+  /** Stands for a hash that is lost. It matches nothing. */
+  static final Hash UNKNOWN = Hash.of(new byte[Hash.SIZE]);
+
+  private static final int LEVEL_BITS = Integer.numberOfTrailingZeros(TileRow.WIDTH);
+
+  /** Hashes of one level that are proved together: a tile, or a subtree of the frontier. */
+  record Span(int level, long from, int count) {
+    boolean isTile() {
+      return count == TileRow.WIDTH;
+    }
+
+    long index() {
+      return from / TileRow.WIDTH;
+    }
+
+    boolean has(long position) {
+      return position >= from && position < from + count;
+    }
+
+    int offset(long position) {
+      return (int) (position - from);
+    }
+  }
+
+  private final EntityManager em;
+  private final int originNo;
+  private final Origin origin;
+  private final Frontier frontier;
+  private final Map<Span, List<Hash>> recorded = new HashMap<>();
+
+  LogTree(EntityManager em, int originNo, Origin origin) {
+    this.em = em;
+    this.originNo = originNo;
+    this.origin = origin;
+    this.frontier =
+        Statements.query(
+                em,
+                "select frontier from parley_origin where origin_no = ?",
+                row -> Frontier.decode(row.getBytes(1)),
+                originNo)
+            .stream()
+            .findFirst()
+            .orElse(Frontier.EMPTY);
+  }
+
+  long size() {
+    return frontier.size();
+  }
+
+  /** The entry of a row, unless it is damaged. */
+  Optional<Entry> intact(EntryRow row) {
+    return row.unchecked(origin).filter(entry -> has(entry.sequence(), entry.leaf()));
+  }
+
+  /** The entry of a row. A damaged one is refused with a {@link DamagedException}. */
+  Entry entry(EntryRow row) {
+    return intact(row).orElseThrow(() -> damaged(row.sequence()));
+  }
+
+  /** Checks a row that was read without its payload. */
+  void check(EntryRow row) {
+    if (!has(row.sequence(), row.leaf(origin))) {
+      throw damaged(row.sequence());
+    }
+  }
+
+  DamagedException damaged(long sequence) {
+    return new DamagedException(Damage.entry(origin, sequence));
+  }
+
+  /** Whether this is the recorded leaf of an entry. */
+  boolean has(long sequence, Hash leaf) {
+    if (sequence >= size() || leaf.equals(UNKNOWN)) {
+      return false;
+    }
+    Span span = span(0, sequence);
+    return recorded(span).get(span.offset(sequence)).equals(leaf);
+  }
+
+  /** The leaves of a span as they were written, as far as that is known. */
+  List<Hash> recorded(Span span) {
+    return recorded.computeIfAbsent(
+        span, same -> span.isTile() ? tile(span).orElse(unknown(span)) : proved(span));
+  }
+
+  /** The leaves of a span's rows if they lead to the frontier; otherwise all are unknown. */
+  List<Hash> proved(Span span) {
+    List<Hash> leaves = computed(span);
+    return proves(span, leaves) ? leaves : unknown(span);
+  }
+
+  private static List<Hash> unknown(Span span) {
+    return Collections.nCopies(span.count(), UNKNOWN);
+  }
+
+  /** The span of a hash that the tree has. */
+  Span span(int level, long position) {
+    long hashes = size() >>> (LEVEL_BITS * level);
+    // The frontier has a subtree for each set bit of the size.
+    int count = (int) Math.min(TileRow.WIDTH, Long.highestOneBit(hashes ^ position));
+    return new Span(level, position & -count, count);
+  }
+
+  /** Whether these hashes of a span lead to the frontier. */
+  boolean proves(Span span, List<Hash> hashes) {
+    Hash root = MerkleTree.root(hashes);
+    if (!span.isTile()) {
+      return frontier.hasSubtree((long) span.count() << (LEVEL_BITS * span.level()), root);
+    }
+    Span parent = span(span.level() + 1, span.index());
+    List<Hash> above = new ArrayList<>(stored(parent));
+    above.set(parent.offset(span.index()), root);
+    return proves(parent, above);
+  }
+
+  /** The hashes of a span, unchecked, from the level below or from the rows. */
+  List<Hash> computed(Span span) {
+    List<Hash> hashes = new ArrayList<>(unknown(span));
+    if (span.level() == 0) {
+      for (EntryRow row : EntryRow.headers(em, originNo, span.from(), span.from() + span.count())) {
+        hashes.set(span.offset(row.sequence()), row.leaf(origin));
+      }
+    } else {
+      for (int i = 0; i < span.count(); i++) {
+        Span below = new Span(span.level() - 1, (span.from() + i) * TileRow.WIDTH, TileRow.WIDTH);
+        hashes.set(i, MerkleTree.root(stored(below)));
+      }
+    }
+    return hashes;
+  }
+
+  private List<Hash> stored(Span span) {
+    return span.isTile() ? tile(span).orElseGet(() -> computed(span)) : computed(span);
+  }
+
+  private Optional<List<Hash>> tile(Span span) {
+    return Statements.query(
+            em,
+            "select hashes from parley_tile where id = ?",
+            row -> row.getBytes(1),
+            TileRow.id(originNo, span.level(), span.index()))
+        .stream()
+        .filter(bytes -> bytes.length == TileRow.WIDTH * Hash.SIZE)
+        .findFirst()
+        .map(TileRow::decode);
+  }
+}

@@ -1,0 +1,242 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.merkle.Hash;
+import io.parley.merkle.SetHash;
+import io.parley.replica.RepairStore.Rewrite;
+import io.parley.replica.RepairStore.Row;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * The repair of one origin's named cells from peers' copies.
+ *
+ * <p>Mostly a damaged row proves its copy, which is then stored at once. Other copies are held
+ * until all cells together give the origin's hash. A cell that peers have replaced has no copy: its
+ * row is dropped once the replacement is here, and the hash is computed anew.
+ *
+ * <p>Only the writer may use it, between turns.
+ */
+public final class CellRepair {
+  private static final long READ_BYTES = 1L << 20;
+  private static final long MAX_HELD_BYTES = 16L << 20;
+
+  private final Replica replica;
+  private final RepairStore store;
+  private final Origin origin;
+  private final Map<Long, NamedCell> held = new TreeMap<>();
+  private final Set<Long> replaced = new TreeSet<>();
+  private final Map<String, Hash> peerHashes = new TreeMap<>();
+
+  /** Covers the replacements. */
+  private VersionVector awaited = VersionVector.EMPTY;
+
+  private long heldBytes;
+  private long compared;
+  private long end;
+
+  /** Begins a repair; {@code store} holds the replica's cells. */
+  public CellRepair(Replica replica, RepairStore store, Origin origin) {
+    this.replica = replica;
+    this.store = store;
+    this.origin = origin;
+    this.end = state().version();
+  }
+
+  private OriginState state() {
+    return replica.state().of(origin);
+  }
+
+  /** The version after which a peer's cells are needed next for this damage. */
+  public long position(Damage damage) {
+    return damage.part() == Damage.Part.CELL && !replaced.contains(damage.number())
+        ? Math.max(0, damage.number() - 1)
+        : Math.max(0, Math.min(compared, end - 1));
+  }
+
+  /**
+   * Takes a peer's named cells, and returns what can be written at once.
+   *
+   * @param has versions that the peer had
+   * @param hash the peer's hash of all named cells of this origin
+   */
+  public Optional<Rewrite> offer(String peer, Delta delta, VersionVector has, Hash hash) {
+    peerHashes.put(peer, hash);
+    long to = Math.min(delta.to(), state().version());
+    Map<Long, NamedCell> copies = new TreeMap<>();
+    for (Cell cell : delta.cells()) {
+      if (cell instanceof NamedCell named && cell.version() <= to) {
+        copies.put(cell.version(), named);
+      }
+    }
+    List<NamedCell> proved = new ArrayList<>();
+    forRows(
+        delta.from(),
+        to,
+        row -> {
+          NamedCell copy = copies.remove(row.version());
+          if (row.intact()) {
+            return;
+          }
+          if (copy == null) {
+            if (replaced.add(row.version())) {
+              awaited = awaited.merge(has);
+            }
+          } else if (row.held().test(copy)) {
+            proved.add(copy);
+            held.remove(row.version());
+            replaced.remove(row.version());
+          } else {
+            hold(copy);
+          }
+        });
+    if (delta.from() <= compared) {
+      compared = Math.max(compared, to);
+    }
+    // These have no row.
+    copies.values().stream()
+        .filter(copy -> !new LateMerge(replica).isReplaced(copy))
+        .forEach(this::hold);
+    return proved.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new LateMerge(replica).rewrite(state(), proved, List.of()));
+  }
+
+  private void hold(NamedCell copy) {
+    if (heldBytes < MAX_HELD_BYTES && held.put(copy.version(), copy) == null) {
+      heldBytes += copy.weight();
+    }
+  }
+
+  /** Notes if a damaged row is obsolete in a way that needs no peer to tell. */
+  public void checkObsolete(long version) {
+    if (version > state().version()) {
+      replaced.add(version);
+    }
+    forRows(
+        version - 1,
+        version,
+        row -> {
+          // The row's own timestamp may be what is damaged.
+          if (row.cell().orElse(null) instanceof RegisterCell register
+              && new LateMerge(replica)
+                  .rivals(register).stream()
+                      .anyMatch(
+                          rival ->
+                              rival.origin().equals(origin)
+                                  ? rival.version() > version
+                                  : rival.timestamp() > state().timestamp())) {
+            replaced.add(version);
+          }
+        });
+  }
+
+  /** Whether enough is known about this damage to {@link #finish}. */
+  public boolean covers(Damage damage) {
+    if (!replica.state().version().covers(awaited)) {
+      return false;
+    }
+    if (damage.part() == Damage.Part.CELL_SET) {
+      return compared >= end;
+    }
+    // A row that the peer lacks may have a damaged key. Only a comparison finds its true place.
+    return replaced.contains(damage.number())
+        ? compared >= end || hasSuccessor(damage.number())
+        : held.containsKey(damage.number());
+  }
+
+  private boolean hasSuccessor(long version) {
+    return store.rows(origin, version - 1, version, 1).stream()
+        .flatMap(row -> row.cell().stream())
+        .filter(cell -> !(cell instanceof CheckpointCell))
+        .flatMap(cell -> new LateMerge(replica).rivals(cell).stream())
+        .anyMatch(rival -> !rival.kind().ofEachOrigin() || rival.origin().equals(origin));
+  }
+
+  /** Whether every row is intact, but their hash is not the origin's. Reads all rows. */
+  public boolean isIncomplete() {
+    Sum sum = new Sum();
+    return sum.damaged.isEmpty() && !sum.hash.toSetHash().equals(state().cells());
+  }
+
+  /**
+   * Reads all rows and returns what completes the repair; empty if that cannot be proved.
+   *
+   * @param incomplete whether rows are known to be missing
+   */
+  public Optional<Rewrite> finish(boolean incomplete) {
+    Sum sum = new Sum();
+    if (!sum.damaged.keySet().stream().allMatch(version -> covers(Damage.cell(origin, version)))) {
+      return Optional.empty();
+    }
+    List<Long> dropped = sum.damaged.keySet().stream().filter(replaced::contains).toList();
+    List<NamedCell> copies =
+        held.values().stream().filter(copy -> !replaced.contains(copy.version())).toList();
+    copies.forEach(sum::add);
+    SetHash hash = sum.hash.toSetHash();
+    // Without a replaced cell, the recorded hash cannot be matched. Peers must then agree.
+    int witnesses = !copies.isEmpty() ? 2 : incomplete ? 1 : 0;
+    boolean proved =
+        hash.equals(state().cells())
+            || Collections.frequency(peerHashes.values(), hash.digest()) >= witnesses;
+    held.clear();
+    heldBytes = 0;
+    compared = 0;
+    end = state().version();
+    if (!proved) {
+      return Optional.empty();
+    }
+    long freed = dropped.stream().mapToLong(version -> sum.damaged.getOrDefault(version, 0)).sum();
+    Usage usage = new Usage(sum.names, Math.max(sum.bytes, state().usage().bytes() - freed));
+    return Optional.of(new LateMerge(replica).rewrite(state().with(hash, usage), copies, dropped));
+  }
+
+  /** What the intact rows add up to. */
+  private final class Sum {
+    final SetHash.Accumulator hash = SetHash.empty().accumulate();
+
+    /** The weights of the other rows by version, as far as they can be told. */
+    final Map<Long, Integer> damaged = new TreeMap<>();
+
+    long names;
+    long bytes;
+
+    Sum() {
+      forRows(
+          0,
+          Limits.MAX_VERSION,
+          row -> {
+            if (row.intact()) {
+              held.remove(row.version());
+              add(row.cell().orElseThrow());
+            } else {
+              damaged.put(row.version(), row.cell().map(Cell::weight).orElse(0));
+            }
+          });
+    }
+
+    void add(NamedCell cell) {
+      names += cell.usage().names();
+      bytes += cell.usage().bytes();
+      if (cell.live()) {
+        hash.add(cell.canonical());
+      }
+    }
+  }
+
+  private void forRows(long after, long last, Consumer<Row> action) {
+    for (long at = Math.max(0, after); at < last; ) {
+      List<Row> rows = store.rows(origin, at, last, READ_BYTES);
+      rows.forEach(action);
+      at = rows.isEmpty() ? last : rows.get(rows.size() - 1).version();
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Merges repaired cells with those that arrived while they were damaged. Both are in their origins'
+ * hashes already, so only the losers change a hash.
+ */
+final class LateMerge {
+  private final Replica replica;
+  private final Map<Origin, OriginState> states = new TreeMap<>();
+  private final Map<CellKey, List<NamedCell>> kept = new HashMap<>();
+  private final Set<Stamp> removed = new LinkedHashSet<>();
+  private CheckpointCells checkpoints;
+
+  LateMerge(Replica replica) {
+    this.replica = replica;
+    this.checkpoints = replica.state().checkpoints();
+  }
+
+  /** Whether an intact cell here replaces this one. */
+  boolean isReplaced(NamedCell cell) {
+    return cell instanceof CheckpointCell checkpoint
+        ? !checkpoints.add(checkpoint).taken() && !checkpoints.all().contains(checkpoint)
+        : rivals(cell).stream().anyMatch(rival -> rival.replaces(cell));
+  }
+
+  /** The intact cells with the same kind and name. */
+  List<NamedCell> rivals(NamedCell cell) {
+    return kept.computeIfAbsent(
+        CellKey.of(cell), key -> new ArrayList<>(stored(key.kind(), key.name())));
+  }
+
+  private <C extends NamedCell> List<C> stored(CellKind<C> kind, String name) {
+    return DamagedException.skipping(kind, () -> replica.store().named(kind, name));
+  }
+
+  /**
+   * What to write. Call it once.
+   *
+   * @param state of the cells' origin; it counts them, and none of the dropped rows
+   * @param dropped versions whose damaged rows are deleted
+   */
+  RepairStore.Rewrite rewrite(
+      OriginState state, Collection<NamedCell> cells, Collection<Long> dropped) {
+    states.put(state.origin(), state);
+    dropped.forEach(version -> removed.add(new Stamp(state.origin(), version, 0)));
+    cells.forEach(this::merge);
+    return new RepairStore.Rewrite(
+        List.copyOf(states.values()),
+        cells.stream().filter(cell -> !removed.contains(cell.stamp())).toList(),
+        List.copyOf(removed));
+  }
+
+  private void merge(NamedCell cell) {
+    if (isReplaced(cell)) {
+      remove(cell);
+    } else if (cell instanceof CheckpointCell checkpoint) {
+      CheckpointCells.Added added = checkpoints.add(checkpoint);
+      checkpoints = added.after();
+      added.removed().forEach(this::remove);
+    } else {
+      List<NamedCell> rivals = rivals(cell);
+      rivals.stream().filter(cell::replaces).forEach(this::remove);
+      rivals.removeIf(cell::replaces);
+      rivals.add(cell);
+    }
+  }
+
+  private void remove(NamedCell cell) {
+    if (removed.add(cell.stamp())) {
+      OriginState state = states.getOrDefault(cell.origin(), replica.state().of(cell.origin()));
+      states.put(
+          cell.origin(),
+          state.with(
+              cell.live() ? state.cells().remove(cell.canonical()) : state.cells(),
+              state.usage().minus(cell.usage())));
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import io.parley.merkle.SetHash;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a whole store in small steps, so that damage is found in data that nobody reads. The caller
+ * sets the pace. It may run beside the writer, on one thread at a time.
+ */
+public final class Scrub {
+  private static final long STEP_BYTES = 256 * 1024;
+
+  /** The writer can sum up this many cells without a noticeable pause. */
+  private static final int FEW_CELLS = 4096;
+
+  private final RepairStore store;
+  private final Deque<Origin> origins = new ArrayDeque<>();
+  private @Nullable Progress progress;
+
+  /** Reports what it finds to {@code store}. */
+  public Scrub(RepairStore store) {
+    this.store = store;
+  }
+
+  /** Checks the next rows, and returns whether that completed a pass over all origins. */
+  public boolean step(ReplicaState state) {
+    if (progress == null) {
+      if (origins.isEmpty()) {
+        origins.addAll(state.origins().keySet());
+      }
+      if (origins.isEmpty()) {
+        return true;
+      }
+      progress = new Progress(state.of(origins.remove()));
+    }
+    if (progress.checkCells(state) || progress.checkEntries()) {
+      return false;
+    }
+    progress = null;
+    return origins.isEmpty();
+  }
+
+  /** How far one origin is checked. Each check returns whether it had anything left to read. */
+  private final class Progress {
+    private final OriginState begun;
+    private final SetHash.Accumulator hash = SetHash.empty().accumulate();
+    private boolean intact = true;
+    private long cells;
+    private long version;
+    private long sequence;
+
+    Progress(OriginState begun) {
+      this.begun = begun;
+    }
+
+    boolean checkCells(ReplicaState state) {
+      if (version >= begun.version()) {
+        return false;
+      }
+      List<RepairStore.Row> rows = store.rows(begun.origin(), version, begun.version(), STEP_BYTES);
+      for (RepairStore.Row row : rows) {
+        intact &= row.intact();
+        row.cell().filter(NamedCell::live).ifPresent(cell -> hash.add(cell.canonical()));
+      }
+      cells += rows.size();
+      version = rows.isEmpty() ? begun.version() : rows.get(rows.size() - 1).version();
+      // Cells that were replaced meanwhile look like missing ones. Only the writer can tell.
+      if (version == begun.version()
+          && intact
+          && !hash.toSetHash().equals(begun.cells())
+          && (cells <= FEW_CELLS || state.of(begun.origin()).cells().equals(begun.cells()))) {
+        store.suspect(Damage.cellSet(begun.origin()));
+      }
+      return !rows.isEmpty();
+    }
+
+    boolean checkEntries() {
+      int read =
+          sequence < begun.log().size()
+              ? store.entries(begun.origin(), sequence, STEP_BYTES).size()
+              : 0;
+      sequence += read;
+      return read > 0;
+    }
+  }
+}

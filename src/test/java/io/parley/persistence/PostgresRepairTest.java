@@ -1,0 +1,14 @@
+package io.parley.persistence;
+
+import io.parley.postgres.SharedPostgres;
+import java.sql.SQLException;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Runs the repairs on PostgreSQL too. */
+@ExtendWith(SharedPostgres.class)
+class PostgresRepairTest extends RepairTest {
+  @Override
+  Database create(String node) throws SQLException {
+    return node.equals("b") ? Database.postgres() : super.create(node);
+  }
+}

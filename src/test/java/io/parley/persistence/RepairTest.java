@@ -1,0 +1,319 @@
+package io.parley.persistence;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.crdt.Origin;
+import io.parley.gossip.Message;
+import io.parley.gossip.RepairMessage;
+import io.parley.replica.Cell;
+import io.parley.replica.Damage;
+import io.parley.replica.DamagedException;
+import io.parley.replica.Delta;
+import io.parley.replica.Entry;
+import io.parley.replica.RegisterCell;
+import io.parley.replica.Replica;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.Replicas;
+import io.parley.replica.WriteBatch;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes rows behind the back of node b, whose peer a has intact copies. */
+class RepairTest {
+  private static final String TEXT = "text/plain";
+  private static final Origin A = new Origin("a", 1);
+
+  /** Two full tiles, and more. */
+  private static final int ENTRIES = 600;
+
+  @TempDir Path folder;
+  private RepairingNode a;
+  private RepairingNode b;
+
+  Database create(String node) throws SQLException {
+    return Database.h2(folder.resolve(node));
+  }
+
+  @BeforeEach
+  void fill() throws SQLException {
+    a = new RepairingNode("a", create("a"));
+    b = new RepairingNode("b", create("b"));
+    replicate(
+        batch -> {
+          batch.put("r", TEXT, bytes("pay 100"));
+          batch.increment("c", 5);
+          batch.put("other", TEXT, bytes("x"));
+          batch.open("cp", new TreeSet<>(Set.of("a")), Duration.ofMinutes(1), false);
+          append(batch, ENTRIES);
+        });
+  }
+
+  @AfterEach
+  void close() {
+    a.database.close();
+    b.database.close();
+  }
+
+  @Test
+  void anEntryIsWithheldAndRepairedWhicheverColumnIsDamaged() {
+    for (String change :
+        List.of(
+            "payload = salt",
+            "salt = digest",
+            "digest = salt",
+            "version = 99999",
+            "version = 1",
+            "stamp = stamp + 1",
+            "media_type = 'text/html'",
+            "size_bytes = -1",
+            "")) {
+      for (int sequence : List.of(0, 300, 530, ENTRIES - 1)) {
+        String sql =
+            (change.isEmpty() ? "delete from parley_entry" : "update parley_entry set " + change)
+                + " where id = "
+                + OriginKey.of(1, sequence);
+        b.database.execute(sql);
+        LogReader log = new LogReader(b.store);
+        ReplicaState state = b.replica.state();
+        assertThrows(DamagedException.class, () -> log.entry(state, A, sequence), sql);
+        assertThrows(
+            DamagedException.class, () -> log.page(state, Optional.empty(), ENTRIES, 1 << 20), sql);
+        assertThrows(DamagedException.class, () -> log.latest(state, ENTRIES, 1 << 20), sql);
+        assertThrows(DamagedException.class, b::cells, sql);
+        assertTrue(log.entry(state, A, 100).isPresent(), sql);
+        assertRepaired(sql);
+      }
+    }
+  }
+
+  @Test
+  void aNamedCellIsWithheldAndRepairedWhicheverColumnIsDamaged() {
+    for (String change :
+        List.of(
+            "content = " + pay900(),
+            "content = checksum",
+            "stamp = 7",
+            "size_bytes = null",
+            "checksum = content",
+            "stamp = 7, checksum = null")) {
+      damage("r", change);
+      assertThrows(DamagedException.class, () -> value("r"), change);
+      assertThrows(
+          DamagedException.class, () -> new NamedCellReader(b.store).registers("", "", 9), change);
+      assertThrows(DamagedException.class, b::cells, change);
+      assertEquals("x", value("other"));
+      assertRepaired(change);
+    }
+  }
+
+  @Test
+  void theScrubFindsWhatNobodyReads() {
+    b.scrub();
+    assertEquals(List.of(), b.rows.takeSuspects());
+    for (String sql :
+        List.of(
+            "update parley_entry set payload = salt where version = 77",
+            "delete from parley_tile where id = " + TileRow.id(1, 0, 1),
+            "update parley_cell set name = 's' where name = 'r'",
+            "update parley_cell set kind = 99 where name = 'c'",
+            "delete from parley_cell where name = 'c'",
+            "update parley_cell set id = id + 64 where name = 'r'",
+            "update parley_cell set id = id + 4096 where name = 'c'")) {
+      b.database.execute(sql);
+      b.scrub();
+      assertRepaired(sql);
+    }
+  }
+
+  @Test
+  void aWrongCopyIsNotStored() {
+    b.database.execute("update parley_entry set payload = salt where version in (5, 604)");
+    damage("r", "stamp = 7");
+    b.scrub();
+    exchange(RepairTest::falsified);
+    assertEquals(
+        List.of(Damage.entry(A, 0), Damage.entry(A, 599), Damage.cell(A, 1)), b.repairs.damage());
+    assertRepaired("by true copies");
+  }
+
+  private static Message falsified(Message response) {
+    if (response instanceof RepairMessage.Entries entries) {
+      Entry right = (Entry) entries.delta().cells().get(0);
+      Entry wrong =
+          new Entry(right.stamp(), right.sequence(), TEXT, right.salt(), bytes("pay 900"));
+      return new RepairMessage.Entries(
+          A,
+          only(wrong),
+          entries.leaves().stream()
+              .map(leaf -> leaf.equals(right.leaf()) ? wrong.leaf() : leaf)
+              .toList());
+    }
+    RepairMessage.Cells cells = (RepairMessage.Cells) response;
+    return new RepairMessage.Cells(
+        A,
+        only(new RegisterCell(cells.delta().cells().get(0).stamp(), "r", TEXT, bytes("pay 900"))),
+        cells.has(),
+        cells.hash());
+  }
+
+  private static Delta only(Cell cell) {
+    return new Delta(A, cell.version() - 1, cell.version(), List.of(cell), null);
+  }
+
+  @Test
+  void onlyTheWriteThatBuildsOnDamageFails() {
+    damage("c", "stamp = 7");
+    Replicas.write(
+        b.replica,
+        batch -> {
+          append(batch, 1);
+          assertThrows(
+              DamagedException.class,
+              () ->
+                  batch.together(
+                      () -> {
+                        append(batch, 1);
+                        batch.increment("c", 1);
+                      }));
+        });
+    assertEquals(ENTRIES + 1, b.replica.state().entries());
+    Replicas.merge(a.replica, b.replica, 1 << 20);
+    assertRepaired("the counter");
+  }
+
+  @Test
+  void aCellThatThePeerHasReplacedIsWithheldUntilItsReplacementIsHere() {
+    damage("r", "content = " + pay900());
+    damage("c", "content = checksum");
+    Replicas.write(
+        a.replica,
+        batch -> {
+          batch.put("r", TEXT, bytes("new"));
+          batch.increment("c", 1);
+        });
+    b.scrub();
+    exchange(UnaryOperator.identity());
+    assertThrows(DamagedException.class, () -> value("r"));
+    Replicas.merge(b.replica, a.replica, 1 << 20);
+    assertRepaired("replaced cells");
+    assertEquals("new", value("r"));
+  }
+
+  @Test
+  void aRepairedCellStillWinsAgainstOneThatArrivedMeanwhile() {
+    Replica earlier = Replicas.open("c");
+    Replicas.write(earlier, Replicas.NOW - 1, batch -> batch.put("r", TEXT, bytes("old")));
+    damage("r", "stamp = 7");
+    Replicas.merge(a.replica, earlier, 1 << 20);
+    Replicas.merge(b.replica, earlier, 1 << 20);
+    assertRepaired("the winner");
+    assertEquals("pay 100", value("r"));
+  }
+
+  @Test
+  void aRegisterCanBeOverwrittenWithoutAnyPeer() {
+    damage("r", "content = " + pay900());
+    Replicas.write(b.replica, batch -> batch.put("r", TEXT, bytes("new")));
+    b.repairs.tick();
+    b.repairs.tick();
+    assertEquals("new", value("r"));
+    Replicas.merge(a.replica, b.replica, 1 << 20);
+    assertEquals(a.replica.state().states(), b.replica.state().states());
+  }
+
+  @Test
+  void aNodeStartsWithDamageAndBuildsNoTileFromIt() {
+    damage("cp", "content = checksum");
+    b.database.execute("update parley_entry set media_type = 'text/html' where version = 590");
+    b.database.execute("delete from parley_entry where version = 520");
+    b.start();
+    replicate(batch -> append(batch, 200));
+    assertThrows(
+        DamagedException.class, () -> new LogReader(b.store).entry(b.replica.state(), A, 585));
+    assertRepaired("after a restart");
+    assertEquals(a.replica.state().checkpoints(), b.replica.state().checkpoints());
+  }
+
+  @Test
+  void anUpgradeDoesNotCertifyEarlierDamage() {
+    upgrade();
+    assertEquals(a.cells(), b.cells());
+    damage("r", "content = " + pay900());
+    upgrade();
+    assertThrows(DamagedException.class, () -> value("r"));
+    b.scrub();
+    assertRepaired("older data");
+  }
+
+  private void upgrade() {
+    b.database.execute("alter table parley_cell drop column checksum");
+    b.database.execute(
+        "delete from \"parley_schema_history\" where cast(\"version\" as int) >= 11");
+    Migration.run(b.database.pool());
+    b.start();
+  }
+
+  private void assertRepaired(String what) {
+    long before = b.repairs.repaired();
+    exchange(UnaryOperator.identity());
+    assertEquals(List.of(), b.repairs.damage(), what);
+    assertTrue(b.repairs.repaired() > before, what);
+    assertEquals(a.cells(), b.cells(), what);
+    assertEquals(a.replica.digest(), b.replica.digest(), what);
+  }
+
+  private void exchange(UnaryOperator<Message> network) {
+    for (int tick = 0; tick < 8; tick++) {
+      b.repairs.tick();
+      while (!b.outbox.isEmpty()) {
+        a.receive(b.outbox.remove());
+      }
+      while (!a.outbox.isEmpty()) {
+        b.receive(network.apply(a.outbox.remove()));
+      }
+    }
+  }
+
+  private void replicate(Consumer<WriteBatch> writes) {
+    Replicas.write(a.replica, writes);
+    Replicas.merge(b.replica, a.replica, 1 << 20);
+  }
+
+  private void damage(String name, String change) {
+    b.database.execute("update parley_cell set " + change + " where name = '" + name + "'");
+  }
+
+  /** SQL for the content of the register, with one byte changed. */
+  private static String pay900() {
+    return "substring(content from 1 for size_bytes - 3) || cast('900' as bytea)";
+  }
+
+  private String value(String name) {
+    return new String(
+        b.store.only(RegisterCell.KIND, name).orElseThrow().value(), StandardCharsets.UTF_8);
+  }
+
+  private static void append(WriteBatch batch, int count) {
+    for (int i = 0; i < count; i++) {
+      batch.append(TEXT, bytes("pay 100"));
+    }
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+}
