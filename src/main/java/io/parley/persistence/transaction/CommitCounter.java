@@ -91,7 +91,7 @@ public final class CommitCounter {
       throw new StoreException(
           "The database is no longer at "
               + from
-              + ": it lacks commits, or another node has written",
+              + ": it has closed itself, was replaced, or has another writer",
           null);
     }
   }
@@ -159,7 +159,7 @@ public final class CommitCounter {
             .orElse(0L);
     if (number < last) {
       throw new StoreException(
-          "The database went back to commit " + number + ", and lacks commits up to " + last, null);
+          "The database has closed itself or was replaced, and lacks commits up to " + last, null);
     }
   }
 }

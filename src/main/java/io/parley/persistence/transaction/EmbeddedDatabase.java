@@ -143,7 +143,8 @@ public record EmbeddedDatabase(
     try (Connection connection = source.getConnection()) {
       work.on(connection);
     } catch (SQLException e) {
-      throw new StoreException("The database does not answer: " + e.getMessage(), e);
+      throw new StoreException(
+          "The database does not answer, and may have closed itself: " + e.getMessage(), e);
     }
   }
 
