@@ -17,6 +17,9 @@ final class Route {
   static final String TARGET = "Parley-Target";
   static final String SERVED_BY = "Parley-Served-By";
 
+  /** The first request also pays for a handshake, and for the node's check of the password. */
+  private static final Duration FIRST_CONTACT = Duration.ofSeconds(5);
+
   /** How often a route in use asks for the members and their addresses. */
   private static final Duration REFRESH = Duration.ofMinutes(1);
 
@@ -111,7 +114,7 @@ final class Route {
 
   private CompletableFuture<Boolean> ask(URI address, int attempt) {
     return calls
-        .status(address, node, Health.SILENT)
+        .status(address, node, target == null ? FIRST_CONTACT : Health.SILENT)
         .thenCompose(
             response -> {
               if (response.statusCode() == 200) {

@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.parley.client.UnreliableNode.Fault;
 import io.parley.it.Eventually;
+import io.parley.it.Tier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Writes that wait for other nodes. */
@@ -58,6 +62,24 @@ class LevelsTest {
       register.withLevel(ReplicationLevel.ALL.within(Duration.ofSeconds(3))).put("c");
       parley.counter("x").value();
       assertEquals(List.of("majority wait=10", "all wait=3"), node.levels());
+    }
+  }
+
+  @Test
+  @Tag(Tier.FULL)
+  void queuedWritesWithALevelLeaveAFrozenNode() throws IOException {
+    try (UnreliableNode node = new UnreliableNode(1, 0).named("n1");
+        UnreliableNode other = new UnreliableNode(1, 0).named("n2");
+        Parley parley = connect(node.uri(), other.uri())) {
+      EventLog log = parley.log().withLevel(ReplicationLevel.MAJORITY);
+      log.append("first", Codec.text());
+      node.freeze();
+      List<CompletableFuture<Appended>> writes =
+          IntStream.range(0, 10).mapToObj(i -> log.appendAsync("later", Codec.text())).toList();
+      writes.get(9).join();
+      node.thaw();
+      writes.forEach(CompletableFuture::join);
+      assertEquals(11, node.entries().size() + other.entries().size());
     }
   }
 

@@ -80,7 +80,7 @@ class BesideOthersIT {
       Map<String, String> client =
           Map.of(
               "parley.client.nodes",
-              "http://127.0.0.1:1, " + server.url(),
+              "http://127.0.0.1:" + Ports.reserved() + ", " + server.url(),
               "parley.client.user",
               Admin.NAME,
               "parley.client.password",
@@ -139,6 +139,14 @@ class BesideOthersIT {
         () -> call("GET", orders + "/seen", ""),
         "{offer=pears, orders=3}"::equals);
 
+    double before = localBatches(server);
+    eventually(
+        "a level applies without HTTP too",
+        () -> {
+          assertEquals("only at [n1]", post(orders + "/levels/two"));
+          return localBatches(server);
+        },
+        batches -> batches > before);
     String own = orders + "/directly/" + server.client().origin();
     assertEquals("200", call("POST", own, Admin.authorization()));
     assertEquals("declined", call("POST", own, Admin.basic(Admin.NAME, "a wrong password")));

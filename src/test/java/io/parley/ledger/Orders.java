@@ -3,7 +3,9 @@ package io.parley.ledger;
 import io.parley.client.Codec;
 import io.parley.client.Entry;
 import io.parley.client.EventLog;
+import io.parley.client.NotReplicatedException;
 import io.parley.client.Outbox;
+import io.parley.client.ReplicationLevel;
 import io.parley.client.cdi.Changed;
 import io.parley.client.cdi.Consumes;
 import io.parley.client.cdi.Key;
@@ -25,6 +27,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -68,7 +71,7 @@ public class Orders {
     } catch (SQLException e) {
       throw new IllegalStateException(e);
     }
-    outbox = log.outbox(database);
+    outbox = log.outbox(database).strict();
     threads.newThread(outbox).start();
   }
 
@@ -113,6 +116,19 @@ public class Orders {
     insert("taken", name);
     outbox.append("order of nobody", Codec.text());
     transaction.rollback();
+  }
+
+  /** Appends with a level that one node cannot reach. Returns the outcome. */
+  @POST
+  @Path("levels/two")
+  public String atTwoNodes() {
+    try {
+      log.withLevel(ReplicationLevel.of(2).within(Duration.ofSeconds(1)))
+          .append("note", Codec.text());
+      return "reached";
+    } catch (NotReplicatedException e) {
+      return "only at " + e.nodes();
+    }
   }
 
   private void insert(String table, String name) {
