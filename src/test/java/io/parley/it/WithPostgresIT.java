@@ -175,6 +175,30 @@ class WithPostgresIT {
     }
   }
 
+  @Test
+  void anIdleNodeIsRefilledAfterAFailoverToALaggingStandby() throws IOException {
+    NodeClient node = cluster.client(1);
+    PostgresServer database = DATABASES.get("n2");
+    database.copyToStandby();
+    eventually("it writes", () -> node.append("{\"id\":\"lagging\"}", "lagging"), a -> true);
+    cluster.client(0).append("{\"id\":\"lagging.peer\"}");
+    cluster.awaitEqual();
+    String origin = node.origin();
+    List<LogEntry> log = node.entries();
+
+    database.failOver();
+
+    eventually("a new incarnation", node::origin, now -> !now.equals(origin));
+    eventually("it is healthy again", node::health, health -> health.status() == 200);
+    cluster.awaitEqual();
+    assertEquals(log, node.entries());
+    assertEquals(0, node.append("{\"id\":\"promoted\"}").getInt("sequence"));
+    String status = node.call("GET", "/status", null, null).json().toString();
+    assertTrue(status.contains("went back"), status);
+    cluster.awaitEqual();
+    assertEquals(0, node.verify().getJsonArray("mismatches").size());
+  }
+
   private static List<KeyedClient> clients(Server server, String name, int count) {
     return Stream.iterate(0, i -> i + 1)
         .limit(count)
