@@ -2799,6 +2799,103 @@ paths:
           $ref: '#/components/responses/Internal'
         '503':
           $ref: '#/components/responses/Unavailable'
+  /api/v1/drain:
+    get:
+      operationId: drainProgress
+      tags:
+      - operations
+      summary: Whether this node is safe to stop
+      responses:
+        '200':
+          description: The progress of the drain
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Drain'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+    put:
+      operationId: startDrain
+      tags:
+      - operations
+      summary: Refuse writes until cancelled or restarted, and hand all data to the peers
+      requestBody:
+        description: None; an empty object counts as no body.
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+      responses:
+        '200':
+          description: The progress of the drain
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Drain'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+    delete:
+      operationId: cancelDrain
+      tags:
+      - operations
+      summary: Take writes again
+      responses:
+        '200':
+          description: The progress of the drain
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Drain'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
   /api/v1/stats:
     get:
       operationId: stats
@@ -4013,6 +4110,29 @@ components:
       - entries
       - cells
       - mismatches
+    Drain:
+      type: object
+      properties:
+        state:
+          type: string
+          enum:
+          - serving
+          - draining
+          - drained
+        safeToStop:
+          type: boolean
+        message:
+          type: string
+        waitingFor:
+          type: array
+          description: Why a draining node is not safe to stop yet
+          items:
+            type: string
+      required:
+      - state
+      - safeToStop
+      - message
+      - waitingFor
     Peer:
       type: object
       properties:
@@ -4037,8 +4157,15 @@ components:
           - round
           - time
           description: 'Absent: never'
+        lagKnown:
+          type: boolean
+          description: Whether the peer has reported recently. If not, behind and ahead are outdated
+        warning:
+          type: string
+          description: Only in the response to a removal, if the peer may hold unreplicated writes
         inSync:
           type: boolean
+          description: Whether the peer is known to have the same writes; false while its lag is unknown
         behind:
           type: integer
           format: int64

@@ -72,8 +72,8 @@ function peers(view, nodes) {
     if (!confirm(`${view.user.node} will refuse everything from ${node} until you register it again. Remove it?`)) {
       return 'Nothing was changed.';
     }
-    await send('DELETE', path('peers', node));
-    return 'Removed.';
+    const {warning} = await send('DELETE', path('peers', node));
+    return warning ? `Removed. Warning: ${warning}.` : 'Removed.';
   };
   return section(
     'Peers',

@@ -39,6 +39,7 @@ public class IndexResource {
           "replica",
           "peers",
           "gossip",
+          "drain",
           "stats",
           "status",
           "cluster",

@@ -31,6 +31,7 @@ final class PeerJson {
               .add("round", peer.lastHeardRound())
               .add("time", Times.rfc3339(peer.lastHeardMicros())));
     }
+    json.add("lagKnown", view.lagKnown());
     json.add("inSync", view.inSync()).add("behind", view.behind()).add("ahead", view.ahead());
     nodes.stream()
         .filter(one -> one.node().equals(peer.node()) && one.presence() == Presence.LIVE)

@@ -83,7 +83,14 @@ public class PeerResource {
   @Path("{node}")
   public void remove(@PathParam("node") String id, @Context UriInfo uri) {
     Origin.requireNodeId(id);
-    responses.when(node.administration().remove(id), uri, peer -> Responses.json(json(peer)));
+    responses.when(
+        node.administration().remove(id),
+        uri,
+        removal -> {
+          JsonObjectBuilder json = json(removal.peer());
+          removal.warning().ifPresent(warning -> json.add("warning", warning));
+          return Responses.json(json);
+        });
   }
 
   private JsonObjectBuilder json(PeerView peer) {

@@ -131,6 +131,11 @@ final class Clocks {
     return Math.abs(a - b) <= bound;
   }
 
+  /** Whether most live nodes, and at least two, agreed on the time at the last reading. */
+  boolean hasMajority() {
+    return agreed.isPresent();
+  }
+
   /** How far this node's wall clock is ahead of the time that it uses. */
   long offset() {
     return own - base;

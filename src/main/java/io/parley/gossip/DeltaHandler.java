@@ -30,6 +30,7 @@ final class DeltaHandler {
   private final LossRecovery recovery;
   private final HoldbackQueue holdback;
   private final HeldPages pages;
+  private final CellSources sources;
   private long syncs;
 
   DeltaHandler(Group group, Joining joining, ForkDetector forks, Outgoing outgoing, Turn turn) {
@@ -37,6 +38,7 @@ final class DeltaHandler {
     this.forks = forks;
     this.outgoing = outgoing;
     this.turn = turn;
+    this.sources = new CellSources(group, outgoing, turn);
     this.peers = group.peers;
     this.faults = group.faults;
     this.trust = group.trust;
@@ -242,7 +244,7 @@ final class DeltaHandler {
     WriteBatch.Applied applied =
         !unwitnessed.isEmpty() && deltas.stream().anyMatch(Delta::skips)
             ? new WriteBatch.Applied(false, null, unwitnessed, false)
-            : batch.apply(deltas, passedOver, limit);
+            : sources.apply(from, deltas, passedOver, limit, batch);
     trust.taken(from, limit, batch, turn.elapsed());
     for (Origin origin : applied.beyond()) {
       if (!limit.isOverBudget(origin)) {

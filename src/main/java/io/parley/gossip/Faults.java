@@ -2,6 +2,7 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -17,13 +18,14 @@ import java.util.stream.Stream;
  *
  * <p>This node either finds a fork itself or hears of it from a peer. One peer cannot prove which
  * side is wrong, because it may have invented its history. So a node considers itself wrong only if
- * more live nodes contradict it than agree with it, counting itself. This does not apply if only
- * one other node's histories differ, because that node can tell each peer a different history.
+ * more live nodes contradict it than agree with it, counting itself. If only one other node's
+ * histories differ, {@link Witnesses} decides, because that node can tell each peer a different
+ * one.
  *
- * <p>Logs that differ at the same version are a permanent fork. Other cells that differ at equal
- * version vectors are a fork only if the difference lasts. A replaced cell may be gone before its
- * replacement arrives. That happens between two pages of an exchange, and while cells are left out
- * because of a clock.
+ * <p>Logs that differ at the same version are a fork until they are equal again. Other cells that
+ * differ at equal version vectors are a fork only if the difference lasts. A replaced cell may be
+ * gone before its replacement arrives. That happens between two pages of an exchange, and while
+ * cells are left out because of a clock.
  */
 final class Faults {
 
@@ -42,6 +44,8 @@ final class Faults {
   private final Map<Origin, Set<String>> agreeing = new TreeMap<>();
 
   private final Map<Origin, Ahead> ahead = new TreeMap<>();
+
+  final Witnesses witnesses = new Witnesses();
 
   /** Records a fork that this node found; true if it is new. */
   boolean fork(String peer, Fork fork) {
@@ -73,6 +77,8 @@ final class Faults {
     forks.remove(peer);
     claims.remove(peer);
     suspects.remove(peer);
+    agreeing.values().forEach(peers -> peers.remove(peer));
+    witnesses.forget(peer);
   }
 
   /** Some of the forks that were found with this peer; each round returns the next ones. */
@@ -95,10 +101,19 @@ final class Faults {
             (was, is) -> new Suspect(fork, was.firstRound(), round));
   }
 
-  /** Records that a peer has the same state of a {@link #doubted} origin. */
+  /** Records that a peer has the same state of a {@link #doubted} origin, which ends their fork. */
   void agrees(String peer, Origin origin) {
-    suspects.getOrDefault(peer, new TreeMap<>()).remove(origin);
+    remove(forks, peer, origin);
+    remove(claims, peer, origin);
+    remove(suspects, peer, origin);
     agreeing.computeIfAbsent(origin, o -> new TreeSet<>()).add(peer);
+  }
+
+  private static <T> void remove(Map<String, Map<Origin, T>> byPeer, String peer, Origin origin) {
+    Map<Origin, T> found = byPeer.get(peer);
+    if (found != null && found.remove(origin) != null && found.isEmpty()) {
+      byPeer.remove(peer);
+    }
   }
 
   /** The origins of which some peer has, or seems to have, another history. */
@@ -130,8 +145,8 @@ final class Faults {
   }
 
   /**
-   * Origins on which more live nodes contradict this node than agree with it, counting itself.
-   * Empty if they all belong to one other node.
+   * Origins on which more live nodes contradict this node than agree with it, counting itself. If
+   * they all belong to one other node, the live peers must also be unanimous.
    */
   Set<Origin> contradicted(String self, Collection<String> live, int rounds) {
     Map<Origin, Set<String>> differing = new TreeMap<>();
@@ -152,15 +167,23 @@ final class Faults {
           }
         });
     Set<String> writers = contradicted.stream().map(Origin::node).collect(Collectors.toSet());
-    return writers.size() == 1 && !writers.contains(self) ? Set.of() : contradicted;
+    if (writers.size() != 1 || writers.contains(self)) {
+      return contradicted;
+    }
+    // All forks count, or a liar could single out each node with a different origin.
+    boolean alone =
+        differing.entrySet().stream()
+            .filter(fork -> !Collections.disjoint(fork.getValue(), live))
+            .allMatch(
+                fork ->
+                    fork.getValue().containsAll(live)
+                        && witnesses.areUnanimous(fork.getKey(), live));
+    return alone ? contradicted : Set.of();
   }
 
   /** Forgets a peer that was removed. */
   void forget(String peer) {
-    forks.remove(peer);
-    claims.remove(peer);
-    suspects.remove(peer);
-    agreeing.values().forEach(peers -> peers.remove(peer));
+    restarted(peer);
   }
 
   /** Records that a cell of this origin was left out because its timestamp is this far ahead. */
@@ -173,9 +196,12 @@ final class Faults {
     ahead.remove(origin);
   }
 
-  /** Forgets refusals that are not repeated. */
+  /** Forgets refusals that are not repeated, and the votes on forks that have ended. */
   void round(long round, int staleRounds) {
     ahead.values().removeIf(one -> round - one.round() >= staleRounds);
+    Set<Origin> doubted = doubted();
+    agreeing.keySet().retainAll(doubted);
+    witnesses.retain(doubted);
   }
 
   /** How far ahead the given node's refused cells are. */

@@ -46,7 +46,12 @@ final class ForkDetector {
     }
     for (Origin origin : faults.doubted()) {
       Digest.Summary here = ours.summaries().get(origin);
-      if (here != null && here.equals(theirs.summaries().get(origin))) {
+      Digest.Summary there = theirs.summaries().get(origin);
+      if (here == null || there == null) {
+        continue;
+      }
+      faults.witnesses.reported(from, origin, here, there);
+      if (here.equals(there)) {
         faults.agrees(from, origin);
       }
     }

@@ -52,6 +52,8 @@ public final class Gossip {
   private GossipSettings settings;
   private ClockReading now = ClockReading.NONE;
   private long round;
+  private boolean duplicate;
+  private boolean incarnationDue;
 
   /**
    * @param random seeded by the caller
@@ -77,6 +79,24 @@ public final class Gossip {
   /** Whether this node may take writes: it has joined (I7). */
   public boolean writable() {
     return joining.done();
+  }
+
+  /**
+   * Sets whether an older member has this node's id. Peers cannot tell the two apart, so this node
+   * takes no writes and no part in gossip meanwhile. Afterwards it joins as a new incarnation,
+   * because the other may have issued versions that no peer has seen. Call between turns.
+   */
+  public void duplicate(boolean isDuplicate) {
+    if (duplicate != isDuplicate) {
+      duplicate = isDuplicate;
+      incarnationDue = !isDuplicate;
+      joining.restart(random.nextLong());
+    }
+  }
+
+  /** Whether an older member has this node's id. */
+  public boolean duplicate() {
+    return duplicate;
   }
 
   /** The committed state. */
@@ -243,7 +263,13 @@ public final class Gossip {
     now = reading;
     sendPause.expire(reading.elapsed());
     turn.begin(reading, round);
+    group.timestamps.advance(reading);
+    batch.acceptUpTo(group.timestamps.get());
     incarnations.begin(batch);
+    if (incarnationDue) {
+      incarnationDue = false;
+      incarnations.start(batch);
+    }
   }
 
   /**
@@ -253,7 +279,9 @@ public final class Gossip {
    * @throws StoreException if the store fails; the caller must then call {@link Committer#abandon}
    */
   public void receive(Message message, WriteBatch batch) {
-    incoming.receive(message, batch);
+    if (!duplicate) {
+      incoming.receive(message, batch);
+    }
   }
 
   /**
@@ -268,6 +296,7 @@ public final class Gossip {
     // Skip cells that become acceptable during the wait, or that an agreeing clock accepts.
     long latest =
         clocks.time(reading) + replica.maxAhead() + clocks.bound() + SendPause.ANSWER_MICROS;
+    latest = Math.max(latest, group.timestamps.get());
     Restamping restamping = replica.restamping(clocks.time(), latest);
     if (restamping.count() > 0) {
       long exchange = random.nextLong();
@@ -334,6 +363,16 @@ public final class Gossip {
     round(reading, false, want -> Want.ALL);
   }
 
+  /** Asks the members what they have, and sends what they lack, even when paused. */
+  public void pollPeers(ClockReading reading) {
+    for (String node : peers.members()) {
+      // A polled peer forgets its forks with this node, and would stop reporting them.
+      if (writable() && faults.apart(node).isEmpty()) {
+        outgoing.digest(node, random.nextLong(), reading, Want.NOTHING, Answer.ALWAYS);
+      }
+    }
+  }
+
   private void round(ClockReading reading, boolean quiet, UnaryOperator<Want> wish) {
     now = reading;
     sendPause.expire(reading.elapsed());
@@ -342,6 +381,10 @@ public final class Gossip {
 
     group.round(round, reading, settings.staleRounds());
     incoming.round(reading.elapsed());
+    group.timestamps.update(state(), group.live(round));
+    if (duplicate) {
+      return;
+    }
     List<String> members = joining.done() ? List.of() : peers.members();
     joining.round(members, reading.elapsed());
     if (!joining.done()) {
@@ -372,8 +415,8 @@ public final class Gossip {
   }
 
   /**
-   * Origins on which more live nodes contradict this node than agree with it. Empty if they all
-   * belong to one other node, which can tell each peer a different history.
+   * Origins on which more live nodes contradict this node than agree with it. If they all belong to
+   * one other node, which can tell each peer a different history, the peers must be unanimous.
    */
   public Set<Origin> contradicted() {
     return faults.contradicted(
@@ -387,12 +430,12 @@ public final class Gossip {
 
   /** How this node's clock compares with the others'. */
   public ClockStatus clock() {
-    long written = replica.state().of(replica.state().current()).timestamp() - clocks.time();
+    long written = replica.state().of(replica.state().current()).timestamp();
     return new ClockStatus(
         clocks.offset(),
         clocks.outlier(),
-        !now.equals(ClockReading.NONE) && written > replica.maxAhead()
-            ? OptionalLong.of(written)
+        !now.equals(ClockReading.NONE) && written > group.timestamps.get()
+            ? OptionalLong.of(written - clocks.time())
             : OptionalLong.empty());
   }
 

@@ -1,5 +1,6 @@
 package io.parley.gossip;
 
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -11,15 +12,24 @@ final class Group {
   final Faults faults = new Faults();
   final PeerDigests digests = new PeerDigests();
   final Clocks clocks;
+  final TimestampLimit timestamps;
   final Trust trust;
   final LossRecovery recovery = new LossRecovery();
+  private final Supplier<GossipSettings> settings;
 
   /**
    * @param maxAhead as for {@link Clocks}
    */
   Group(long maxAhead, Supplier<GossipSettings> settings) {
+    this.settings = settings;
     this.clocks = new Clocks(maxAhead);
+    this.timestamps = new TimestampLimit(maxAhead, clocks, peers);
     this.trust = new Trust(peers, settings);
+  }
+
+  /** The peers that were heard from recently. */
+  List<String> live(long round) {
+    return peers.live(settings.get(), round);
   }
 
   /** Forgets a peer that lost its place. */
@@ -35,6 +45,8 @@ final class Group {
   void round(long round, ClockReading reading, int staleRounds) {
     clocks.time(reading);
     clocks.round(round, staleRounds);
+    timestamps.advance(reading);
+    timestamps.round(round, staleRounds);
     faults.round(round, staleRounds);
     digests.expire(reading.elapsed());
     recovery.holdback().expire(reading.elapsed());

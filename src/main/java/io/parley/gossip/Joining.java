@@ -20,7 +20,7 @@ final class Joining {
   /** After this long, one answer is enough: a frozen member must not keep a node from working. */
   private static final long PATIENCE_MICROS = 20_000_000;
 
-  private final long exchange;
+  private long exchange;
   private final Set<String> answered = new TreeSet<>();
   private OptionalLong began = OptionalLong.empty();
   private OptionalLong alone = OptionalLong.empty();
@@ -32,6 +32,15 @@ final class Joining {
    */
   Joining(long exchange) {
     this.exchange = exchange;
+  }
+
+  /** Joins again, because another process may have written under this node's id. */
+  void restart(long newExchange) {
+    exchange = newExchange;
+    answered.clear();
+    began = OptionalLong.empty();
+    alone = OptionalLong.empty();
+    done = false;
   }
 
   long exchange() {

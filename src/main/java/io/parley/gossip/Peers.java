@@ -232,6 +232,11 @@ final class Peers {
     entry(node).known = known;
   }
 
+  /** The versions that the peer last reported. */
+  VersionVector known(String node) {
+    return entry(node).known;
+  }
+
   /** Records the peer's report. */
   void reports(String node, @Nullable NodeReport report) {
     entry(node).report = report;

@@ -169,9 +169,14 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     offer(new QueuedMessage(null, message));
   }
 
+  /** Peers would take a copy's messages for those of the original. */
+  private boolean maySend() {
+    return keeper.instance() != null && !members.second();
+  }
+
   private void offer(QueuedMessage outgoing) {
     DropReason dropped =
-        keeper.instance() == null
+        !maySend()
             ? DropReason.NOT_RUNNING
             : outbox.offer(outgoing, Message.ENVELOPE_BYTES + outgoing.message().weight());
     if (dropped != null) {
@@ -181,7 +186,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
 
   @Override
   public void send(String node, TransferMessage message) {
-    if (keeper.instance() == null) {
+    if (!maySend()) {
       transfers.counters().dropped(DropReason.NOT_RUNNING);
     } else {
       transfers.offer(node, message);

@@ -7,6 +7,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,7 +41,7 @@ final class Members {
   private volatile Map<String, ProtocolVersions> stated = Map.of();
   private volatile Map<String, String> httpAddresses = Map.of();
   private Set<String> duplicates = Set.of();
-  private boolean second;
+  private volatile boolean second;
 
   Members(String self) {
     this.self = self;
@@ -73,7 +74,7 @@ final class Members {
   }
 
   /** Whether an older member has this node's id. */
-  synchronized boolean second() {
+  boolean second() {
     return second;
   }
 
@@ -89,12 +90,13 @@ final class Members {
     for (Member member : members) {
       String node = member.getAttribute(NODE_ATTRIBUTE);
       if (node != null && !(member.localMember() && node.equals(self))) {
-        now.computeIfAbsent(node, n -> new HashMap<>())
+        now.computeIfAbsent(node, n -> new LinkedHashMap<>())
             .put(
                 member.getUuid(),
                 member.getAddress().getHost() + ":" + member.getAddress().getPort());
-        speaking.put(node, ProtocolVersions.stated(member.getAttribute(VERSIONS_ATTRIBUTE)));
         http.putIfAbsent(node, Objects.requireNonNullElse(member.getAttribute(HTTP_ATTRIBUTE), ""));
+        speaking.putIfAbsent(
+            node, ProtocolVersions.stated(member.getAttribute(VERSIONS_ATTRIBUTE)));
       }
     }
     Map<String, Map<UUID, String>> before = addresses;
@@ -107,12 +109,17 @@ final class Members {
             .filter(e -> e.getKey().equals(self) || e.getValue().size() > 1)
             .map(Map.Entry::getKey)
             .collect(Collectors.toUnmodifiableSet());
+    boolean wasSecond = second;
     second =
         members.stream()
             .filter(member -> self.equals(member.getAttribute(NODE_ATTRIBUTE)))
             .findFirst()
             .map(first -> !first.localMember())
             .orElse(false);
+    if (second != wasSecond) {
+      // First, so that a copy never finishes joining.
+      changes.add(0, observer -> observer.secondOfItsId(!wasSecond));
+    }
     speaking.remove(self);
     Map<String, ProtocolVersions> known =
         new HashMap<>(stated.size() < Limits.MAX_EXPECTED_NODES ? stated : others);
@@ -132,15 +139,15 @@ final class Members {
       List<Consumer<MembershipObserver>> changes) {
     now.forEach(
         (uuid, address) -> {
-          if (!before.containsKey(uuid)) {
-            if (node.equals(self) || now.size() > 1) {
-              changes.add(observer -> observer.duplicateNodeId(node, address));
-            }
-            if (!node.equals(self)) {
-              changes.add(observer -> observer.nodeUp(node, address));
-            }
+          if (!before.containsKey(uuid) && (node.equals(self) || now.size() > 1)) {
+            changes.add(observer -> observer.duplicateNodeId(node, address));
           }
         });
+    // The oldest member is the node. When a copy leaves, what it said must be forgotten too.
+    if (!node.equals(self) && !now.keySet().equals(before.keySet())) {
+      String address = now.values().iterator().next();
+      changes.add(observer -> observer.nodeUp(node, address));
+    }
   }
 
   private void tell(Consumer<MembershipObserver> change) {

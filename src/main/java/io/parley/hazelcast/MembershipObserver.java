@@ -24,4 +24,7 @@ public interface MembershipObserver {
    * @param address host:port of that member
    */
   void duplicateNodeId(String nodeId, String address);
+
+  /** An older member now has this node's id, or no longer has it. */
+  default void secondOfItsId(boolean second) {}
 }

@@ -44,6 +44,11 @@ final class Membership implements MembershipObserver {
         address);
   }
 
+  @Override
+  public void secondOfItsId(boolean second) {
+    tell(gossip -> gossip.duplicate(second));
+  }
+
   private void tell(Consumer<Gossip> change) {
     writer.tell(change);
   }

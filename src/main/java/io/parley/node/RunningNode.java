@@ -234,6 +234,7 @@ final class RunningNode implements AutoCloseable {
             storedSettings,
             peers,
             transport,
+            checkpoints,
             clock,
             Administration.storedInterval(settings.get(ProtocolSettings.INTERVAL), changed));
     transport.subscribe(
@@ -313,6 +314,7 @@ final class RunningNode implements AutoCloseable {
       writer.tell(gossip -> forget(before));
     }
     checkpoints.beat();
+    administration.drain().tick();
     relieving.ask();
     integrity.tick();
     monitor.beat();

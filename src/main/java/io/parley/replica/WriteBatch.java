@@ -48,12 +48,13 @@ public final class WriteBatch {
   private final HybridClock clock;
   private final RandomGenerator random;
   private final long now;
-  private final long maxAhead;
   private final Compatibility compatibility;
   private WriteSet writeSet;
   private Origin current;
   private boolean wrote;
   private boolean required;
+  private long latest;
+  private @Nullable RuntimeException refusal;
 
   WriteBatch(
       ReplicaState base,
@@ -70,7 +71,7 @@ public final class WriteBatch {
     this.writeSet = new WriteSet(base, store);
     this.clock = clock;
     this.now = now;
-    this.maxAhead = maxAhead;
+    this.latest = Math.min(now, Long.MAX_VALUE - maxAhead) + maxAhead;
     this.compatibility = compatibility;
     this.current = base.current();
   }
@@ -270,7 +271,20 @@ public final class WriteBatch {
     return version(current) + 1;
   }
 
+  /** Makes every local write throw this exception. Operations that write no cell still succeed. */
+  public void refuseWrites(RuntimeException exception) {
+    refusal = exception;
+  }
+
+  /** Whether this is the exception that {@link #refuseWrites} has set. */
+  public boolean refusesWritesWith(RuntimeException exception) {
+    return exception.equals(refusal);
+  }
+
   private Stamp stamp() {
+    if (refusal != null) {
+      throw refusal;
+    }
     return new Stamp(current, nextVersion(), clock.tick(now));
   }
 
@@ -324,6 +338,11 @@ public final class WriteBatch {
     current = new Origin(current.node(), incarnation);
   }
 
+  /** Accepts timestamps up to this one, however far ahead of this node's clock they are. */
+  public void acceptUpTo(long timestamp) {
+    latest = Math.max(latest, timestamp);
+  }
+
   /**
    * Applies the deltas of a page or of a push: all of them, or none with an exception. What is here
    * already is skipped. Cells too far ahead of this node's clock are left out (I5), and so is what
@@ -334,7 +353,6 @@ public final class WriteBatch {
    */
   public Applied apply(List<Delta> deltas, Set<Origin> forked, ToLongFunction<Origin> max)
       throws RefusedException {
-    long latest = now > Long.MAX_VALUE - maxAhead ? Long.MAX_VALUE : now + maxAhead;
     PageCheck.Taken taken =
         new PageCheck(writeSet, current, latest, compatibility::maxOrigins)
             .check(deltas, forked, max);

@@ -55,6 +55,11 @@ final class CoreNode implements MembershipObserver {
   @Override
   public void duplicateNodeId(String nodeId, String address) {}
 
+  @Override
+  public void secondOfItsId(boolean second) {
+    membership.add(() -> gossip.duplicate(second));
+  }
+
   /** Runs one turn of the writer: first the received messages, then the writes. */
   void turn(List<Message> arrived, Consumer<WriteBatch> writes) {
     for (Runnable change = membership.poll(); change != null; change = membership.poll()) {

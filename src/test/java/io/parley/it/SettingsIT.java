@@ -60,6 +60,9 @@ class SettingsIT extends ClusterTest {
           () -> later.client().problems(),
           problems -> problems.contains("parley.node-id: another member has the id " + first));
       assertEquals(503, later.client().health().status());
+      String refusal =
+          later.client().call("POST", "/log/entries", NodeClient.JSON, "{}").expect(503).body();
+      assertTrue(refusal.contains("another member has the id"), refusal);
       for (Server healthy : List.of(first, third)) {
         assertEquals(200, healthy.client().health().status(), healthy.client().problems());
         eventually(

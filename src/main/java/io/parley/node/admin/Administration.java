@@ -7,6 +7,7 @@ import io.parley.gossip.Gossip;
 import io.parley.gossip.GossipSettings;
 import io.parley.gossip.Peer;
 import io.parley.hazelcast.HazelcastTransport;
+import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.ProtocolSettings;
 import io.parley.node.config.Setting;
 import io.parley.node.error.MergeConflictException;
@@ -43,6 +44,7 @@ public final class Administration {
   private final PeerRegistry peers;
   private final HazelcastTransport transport;
   private final NodeClock clock;
+  private final Drain drain;
   private volatile Duration interval;
 
   /** Uses this node's writer. {@code interval} is the current time between rounds. */
@@ -52,6 +54,7 @@ public final class Administration {
       StoredSettings settings,
       PeerRegistry peers,
       HazelcastTransport transport,
+      NodeCheckpoints checkpoints,
       NodeClock clock,
       Duration interval) {
     this.writer = writer;
@@ -60,6 +63,7 @@ public final class Administration {
     this.peers = peers;
     this.transport = transport;
     this.clock = clock;
+    this.drain = new Drain(writer, checkpoints, clock);
     this.interval = interval;
   }
 
@@ -93,6 +97,11 @@ public final class Administration {
   /** The interval in force. */
   public Duration interval() {
     return interval;
+  }
+
+  /** The drain of this node. */
+  public Drain drain() {
+    return drain;
   }
 
   /** All peers, by node id. */
@@ -144,17 +153,20 @@ public final class Administration {
         });
   }
 
+  /** A removed peer, and why its removal may strand writes. */
+  public record Removal(PeerView peer, Optional<String> warning) {}
+
   /**
    * Removes a peer and frees its slot at once. Its messages are refused until it is registered
    * again.
    */
-  public CompletionStage<PeerView> remove(String node) {
+  public CompletionStage<Removal> remove(String node) {
     return writer.control(
         gossip -> {
           gossip.checkPeer(node);
-          find(gossip, node);
+          Optional<String> warning = find(gossip, node).removalWarning();
           peers.remove(gossip, node);
-          return find(gossip, node);
+          return new Removal(find(gossip, node), warning);
         });
   }
 
@@ -276,9 +288,7 @@ public final class Administration {
   }
 
   private static void requireThere(Peer peer) {
-    // A peer's clock offset is known only if its digest arrived recently.
-    if (peer.state() != Peer.State.REMOVED
-        && (peer.state() != Peer.State.LIVE || peer.clock().offset().isEmpty())) {
+    if (peer.state() != Peer.State.REMOVED && !PeerView.isLagKnown(peer)) {
       throw unheard(peer.node());
     }
   }

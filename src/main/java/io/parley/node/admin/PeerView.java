@@ -3,6 +3,7 @@ package io.parley.node.admin;
 import io.parley.gossip.Fork;
 import io.parley.gossip.Peer;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -22,8 +23,30 @@ public record PeerView(
     forks = List.copyOf(forks);
   }
 
-  /** Whether both nodes are known to have the same versions. */
+  /** Whether the peer has reported its versions recently. If not, it may have anything. */
+  public boolean lagKnown() {
+    return isLagKnown(peer);
+  }
+
+  static boolean isLagKnown(Peer peer) {
+    // A peer's clock offset is known only if its digest arrived recently.
+    return peer.state() == Peer.State.LIVE && peer.clock().offset().isPresent();
+  }
+
+  /** Whether both nodes are known to have the same writes. */
   public boolean inSync() {
-    return behind == 0 && ahead == 0;
+    return lagKnown() && behind == 0 && ahead == 0 && forks.isEmpty();
+  }
+
+  /** Why removing this peer may strand writes. Only a drained peer is known to have no more. */
+  public Optional<String> removalWarning() {
+    boolean drained = peer.report().filter(r -> r.problem().equals(Drain.DRAINED)).isPresent();
+    if (drained || peer.state() == Peer.State.REMOVED) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        peer.node()
+            + " is not known to be drained, and may hold writes that no other node has. Keep its"
+            + " database; to recover them, register it again, start it and drain it");
   }
 }

@@ -81,7 +81,7 @@ final class CheckpointScheduler {
   }
 
   private void run() {
-    if (!writer.status().writable()) {
+    if (!writer.status().writable() || writer.draining() != null) {
       return;
     }
     submitter.run();

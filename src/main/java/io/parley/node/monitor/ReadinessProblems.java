@@ -3,6 +3,7 @@ package io.parley.node.monitor;
 import io.parley.gossip.ClockStatus;
 import io.parley.gossip.Fork;
 import io.parley.gossip.GossipStatus;
+import io.parley.gossip.Peer;
 import io.parley.hazelcast.HazelcastTransport;
 import io.parley.node.writer.GroupCommit;
 import io.parley.node.writer.NodeClock;
@@ -24,8 +25,12 @@ public final class ReadinessProblems {
       Writer writer, HazelcastTransport transport, StoredSettings database, NodeClock clock) {
     List<String> problems = new ArrayList<>();
     GossipStatus status = writer.status();
+    // First, because peers are told only the first problem.
+    Optional.ofNullable(writer.draining()).ifPresent(problems::add);
     if (!transport.joined()) {
       problems.add("hazelcast: this node's member is not running");
+    } else if (transport.secondOfItsId()) {
+      problems.add(GroupCommit.duplicateId(writer.state().current().node()));
     } else if (!status.writable()) {
       problems.add(GroupCommit.notJoined(status.incompatible()));
     }
@@ -36,12 +41,6 @@ public final class ReadinessProblems {
       problems.add(
           "hazelcast: messages cannot be read, deploy the application again: "
               + transport.deafness());
-    }
-    if (transport.secondOfItsId()) {
-      problems.add(
-          "parley.node-id: another member has the id "
-              + writer.state().current().node()
-              + " and was there before this node; give this one another id and an empty database");
     }
     Optional.ofNullable(writer.failure()).ifPresent(problems::add);
     try {
@@ -57,7 +56,9 @@ public final class ReadinessProblems {
                     .filter(fork -> status.contradicted().contains(fork.origin()))
                     .forEach(fork -> problems.add(text(peer, fork))));
     NodeClock.fault(clock.time()).ifPresent(problems::add);
-    problems.addAll(of(status.clock()));
+    if (hasPeers(status)) {
+      problems.addAll(of(status.clock()));
+    }
     return problems;
   }
 
@@ -73,9 +74,11 @@ public final class ReadinessProblems {
           "gossip: takes nothing from %s, because an administrator split the cluster (splitFrom)"
               .formatted(new TreeSet<>(transport.splitFrom())));
     }
+    if (!hasPeers(status)) {
+      warnings.addAll(of(status.clock()));
+    }
     status.incompatible().forEach(one -> warnings.add("protocol: " + one));
     // No node is contradicted if the vote is tied, or if only one other node has several histories.
-    // Such a fork still never heals.
     status
         .forks()
         .forEach(
@@ -84,6 +87,11 @@ public final class ReadinessProblems {
                     .filter(fork -> !status.contradicted().contains(fork.origin()))
                     .forEach(fork -> warnings.add(text(peer, fork))));
     return warnings;
+  }
+
+  /** Without peers, nobody refuses this node's timestamps. */
+  private static boolean hasPeers(GossipStatus status) {
+    return status.peers().stream().anyMatch(peer -> peer.state() != Peer.State.REMOVED);
   }
 
   static String text(String peer, Fork fork) {

@@ -32,6 +32,9 @@ public final class Part<T> {
     } catch (StoreException e) {
       throw e;
     } catch (RuntimeException e) {
+      if (batch.refusesWritesWith(e)) {
+        throw e;
+      }
       refusal = e;
     }
   }

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Commits the messages and writes of one turn in one transaction, and decides what each caller is
@@ -52,6 +53,9 @@ public final class GroupCommit {
   private volatile ReplicaState state;
 
   private volatile boolean doubtful;
+
+  /** As {@link Writer#draining()}. */
+  volatile @Nullable String draining;
 
   private final Gossip gossip;
   private final Committer committer;
@@ -161,6 +165,11 @@ public final class GroupCommit {
       ClockReading reading = clock.read();
       batch = committer.begin(reading);
       clock.goBy(reading, batch.now());
+      String refusal = draining;
+      if (refusal != null) {
+        // Operations still run, so that a retry with an idempotency key gets its first response.
+        batch.refuseWrites(new ReplicationException(refusal));
+      }
       messages.forEach(m -> gossip.receive(m, batch));
       for (int i = 0; i < writes.size() && left.isEmpty(); i++) {
         if (batch.replacedBytes() > Limits.MAX_REPLACED_BYTES) {
@@ -198,7 +207,10 @@ public final class GroupCommit {
     Optional<String> unable =
         gossip.writable()
             ? NodeClock.fault(batch.now())
-            : Optional.of(notJoined(gossip.incompatible()));
+            : Optional.of(
+                gossip.duplicate()
+                    ? duplicateId(batch.current().node())
+                    : notJoined(gossip.incompatible()));
     if (unable.isPresent()) {
       return write.failing(new ReplicationException(unable.get()));
     }
@@ -222,6 +234,13 @@ public final class GroupCommit {
     left = List.of();
     outcomes.clear();
     writes.forEach(w -> outcomes.add(w.failing(e)));
+  }
+
+  /** Why the later of two members with one id takes no writes. */
+  public static String duplicateId(String node) {
+    return "parley.node-id: another member has the id "
+        + node
+        + " and was there before this node; give this one another id and an empty database";
   }
 
   /** Why a node that has not joined takes no writes. */

@@ -277,6 +277,16 @@ public final class Writer {
     return messages;
   }
 
+  /** Refuses local writes with this message; null takes them again. Call between turns. */
+  public void draining(@Nullable String message) {
+    commit.draining = message;
+  }
+
+  /** The message with which a drain refuses local writes; null without a drain. */
+  public @Nullable String draining() {
+    return commit.draining;
+  }
+
   /** The number of waiting writes. */
   public int queued() {
     return queue.size();

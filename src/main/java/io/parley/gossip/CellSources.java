@@ -1,0 +1,70 @@
+package io.parley.gossip;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.Delta;
+import io.parley.replica.RefusedException;
+import io.parley.replica.WriteBatch;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+
+/** Tells {@link TimestampLimit} and {@link Witnesses} which peer sent which cells. */
+final class CellSources {
+  private final Group group;
+  private final Outgoing outgoing;
+  private final Turn turn;
+
+  CellSources(Group group, Outgoing outgoing, Turn turn) {
+    this.group = group;
+    this.outgoing = outgoing;
+    this.turn = turn;
+  }
+
+  /** As {@link WriteBatch#apply}, for the deltas of a peer. */
+  WriteBatch.Applied apply(
+      String from,
+      List<Delta> deltas,
+      Set<Origin> skipped,
+      Trust.VersionLimit limit,
+      WriteBatch batch)
+      throws RefusedException {
+    raiseTimestampLimit(from, deltas, batch);
+    long[] before = new long[deltas.size()];
+    Arrays.setAll(before, i -> batch.version(deltas.get(i).origin()));
+    WriteBatch.Applied applied = batch.apply(deltas, skipped, limit);
+    for (int i = 0; i < before.length; i++) {
+      Origin origin = deltas.get(i).origin();
+      if (batch.version(origin) > before[i]) {
+        group.faults.witnesses.supplied(from, origin, before[i]);
+      }
+    }
+    return applied;
+  }
+
+  private void raiseTimestampLimit(String from, List<Delta> deltas, WriteBatch batch) {
+    long latest = 0;
+    for (Delta delta : deltas) {
+      if (!delta.cells().isEmpty()) {
+        latest = Math.max(latest, delta.cells().get(delta.cells().size() - 1).timestamp());
+      }
+    }
+    TimestampLimit limit = group.timestamps;
+    if (latest <= limit.get()) {
+      return;
+    }
+    List<String> live = group.live(turn.round());
+    limit.received(from, latest, turn.round());
+    limit.update(batch.result(), live);
+    batch.acceptUpTo(limit.get());
+    if (latest > limit.get()) {
+      // If most nodes send such timestamps too, the clocks have stepped back.
+      for (String peer : live) {
+        if (limit.reachedBy(peer) < latest
+            && !batch.result().version().covers(group.peers.known(peer))
+            && group.recovery.mayAsk(peer, turn.elapsed())) {
+          turn.afterCommit(() -> outgoing.ask(peer, turn.now(), null));
+        }
+      }
+    }
+  }
+}
