@@ -182,8 +182,9 @@ public final class CellRepair {
         held.values().stream().filter(copy -> !replaced.contains(copy.version())).toList();
     copies.forEach(sum::add);
     SetHash hash = sum.hash.toSetHash();
-    // Without a replaced cell, the recorded hash cannot be matched. Peers must then agree.
-    int witnesses = !copies.isEmpty() ? 2 : incomplete ? 1 : 0;
+    // The recorded hash cannot be matched without a cell that was replaced. The result must then be
+    // a peer's hash; that of two peers, if no dropped row explains why copies do not match.
+    int witnesses = copies.isEmpty() ? (incomplete ? 1 : 0) : (dropped.isEmpty() ? 2 : 1);
     boolean proved =
         hash.equals(state().cells())
             || Collections.frequency(peerHashes.values(), hash.digest()) >= witnesses;

@@ -59,11 +59,7 @@ final class Chaos {
       case 0 -> when(scenario.partitions(), this::partition);
       case 1 -> when(scenario.crashes() && node.up(), () -> died(node));
       case 2 -> when(scenario.storeFailures() && node.up(), () -> failStore(node));
-      case 3 ->
-          when(
-              scenario.lostDisks()
-                  && world.nodes().stream().noneMatch(one -> one.rows().isDamaged()),
-              () -> loseDisk(node));
+      case 3 -> when(scenario.lostDisks(), () -> loseDisk(node));
       case 4 -> when(scenario.clockJumps(), () -> jumpClock(node));
       case 5 -> when(scenario.clocksFarOff(), () -> putClockFarOff(node));
       // Removing a peer declares that it no longer needs to understand new messages.
@@ -97,6 +93,9 @@ final class Chaos {
 
   private void copyDisk(SimulatedNode node) {
     copies.put(node.id(), new Copy(node.store().copy(), node.durable(), node.lacks()));
+    if (world.scenario().lostDisks() && random.nextBoolean()) {
+      later(1_000, () -> failOver(node));
+    }
   }
 
   /** When a node returns with an older disk, the others must be up to tell it that it is behind. */
@@ -228,8 +227,22 @@ final class Chaos {
     }
   }
 
+  private void failOver(SimulatedNode node) {
+    Copy standby = copies.get(node.id());
+    if (!calm() && isAhead(node, standby)) {
+      loseDisk(node, standby, true);
+    }
+  }
+
   private void loseDisk(SimulatedNode node) {
-    Copy copy = random.nextBoolean() ? copies.get(node.id()) : null;
+    loseDisk(node, random.nextBoolean() ? copies.get(node.id()) : null, false);
+  }
+
+  private void loseDisk(SimulatedNode node, Copy copy, boolean keepsRunning) {
+    // It may hold the only copy of a damaged row.
+    if (world.nodes().stream().anyMatch(one -> one.rows().isDamaged())) {
+      return;
+    }
     VersionVector left = copy == null ? VersionVector.empty() : copy.holds().version();
     VersionVector there = VersionVector.empty();
     for (SimulatedNode other : world.nodes()) {
@@ -242,7 +255,7 @@ final class Chaos {
       return;
     }
     VersionVector remains = left;
-    if (copy != null && isAhead(node, copy) && random.nextBoolean()) {
+    if (keepsRunning) {
       loseCommits(node, copy, left);
       return;
     }

@@ -280,11 +280,7 @@ final class SimulatedNode implements Transport {
     if (message instanceof RepairMessage) {
       return versions.highest() >= RepairMessage.SINCE;
     }
-    List<Delta> deltas =
-        message instanceof PageMessage page
-            ? page.deltas()
-            : message instanceof PushMessage push ? List.of(push.delta()) : List.of();
-    return deltas.stream()
+    return deltas(message).stream()
         .flatMap(delta -> delta.cells().stream())
         .allMatch(cell -> !(cell instanceof NamedCell n) || n.kind().since() <= versions.highest());
   }
@@ -427,9 +423,9 @@ final class SimulatedNode implements Transport {
     return answered;
   }
 
-  /** Notes pushes that a later turn may apply, even if this turn failed. */
+  /** Notes pushes and pages that a later turn may apply, even if this turn failed. */
   private void mayBeHeld(List<Envelope> taken) {
-    taken.stream().filter(e -> e.message() instanceof PushMessage).forEach(early::add);
+    taken.stream().filter(e -> isNews(e.message())).forEach(early::add);
   }
 
   private void committed(
@@ -469,13 +465,19 @@ final class SimulatedNode implements Transport {
       lacks = lacks.merge(VersionVector.of(Map.of(origin, envelope.vector().get(origin))));
     } else if (taken && more) {
       lacks = lacks.merge(envelope.vector());
-    } else if (!taken && envelope.message() instanceof PushMessage push && !isHere(push)) {
+    } else if (!taken && isNews(envelope.message())) {
       early.add(envelope);
     }
   }
 
-  private boolean isHere(PushMessage push) {
-    return vector().get(push.delta().origin()) >= push.delta().to();
+  private boolean isNews(Message message) {
+    return deltas(message).stream().anyMatch(delta -> delta.to() > vector().get(delta.origin()));
+  }
+
+  private static List<Delta> deltas(Message message) {
+    return message instanceof PageMessage page
+        ? page.deltas()
+        : message instanceof PushMessage push ? List.of(push.delta()) : List.of();
   }
 
   // ---- its transport ----

@@ -214,6 +214,15 @@ class RepairTest {
   }
 
   @Test
+  void onePeerRepairsAGarbledRowBesideAReplacedOne() {
+    damage("r", "stamp = 7, checksum = null");
+    damage("c", "stamp = 7");
+    replicate(batch -> batch.increment("c", 1));
+    b.scrub();
+    assertRepaired("both");
+  }
+
+  @Test
   void aRepairedCellStillWinsAgainstOneThatArrivedMeanwhile() {
     Replica earlier = Replicas.open("c");
     Replicas.write(earlier, Replicas.NOW - 1, batch -> batch.put("r", TEXT, bytes("old")));
