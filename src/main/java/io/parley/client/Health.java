@@ -151,12 +151,19 @@ final class Health {
             .probe()
             .whenComplete(
                 (ready, failure) -> {
-                  if (failure == null && ready) {
+                  if (failure == null ? ready : refusesFirstContact(failure)) {
                     recover();
                   } else {
                     askLater();
                   }
                 });
+  }
+
+  /** Such a node counts as up, so that callers get its refusal, such as of a wrong password. */
+  private boolean refusesFirstContact(Throwable failure) {
+    return route.target() == null
+        && Calls.cause(failure) instanceof RefusedException refusal
+        && !Calls.isPassing(refusal);
   }
 
   private void recover() {

@@ -306,6 +306,18 @@ class ParleyTest {
   }
 
   @Test
+  void aWrongPasswordIsReportedAlsoIfTheNodeWasBusyAtFirst() throws IOException {
+    try (UnreliableNode node = new UnreliableNode(1, 0);
+        Parley parley = connect(node.uri())) {
+      node.refuse(503);
+      CompletableFuture<?> write = parley.counter("x").addAsync(1);
+      Eventually.eventually("it is probed", node::asked, asked -> asked > 1);
+      node.refuse(401);
+      assertEquals("RefusedException", end(write));
+    }
+  }
+
+  @Test
   void manyCallersShareRequests() throws IOException {
     try (UnreliableNode node = new UnreliableNode(1, 0);
         Parley parley = connect(Eventually.DEADLINE, node)) {

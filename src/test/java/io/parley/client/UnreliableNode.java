@@ -73,6 +73,7 @@ public final class UnreliableNode implements AutoCloseable {
   private volatile boolean reachesLevels = true;
   private volatile boolean keepsConnections = true;
   private volatile boolean closed;
+  private volatile int refusal;
   private volatile @Nullable String events;
   private Fault next = Fault.NONE;
 
@@ -123,6 +124,11 @@ public final class UnreliableNode implements AutoCloseable {
 
   synchronized void failNext(Fault fault) {
     next = fault;
+  }
+
+  /** Responds to every request with this status. */
+  void refuse(int status) {
+    refusal = status;
   }
 
   void reachLevels(boolean reached) {
@@ -212,6 +218,10 @@ public final class UnreliableNode implements AutoCloseable {
       frozen.await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+      return;
+    }
+    if (refusal != 0) {
+      send(exchange, refusal, PROBLEM, problem("refused"));
       return;
     }
     if (!keepsConnections) {

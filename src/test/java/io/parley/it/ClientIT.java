@@ -17,7 +17,6 @@ import io.parley.client.LogConsumer;
 import io.parley.client.NotReplicatedException;
 import io.parley.client.Parley;
 import io.parley.client.RefusedException;
-import io.parley.client.Register;
 import io.parley.client.ReplicationLevel;
 import io.parley.client.UnconfirmedException;
 import io.parley.client.Watch;
@@ -40,6 +39,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -198,30 +198,38 @@ class ClientIT extends ClusterTest {
       String name = "balanced-" + System.nanoTime();
       List<URI> nodes =
           Stream.of(first, 1 - first, 2).map(i -> URI.create(cluster.server(i).url())).toList();
-      try (LossyBalancer balancer = new LossyBalancer(nodes);
-          Parley parley =
-              Parley.at(balancer.uri())
-                  .login(Admin.NAME, Admin.password())
-                  .timeout(Eventually.DEADLINE)
-                  .connect()) {
-        Register<String> register = parley.register(name, Codec.text());
-        long entries = parley.log().lag("").entries();
-        for (Runnable write :
-            List.<Runnable>of(
-                () -> parley.log().append(name, Codec.text()),
-                () -> parley.counter(name).add(5),
-                () -> register.create("once"))) {
-          balancer.loseNextResponse();
-          write.run();
-          assertTrue(balancer.hasLostIt());
-        }
+      try (Parley reader = connect(first)) {
         cluster.awaitEqual();
-        assertEquals(entries + 1, parley.log().lag("").entries());
-        assertEquals(BigInteger.valueOf(5), parley.counter(name).value());
-        balancer.loseNextResponse();
-        assertEquals(
-            412, assertThrows(RefusedException.class, () -> register.create("twice")).status());
+        long entries = reader.log().lag("").entries();
+        withLostResponse(nodes, parley -> parley.log().append(name, Codec.text()));
+        withLostResponse(nodes, parley -> parley.counter(name).add(5));
+        Consumer<Parley> create = parley -> parley.register(name, Codec.text()).create("once");
+        withLostResponse(nodes, create);
+        withLostResponse(
+            nodes,
+            parley ->
+                assertEquals(
+                    412,
+                    assertThrows(RefusedException.class, () -> create.accept(parley)).status()));
+        cluster.awaitEqual();
+        assertEquals(entries + 1, reader.log().lag("").entries());
+        assertEquals(BigInteger.valueOf(5), reader.counter(name).value());
       }
+    }
+  }
+
+  /**
+   * Uses a new client, because one that has noticed the balancer goes to the advertised address.
+   */
+  private static void withLostResponse(List<URI> nodes, Consumer<Parley> write) throws Exception {
+    try (LossyBalancer balancer = new LossyBalancer(nodes);
+        Parley parley =
+            Parley.at(balancer.uri())
+                .login(Admin.NAME, Admin.password())
+                .timeout(Eventually.DEADLINE)
+                .connect()) {
+      write.accept(parley);
+      assertTrue(balancer.hasLostIt());
     }
   }
 
@@ -244,7 +252,10 @@ class ClientIT extends ClusterTest {
   @Test
   void aWriteWithAWrongPasswordIsRefused() {
     try (Parley parley =
-        Parley.at(URI.create(cluster.server(0).url())).login("client-unknown", "wrong").connect()) {
+        Parley.at(URI.create(cluster.server(0).url()))
+            .login("client-unknown", "wrong")
+            .timeout(Eventually.DEADLINE)
+            .connect()) {
       assertEquals(
           401, assertThrows(RefusedException.class, () -> parley.counter("x").add(1)).status());
     }

@@ -12,12 +12,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Passes each connection to the next node, and can lose the response to a batch. */
+/** Leads to the first node until it has lost the response to a batch, then to each node in turn. */
 final class LossyBalancer implements AutoCloseable {
   private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
-  private final AtomicBoolean losing = new AtomicBoolean();
+  private final AtomicBoolean losing = new AtomicBoolean(true);
 
   LossyBalancer(List<URI> nodes) throws IOException {
     threads.execute(() -> accept(nodes));
@@ -27,19 +27,15 @@ final class LossyBalancer implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + listener.getLocalPort());
   }
 
-  void loseNextResponse() {
-    losing.set(true);
-  }
-
   boolean hasLostIt() {
     return !losing.get();
   }
 
   private void accept(List<URI> nodes) {
     try {
-      for (int turn = 0; ; turn++) {
+      for (int turn = 0; ; ) {
         Socket client = listener.accept();
-        URI address = nodes.get(turn % nodes.size());
+        URI address = nodes.get(hasLostIt() ? ++turn % nodes.size() : 0);
         Socket node = new Socket(address.getHost(), address.getPort());
         sockets.addAll(List.of(client, node));
         threads.execute(() -> copy(client, node));
