@@ -1,11 +1,17 @@
 #!/usr/bin/env bash
 # Appends of 200 bytes over HTTP to one of three nodes, beside puts of 200 bytes to one of three members of etcd.
 #
-#   bash src/jmh/http.sh [seconds of warming, 60]
+#   bash src/jmh/http.sh [seconds of warming, 60] [h2-safe] [h2-default] [postgresql-safe] [postgresql-default]
 #
+# "safe" is etcd's guarantee: Parley-Nodes: majority with parley.db.sync=true. Without a choice, all four are measured.
 # Needs wrk, and etcd to compare with (Debian: wrk, etcd-server). etcd uses the ports 23791 to 23796.
 source "$(dirname "$0")/wrk.sh"
 warming=${1:-60}
+modes=("${@:2}")
+((${#modes[@]} > 0)) || modes=(h2-safe h2-default postgresql-safe postgresql-default)
+for mode in "${modes[@]}"; do
+  [[ $mode =~ ^(h2|postgresql)-(safe|default)$ ]] || { echo "mode: got $mode, want h2 or postgresql, with -safe or -default" >&2; exit 1; }
+done
 connections=(1 16 64 256)
 
 # Seconds of processor time that the JIT compilers of the three nodes have used. Needs Linux.
@@ -20,27 +26,44 @@ used() {
     sed 's/.*) //' | awk -v ticks="$(getconf CLK_TCK)" '{ sum += $12 + $13 } END { printf "%.0f", sum * 1e6 / ticks }'
 }
 
-echo "Starting three nodes" >&2
-start_nodes
-write_scripts
-rates=()
-compiling=()
-before=$(compiled)
-for ((i = 0; i < warming; i += seconds)); do
-  rates+=("$(measure 64 "$seconds" "$scratch/append.lua" "$append")")
-  compiling+=($(($(compiled) - before)))
-done
-ours=()
-for c in "${connections[@]}"; do ours+=("$(measure "$c" "$seconds" "$scratch/append.lua" "$append")"); done
-cat "$scratch/append.lua" - > "$scratch/lines.lua" << 'END'
+declare -A ours
+notes=()
+
+measure_lines() {
+  cat "$scratch/append.lua" - > "$scratch/lines.lua" << 'END'
 wrk.body = string.rep('"' .. string.rep("x", 198) .. '"\n', 100)
 wrk.headers["Content-Type"] = "application/x-ndjson"
 END
-measure 8 $((5 * seconds)) "$scratch/lines.lua" "$append" > /dev/null
-before=$(used)
-lines=$(measure 8 "$seconds" "$scratch/lines.lua" "$append")
-each=$((($(used) - before) / seconds / ${lines%%/*} / 100))
-stop_all
+  measure 8 $((2 * seconds)) "$scratch/lines.lua" "$append" > /dev/null
+  before=$(used)
+  lines=$(measure 8 "$seconds" "$scratch/lines.lua" "$append")
+  each=$((($(used) - before) / seconds / ${lines%%/*} / 100))
+  notes+=("$mode, requests of 100 lines, 8 connections: $lines; $each µs of the nodes' processor time for each line")
+}
+
+for mode in "${modes[@]}"; do
+  echo "Starting three nodes: $mode" >&2
+  safe=false
+  [[ $mode == *-default ]] || safe=true
+  start_nodes -Dparley.run.database="${mode%-*}" -Dparley.db.sync=$safe
+  write_scripts
+  # A level that is not reached gives 202, which wrk counts as a success, but only after a measurement has ended.
+  ! $safe || echo 'wrk.headers["Parley-Nodes"] = "majority"; wrk.headers["Prefer"] = "wait=25"' >> "$scratch/append.lua"
+  rates=()
+  compiling=()
+  before=$(compiled)
+  for ((i = 0; i < warming; i += seconds)); do
+    # Few connections make many small commits, so they warm other code than many do.
+    rates+=("$(measure "${connections[i / seconds % 3]}" "$seconds" "$scratch/append.lua" "$append")")
+    compiling+=($(($(compiled) - before)))
+  done
+  for c in "${connections[@]}"; do ours[$mode $c]=$(measure "$c" "$seconds" "$scratch/append.lua" "$append"); done
+  notes+=("$mode, appends a second while warming, for each $seconds s: ${rates[*]%%/*}")
+  notes+=("$mode, seconds that the compilers had used by then: ${compiling[*]}")
+  [[ $mode != h2-default ]] || measure_lines
+  stop_all
+  rm -rf "$cluster"
+done
 
 theirs=()
 if command -v etcd > /dev/null; then
@@ -73,15 +96,15 @@ END
   for c in "${connections[@]}"; do theirs+=("$(measure "$c" "$seconds" "$scratch/put.lua" "$put")"); done
 fi
 
-echo "After $warming s of warming with 64 connections; $machine"
+echo "After $warming s of warming with 1, 16 and 64 connections in turn; $machine"
 echo
-echo "| Connections | Parley | etcd | Ratio |"
-echo "| ---: | ---: | ---: | ---: |"
-for i in "${!connections[@]}"; do
-  echo "${connections[i]}|${ours[i]}|${theirs[i]:-}" |
-    awk -F'|' '{ ratio = $3 == "" ? "" : sprintf("%.2f", $2 / $3); printf "| %s | %s | %s | %s |\n", $1, $2, $3, ratio }'
+echo "| Mode | Connections | Parley | etcd | Ratio |"
+echo "| --- | ---: | ---: | ---: | ---: |"
+for mode in "${modes[@]}"; do
+  for i in "${!connections[@]}"; do
+    echo "$mode|${connections[i]}|${ours[$mode ${connections[i]}]}|${theirs[i]:-}" |
+      awk -F'|' '{ ratio = $4 == "" ? "" : sprintf("%.2f", $3 / $4); printf "| %s | %s | %s | %s | %s |\n", $1, $2, $3, $4, ratio }'
+  done
 done
 echo
-echo "Requests of 100 lines, 8 connections: $lines; $each µs of the nodes' processor time for each line"
-echo "Appends a second while warming, for each $seconds s: ${rates[*]%%/*}"
-echo "Seconds that the compilers had used by then: ${compiling[*]}"
+printf '%s\n' "${notes[@]}"
