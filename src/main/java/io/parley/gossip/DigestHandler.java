@@ -90,7 +90,7 @@ final class DigestHandler {
       // The peer has just started, perhaps from an older disk, or is about to restamp. It may no
       // longer have the cells that it pushed, and would issue their versions again.
       recovery.holdback().take(push -> push.sender().node().equals(from));
-      recovery.heldPages().drop(from);
+      recovery.restarted(from, message.exchange());
       faults.restarted(from);
     }
     peers.knows(from, theirs);

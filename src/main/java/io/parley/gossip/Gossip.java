@@ -4,7 +4,6 @@ import io.parley.crdt.Origin;
 import io.parley.gossip.DigestMessage.Answer;
 import io.parley.gossip.DigestMessage.Want;
 import io.parley.replica.Compatibility;
-import io.parley.replica.Limits;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Restamping;
@@ -12,7 +11,6 @@ import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -48,7 +46,7 @@ public final class Gossip {
   private final Incoming incoming;
   private final Acknowledgements acks;
   private final SendPause sendPause = new SendPause();
-  private final Compatibility compatibility = new PeerVersions();
+  private final Compatibility compatibility;
   private GossipSettings settings;
   private ClockReading now = ClockReading.NONE;
   private long round;
@@ -67,6 +65,7 @@ public final class Gossip {
     this.joining = new Joining(random.nextLong());
     this.group = new Group(replica.maxAhead(), () -> this.settings);
     this.peers = group.peers;
+    this.compatibility = new PeerVersions(replica, transport, peers);
     this.faults = group.faults;
     this.clocks = group.clocks;
     this.recovery = group.recovery;
@@ -218,25 +217,6 @@ public final class Gossip {
         .toList();
   }
 
-  private final class PeerVersions implements Compatibility {
-    @Override
-    public Optional<String> without(int version) {
-      return transport.versions().highest() < version
-          ? Optional.of(state().current().node())
-          : peers.without(version);
-    }
-
-    /**
-     * Once the cluster has outgrown the old bound, an absent or older peer cannot bring it back.
-     */
-    @Override
-    public int maxOrigins() {
-      return Math.max(state().states().size(), peers.maxOrigins()) > Limits.MAX_MESSAGE_ORIGINS
-          ? Limits.MAX_ORIGINS
-          : Compatibility.super.maxOrigins();
-    }
-  }
-
   /**
    * The protocol version used with a member; empty if there is none or the node is not a member.
    */
@@ -368,7 +348,8 @@ public final class Gossip {
     for (String node : peers.members()) {
       // A polled peer forgets its forks with this node, and would stop reporting them.
       if (writable() && faults.apart(node).isEmpty()) {
-        outgoing.digest(node, random.nextLong(), reading, Want.NOTHING, Answer.ALWAYS);
+        // A new exchange would make the peer drop the pages that it holds.
+        outgoing.digest(node, joining.exchange(), reading, Want.NOTHING, Answer.ALWAYS);
       }
     }
   }

@@ -54,6 +54,7 @@ final class LossRecovery {
     private long page = NEVER;
     private Outgoing.@Nullable PageBase base;
     private long declined = NEVER;
+    private long restart;
   }
 
   private static final long NEVER = Long.MIN_VALUE / 2;
@@ -85,6 +86,15 @@ final class LossRecovery {
   void forget(String peer) {
     peers.remove(peer);
     heldPages.drop(peer);
+  }
+
+  /** Drops the pages of a peer that has restarted or will restamp, once for each such exchange. */
+  void restarted(String peer, long exchange) {
+    Last last = last(peer);
+    if (last.restart != exchange) {
+      last.restart = exchange;
+      heldPages.drop(peer);
+    }
   }
 
   private Last last(String peer) {

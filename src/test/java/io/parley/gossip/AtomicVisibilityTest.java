@@ -3,6 +3,7 @@ package io.parley.gossip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.replica.Replicas;
 import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Set;
@@ -100,6 +101,18 @@ class AtomicVisibilityTest {
     assertEquals(Set.of(0L), entries);
     pull(writer, message -> false);
     assertShown(0L, 6L);
+  }
+
+  @Test
+  void thePollsOfADrainDoNotRestartATransfer() {
+    transfer("b", "a", 6);
+    pull(writer, PageRequest.class::isInstance);
+    writer.gossip.pollPeers(new ClockReading(Replicas.NOW, writer.elapsed));
+    reader.receive(writer.take(Message.class).get(0));
+    reader.take();
+    reader.elapsed += LossRecovery.PAGE_MICROS;
+    reader.round();
+    assertEquals(1, reader.take(PageRequest.class).size());
   }
 
   @Test

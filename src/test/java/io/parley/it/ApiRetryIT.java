@@ -162,7 +162,7 @@ class ApiRetryIT extends ApiTest {
   void aRouteRefusesWhatItCannotHonour() {
     byte[] user =
         bytes("{\"password\":\"" + UUID.randomUUID() + "\",\"roles\":[\"parley-reader\"]}");
-    for (String header : List.of("Parley-Nodes", KEY, "Parley-Root", "Parley-Node")) {
+    for (String header : List.of("Parley-Nodes", "Parley-Root", "Parley-Node")) {
       Answer refused =
           api.call("PUT", "/users/" + name, user, "Content-Type", JSON, header, "all").is(400);
       assertTrue(refused.text().contains("cannot honour"), refused.text());

@@ -52,9 +52,7 @@ public enum Route {
 
   /** Refuses a header that asks for a guarantee which this route does not give. */
   void requireHonoured(String header) {
-    if (header.equalsIgnoreCase(IdempotencyKey.HEADER)) {
-      require(this != ADMINISTRATION, header, "it only on writes of replicated data");
-    } else if (header.equalsIgnoreCase(ReplicationLevel.HEADER)) {
+    if (header.equalsIgnoreCase(ReplicationLevel.HEADER)) {
       require(
           this == DATA_WRITE || this == SUBMISSION, header, "it only on writes of replicated data");
     } else if (header.equalsIgnoreCase("Parley-Root")) {

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.jboss.arquillian.core.api.Event;
 import org.jspecify.annotations.Nullable;
 
 /**

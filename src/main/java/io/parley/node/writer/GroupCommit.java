@@ -16,12 +16,9 @@ import io.parley.replica.Limits;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -36,13 +33,6 @@ public final class GroupCommit {
   /** Why a node takes no writes that its peers would refuse. */
   public static final String NO_ROOM =
       "origins: its peers have no room for this node's; write to a node with an older database";
-
-  private static final long SETTLED_NANOS = Duration.ofMillis(50).toNanos();
-
-  private static final long SETTLED_LOOK_NANOS = 50_000;
-
-  /** Odd while a commit is in progress. */
-  private final AtomicLong commits = new AtomicLong();
 
   /**
    * Dequeued writes deferred to the next turn, because the last turn reached its limit on replaced
@@ -81,16 +71,6 @@ public final class GroupCommit {
   }
 
   ReplicaState state() {
-    return state;
-  }
-
-  /** As {@link Writer#settledState}. */
-  ReplicaState settledState() {
-    long commit = commits.get();
-    long end = System.nanoTime() + SETTLED_NANOS;
-    while (commit % 2 == 1 && commits.get() == commit && System.nanoTime() - end < 0) {
-      LockSupport.parkNanos(SETTLED_LOOK_NANOS);
-    }
     return state;
   }
 
@@ -183,14 +163,11 @@ public final class GroupCommit {
       throw e;
     }
     long before = System.nanoTime();
-    commits.incrementAndGet();
-    try {
-      committer.commit(batch);
-      // Even for an empty batch: beginning it reloaded anything that an in-doubt commit wrote.
-      state = gossip.state();
-    } finally {
-      commits.incrementAndGet();
-    }
+
+    committer.commit(batch);
+    // Even for an empty batch: beginning it reloaded anything that an in-doubt commit wrote.
+    state = gossip.state();
+
     Changes changes = batch.changes();
     if (!batch.isEmpty()) {
       try {

@@ -104,15 +104,6 @@ public final class Writer {
     return commit.state();
   }
 
-  /**
-   * Like {@link #state}, but includes everything that the store has returned so far. A commit is
-   * visible in the store slightly earlier than here. Waits for a commit in progress, but not for a
-   * hung store.
-   */
-  public ReplicaState settledState() {
-    return commit.settledState();
-  }
-
   /** Whether a commit may have written what {@link #state} does not show yet. */
   public boolean doubtful() {
     return commit.doubtful();

@@ -1,0 +1,25 @@
+package io.parley.gossip;
+
+import io.parley.replica.Compatibility;
+import io.parley.replica.Limits;
+import io.parley.replica.Replica;
+import java.util.Optional;
+
+/** What the protocol versions of this node and its peers allow it to write. */
+record PeerVersions(Replica replica, Transport transport, Peers peers) implements Compatibility {
+  @Override
+  public Optional<String> without(int version) {
+    return transport.versions().highest() < version
+        ? Optional.of(replica.state().current().node())
+        : peers.without(version);
+  }
+
+  /** Once the cluster has outgrown the old limit, an absent or older peer cannot bring it back. */
+  @Override
+  public int maxOrigins() {
+    return Math.max(replica.state().states().size(), peers.maxOrigins())
+            > Limits.MAX_MESSAGE_ORIGINS
+        ? Limits.MAX_ORIGINS
+        : Compatibility.super.maxOrigins();
+  }
+}
