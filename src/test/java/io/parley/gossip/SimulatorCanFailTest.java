@@ -53,7 +53,7 @@ class SimulatorCanFailTest {
   @Test
   void aDigestInBriefThatIsTakenForWhatItIsNotIsNoticed() throws Exception {
     core.replace(BriefDigest.class, "inFull", Breakages.OthersTakenForEqual.class);
-    assertNoticed("to have", 13);
+    assertNoticed("to have|I14", 13);
   }
 
   @Test
