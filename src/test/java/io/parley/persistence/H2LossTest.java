@@ -13,12 +13,15 @@ import io.parley.replica.Replicas;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -72,9 +75,23 @@ class H2LossTest {
     return origin;
   }
 
-  private void kill() {
-    database.crash();
+  /** Leaves the files as they are now. After a crash alone, the pool may reopen the database. */
+  private void kill() throws IOException {
+    Map<Path, byte[]> contents = new HashMap<>();
+    try (var files = Files.newDirectoryStream(folder)) {
+      for (Path file : files) {
+        contents.put(file, Files.readAllBytes(file));
+      }
+    }
     database.close();
+    try (var files = Files.newDirectoryStream(folder)) {
+      for (Path file : files) {
+        Files.delete(file);
+      }
+    }
+    for (var file : contents.entrySet()) {
+      Files.write(file.getKey(), file.getValue());
+    }
   }
 
   private Path log() {
@@ -121,7 +138,7 @@ class H2LossTest {
   }
 
   @Test
-  void anUnforcedLogIsNotTrustedAfterTheMachineHasRestarted() {
+  void anUnforcedLogIsNotTrustedAfterTheMachineHasRestarted() throws IOException {
     Origin origin = write();
     database.execute("update parley_setting set content = 'other boot' where name = 'redo.open'");
     database.execute("checkpoint");
@@ -131,7 +148,7 @@ class H2LossTest {
   }
 
   @Test
-  void aCleanStopIsNoLoss() {
+  void aCleanStopIsNoLoss() throws IOException {
     Origin origin = write();
     store.end();
     kill();
@@ -139,8 +156,30 @@ class H2LossTest {
     assertWhole(21);
   }
 
+  /** Whether H2 goes back depends on where its last chunk lands. */
+  @ParameterizedTest
+  @CsvSource({"0, false", "0, true", "40, true"})
+  void aCleanStopSoonAfterAKillLosesNothing(int stores, boolean loaded) throws IOException {
+    Origin origin = write();
+    database.settings().put(Map.of("kept", "yes"));
+    for (int i = 0; i < stores; i++) {
+      database.settings().put(Map.of("s", "v" + i));
+    }
+    kill();
+    database = Database.h2(folder);
+    if (loaded) {
+      store = database.store();
+      store.load();
+      store.end();
+    }
+    database.close();
+    assertEquals(origin, open());
+    assertWhole(21);
+    assertEquals("yes", database.settings().all().get("kept"));
+  }
+
   @Test
-  void aStartThatFailsBeforeTheReplayKeepsTheLog() {
+  void aStartThatFailsBeforeTheReplayKeepsTheLog() throws IOException {
     Origin origin = write();
     database.crash();
     database.store().end();
@@ -160,7 +199,7 @@ class H2LossTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"async:", "split:", "retry:", "file:split:16:async:"})
-  void everyFileSystemOfH2IsDurable(String prefix) {
+  void everyFileSystemOfH2IsDurable(String prefix) throws IOException {
     Address address = new Address(Address.h2(folder).url().replace("file:", prefix), "sa", "");
     Origin origin = open(address);
     append(50);

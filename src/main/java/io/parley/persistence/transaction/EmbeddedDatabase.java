@@ -103,8 +103,8 @@ public record EmbeddedDatabase(
   }
 
   /**
-   * Does what H2 needs each time it has opened: {@link SynchronousStores}, {@link H2Registry}, and
-   * no reuse of results.
+   * Does what H2 needs each time it has opened: {@link SynchronousStores}, {@link H2Registry},
+   * {@link StaleChunks}, and no reuse of results.
    */
   void prepare() {
     withConnection(
@@ -113,6 +113,7 @@ public record EmbeddedDatabase(
             SynchronousStores.require(connection, health);
           }
           H2Registry.restore(connection, health);
+          StaleChunks.drop(connection, health);
           forbidReuseOfResults(connection);
         });
   }

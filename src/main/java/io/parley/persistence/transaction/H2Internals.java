@@ -40,6 +40,26 @@ record H2Internals(Object database, Object store, Object file) {
     return method;
   }
 
+  /** Runs work while H2 cannot store. A failure is thrown afterwards, or H2 would close itself. */
+  void locked(H2Workaround.Work work) throws ReflectiveOperationException {
+    ReflectiveOperationException[] failure = new ReflectiveOperationException[1];
+    Runnable operation =
+        () -> {
+          try {
+            work.on(this);
+          } catch (ReflectiveOperationException e) {
+            failure[0] = e;
+          }
+        };
+    store
+        .getClass()
+        .getMethod("executeFilestoreOperation", Runnable.class)
+        .invoke(store, operation);
+    if (failure[0] != null) {
+      throw failure[0];
+    }
+  }
+
   private static Object required(Object from, String getter)
       throws SQLException, ReflectiveOperationException {
     Object found = get(from, getter);
