@@ -69,6 +69,9 @@ public final class Committer {
         throw e;
       }
       replica.install(batch);
+      if (batch.version(batch.current()) > before.version(batch.current())) {
+        replica.skipTimestamp();
+      }
     }
     gossip.committed(before, batch);
   }

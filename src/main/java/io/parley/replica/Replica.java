@@ -153,11 +153,14 @@ public final class Replica {
 
   /** Makes a batch visible, after the store has committed its changes. */
   public void install(WriteBatch batch) {
-    if (batch.version(batch.current()) > state.version(batch.current())) {
-      // An unused timestamp marks the end of the commit, even if the wall clock is behind (I13).
-      clock.observe(clock.last() + 1);
-    }
     state = Objects.requireNonNull(batch.result());
     counters.committed(batch.changes().put());
+  }
+
+  /**
+   * Leaves a timestamp unused. That marks the end of a commit, even if the wall clock lags (I13).
+   */
+  public void skipTimestamp() {
+    clock.observe(clock.last() + 1);
   }
 }

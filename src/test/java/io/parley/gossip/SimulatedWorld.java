@@ -221,7 +221,14 @@ final class SimulatedWorld {
     network.heal();
     chaos.stop();
     frozen = false;
-    offset += Math.max(0, history.latest() - clock());
+    // Until a peer confirms the correction, a node may still write with its fast clock.
+    long used =
+        nodes.stream()
+            .filter(SimulatedNode::up)
+            .mapToLong(node -> node.gossip().time())
+            .max()
+            .orElse(0);
+    offset += Math.max(0, Math.max(used, history.latest()) - clock());
     for (SimulatedNode node : nodes) {
       node.skew(0);
       chaos.mend(node);
