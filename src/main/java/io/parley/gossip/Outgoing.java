@@ -214,13 +214,16 @@ final class Outgoing {
     send(
         node,
         new PageMessage(
-            self,
-            listed,
-            base.basis(),
-            page.deltas(),
-            page.more(),
-            speaks(node, PageRequest.SINCE) ? page.end() : PageEnd.CLEAN));
+            self, listed, base.basis(), page.deltas(), page.more(), effective(page.end())));
     return true;
+  }
+
+  /**
+   * A node without page requests neither sends nor reads a page's end. The peer's version may not
+   * be known yet.
+   */
+  PageEnd effective(PageEnd end) {
+    return transport.versions().highest() >= PageRequest.SINCE ? end : PageEnd.CLEAN;
   }
 
   void requestPage(String node, VersionVector held) {
