@@ -121,7 +121,7 @@ public final class Drain {
       String node = peer.node();
       long lag = peer.known().lacks(versions);
       if (!live.contains(node)) {
-        waiting.add(node + ": unreachable; start it, or remove it from the peers");
+        waiting.add(node + ": unreachable; start or reconnect it, or remove it from the peers");
       } else if (forked.contains(node)) {
         waiting.add(node + ": has a different history (fork)");
       } else if (lag > 0) {
