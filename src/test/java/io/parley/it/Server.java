@@ -164,10 +164,15 @@ final class Server {
   }
 
   private NodeContainer.Launch launch(List<Path> deployed) {
+    Map<String, String> settings = new HashMap<>(node.given());
+    if (!war.equals(Deployments.WAR)) {
+      // A released node refuses a setting that it does not know.
+      settings.remove("parley.http.advertised");
+    }
     return new NodeContainer.Launch(
         setup.server(),
         setup.scripts(),
-        node,
+        new NodeSpec(name, node.directory(), node.ports(), settings, true),
         deployments,
         clock.map(ShiftedClock::environment).orElse(Map.of()),
         deployed,
