@@ -2,6 +2,7 @@ package io.parley.api.stream;
 
 import io.parley.access.Caller;
 import io.parley.api.guard.ServerCalls;
+import io.parley.api.guard.UndertowConnection;
 import io.parley.concurrent.SerialTask;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.sse.OutboundSseEvent;
@@ -30,6 +31,7 @@ final class EventStream {
   private static final int MAX_ID_ORIGINS = 2048;
 
   private final SseEventSink sink;
+  private final UndertowConnection connection;
   private final Sse sse;
   private final EventSource source;
   private final Caller caller;
@@ -55,6 +57,7 @@ final class EventStream {
    */
   EventStream(
       SseEventSink sink,
+      UndertowConnection connection,
       Sse sse,
       EventSource source,
       boolean calm,
@@ -63,6 +66,7 @@ final class EventStream {
       Executor ends,
       Consumer<EventStream> onClose) {
     this.sink = sink;
+    this.connection = connection;
     this.sse = sse;
     this.source = source;
     this.calm = calm;
@@ -131,6 +135,9 @@ final class EventStream {
   private void closeSink() {
     try {
       if (!sink.isClosed()) {
+        if (isStalled()) {
+          connection.abort();
+        }
         sink.close();
       }
     } catch (RuntimeException e) {

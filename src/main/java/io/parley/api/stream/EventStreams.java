@@ -5,6 +5,7 @@ import io.parley.api.guard.AccessControl;
 import io.parley.api.guard.AfterCall;
 import io.parley.api.guard.Scheduler;
 import io.parley.api.guard.StreamEnds;
+import io.parley.api.guard.UndertowConnection;
 import io.parley.crdt.VersionVector;
 import io.parley.node.Node;
 import io.parley.node.config.LimitSettings;
@@ -176,7 +177,16 @@ public class EventStreams {
       SseEventSink sink, Sse sse, EventSource source, boolean calm, HttpServletRequest request) {
     Caller caller = AccessControl.callerOf(request);
     EventStream stream =
-        new EventStream(sink, sse, source, calm, caller, readers, ends, this::remove);
+        new EventStream(
+            sink,
+            UndertowConnection.of(request),
+            sse,
+            source,
+            calm,
+            caller,
+            readers,
+            ends,
+            this::remove);
     synchronized (this) {
       if (closed || streams.size() >= node.settings().get(LimitSettings.MAX_STREAMS) + AT_ONCE) {
         ends.execute(sink::close);
