@@ -99,9 +99,18 @@ public final class LogReader {
    * @param bytes stops after the entry with which the payloads reach this sum
    */
   public List<Entry> latest(ReplicaState state, int max, long bytes) {
+    return latest(state, Optional.empty(), max, bytes).entries();
+  }
+
+  /** As {@link #latest(ReplicaState, int, long)}, but only entries before a position, if given. */
+  public LogPage latest(ReplicaState state, Optional<LogPosition> before, int max, long bytes) {
     return reads.read(
         "the end of the log",
-        em -> load(em, new LogTail(em, origins, max).chosen(state.origins().values(), bytes)));
+        em -> {
+          LogTail tail = new LogTail(em, origins, before, max);
+          List<LogPosition> chosen = tail.chosen(state.origins().values(), bytes);
+          return new LogPage(load(em, chosen), tail.candidates() > chosen.size());
+        });
   }
 
   /** How many entries of the state follow a cursor of the feed. */

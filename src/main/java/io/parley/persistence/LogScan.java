@@ -3,6 +3,7 @@ package io.parley.persistence;
 import io.parley.crdt.Origin;
 import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
+import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayDeque;
@@ -145,18 +146,24 @@ final class LogScan {
     if (after == null) {
       return new Log(origin, number, 0);
     }
-    long size = state.of(origin).log().size();
-    long from = new LogSearch(em, number).fromTimestamp(after.timestamp(), size);
-    // A damaged timestamp would mislead the search.
-    LogTree tree = new LogTree(em, number, origin);
-    EntryRow.headers(em, number, Math.max(0, from - 1), Math.min(size, from + 1))
-        .forEach(tree::check);
+    long from = firstFrom(em, number, state.of(origin), after.timestamp());
     Log log = new Log(origin, number, from);
     // An origin has at most one entry with that timestamp.
     if (log.hasNext() && log.position().compareTo(after) <= 0) {
       log.read.remove();
     }
     return log;
+  }
+
+  /** The sequence of an origin's first entry at or after a timestamp; the log's size if none. */
+  static long firstFrom(EntityManager em, int number, OriginState of, long timestamp) {
+    long size = of.log().size();
+    long from = new LogSearch(em, number).fromTimestamp(timestamp, size);
+    // A damaged timestamp would mislead the search.
+    LogTree tree = new LogTree(em, number, of.origin());
+    EntryRow.headers(em, number, Math.max(0, from - 1), Math.min(size, from + 1))
+        .forEach(tree::check);
+    return from;
   }
 
   /** False when the page is full, with the entry left out. */

@@ -8,20 +8,24 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Finds the entries at the end of the log, using only positions and sizes. */
 final class LogTail {
   private final EntityManager em;
   private final Origins origins;
+  private final Optional<LogPosition> before;
   private final int max;
+  private long candidates;
 
   /** The sizes of at most {@code max} entries, by position. */
   private final TreeMap<LogPosition, Integer> latest = new TreeMap<>();
 
-  LogTail(EntityManager em, Origins origins, int max) {
+  LogTail(EntityManager em, Origins origins, Optional<LogPosition> before, int max) {
     this.em = em;
     this.origins = origins;
+    this.before = before;
     this.max = max;
   }
 
@@ -35,6 +39,7 @@ final class LogTail {
     for (OriginState state : byTime) {
       // This origin and the remaining ones have only older entries.
       if (latest.size() == max && state.timestamp() < latest.firstKey().timestamp()) {
+        candidates += state.log().size();
         break;
       }
       read(state);
@@ -51,9 +56,21 @@ final class LogTail {
     return chosen;
   }
 
+  /** How many entries were considered. More than were chosen means that older ones exist. */
+  long candidates() {
+    return candidates;
+  }
+
+  private long countBefore(LogPosition end, OriginState state, int number) {
+    // Origins break ties, and each has at most one entry with a timestamp.
+    long timestamp = end.timestamp() + (state.origin().compareTo(end.origin()) < 0 ? 1 : 0);
+    return LogScan.firstFrom(em, number, state, timestamp);
+  }
+
   private void read(OriginState state) {
     int number = origins.number(em, state.origin()).orElseThrow();
-    long size = state.log().size();
+    long size = before.map(end -> countBefore(end, state, number)).orElse(state.log().size());
+    candidates += size;
     long next = Math.max(0, size - max);
     // Sequences have no gaps, so the last ones are known; H2 would read all of them to find the
     // end.

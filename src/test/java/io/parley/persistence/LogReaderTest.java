@@ -161,6 +161,23 @@ class LogReaderTest {
   }
 
   @Test
+  void pagingBackwardsVisitsEveryEntryOnce() {
+    for (int max : new int[] {1, 7, visible.size(), 1_000}) {
+      for (long bytes : new long[] {500, Long.MAX_VALUE}) {
+        LogPage page = log.latest(state, Optional.empty(), max, bytes);
+        List<Entry> read = new ArrayList<>(page.entries());
+        while (page.more()) {
+          page = log.latest(state, Optional.of(LogPosition.of(read.get(read.size() - 1))), max, bytes);
+          assertTrue(read.addAll(page.entries()), "more promises an entry");
+          assertTrue(read.size() <= visible.size(), "no entry is repeated");
+        }
+        Collections.reverse(read);
+        assertEquals(visible, read);
+      }
+    }
+  }
+
+  @Test
   void oneOriginsPagesAreItsSequences() {
     for (Origin origin : ORIGINS) {
       List<Entry> expected = visible.stream().filter(e -> e.origin().equals(origin)).toList();
