@@ -5,8 +5,11 @@ import io.parley.api.text.Times;
 import io.parley.crdt.Origin;
 import io.parley.gossip.NodeReport;
 import io.parley.node.Node;
+import io.parley.node.config.LimitSettings;
+import io.parley.node.monitor.ClusterView;
 import io.parley.node.monitor.NodeView;
 import io.parley.replica.OriginState;
+import io.parley.replica.ReplicaState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
@@ -36,8 +39,10 @@ public class ClusterResource {
   /** Returns the current view of the cluster. */
   @GET
   public Response cluster() {
+    ClusterView cluster = node.monitor().cluster();
+    ReplicaState state = cluster.state();
     List<OriginState> origins =
-        node.state().latestWritten().stream()
+        state.latestWritten().stream()
             .limit(MAX_ORIGINS)
             .sorted(Comparator.comparing(OriginState::origin))
             .toList();
@@ -50,18 +55,29 @@ public class ClusterResource {
                     .add("node", one.origin().node())
                     .add("version", one.version())));
     JsonArrayBuilder nodes = Json.array();
-    node.monitor()
+    cluster
         .nodes()
         .forEach(one -> nodes.add(json(one, origins.stream().map(OriginState::origin).toList())));
     JsonArrayBuilder warnings = Json.array();
     node.warnings().forEach(warnings::add);
     return Responses.json(
         Json.object()
-            .add("node", node.state().current().node())
+            .add("node", state.current().node())
             .add("warnings", warnings)
             .add("nodes", nodes)
             .add("origins", rows)
-            .add("otherOrigins", node.state().states().size() - origins.size()));
+            .add("otherOrigins", state.states().size() - origins.size())
+            .add("usage", usage(state)));
+  }
+
+  private JsonObjectBuilder usage(ReplicaState state) {
+    Runtime runtime = Runtime.getRuntime();
+    return Json.object()
+        .add("entries", state.entries())
+        .add("storedBytes", state.usage().bytes())
+        .add("maxStoredBytes", node.settings().get(LimitSettings.MAX_BYTES))
+        .add("heapBytes", runtime.totalMemory() - runtime.freeMemory())
+        .add("maxHeapBytes", runtime.maxMemory());
   }
 
   private static JsonObjectBuilder json(NodeView view, List<Origin> origins) {

@@ -167,7 +167,8 @@ class LogReaderTest {
         LogPage page = log.latest(state, Optional.empty(), max, bytes);
         List<Entry> read = new ArrayList<>(page.entries());
         while (page.more()) {
-          page = log.latest(state, Optional.of(LogPosition.of(read.get(read.size() - 1))), max, bytes);
+          page =
+              log.latest(state, Optional.of(LogPosition.of(read.get(read.size() - 1))), max, bytes);
           assertTrue(read.addAll(page.entries()), "more promises an entry");
           assertTrue(read.size() <= visible.size(), "no entry is repeated");
         }

@@ -76,7 +76,7 @@ final class ClusterWatch {
           Kind.INCARNATION,
           own.node(),
           own.node()
-              + " goes on under a new incarnation: peers knew writes that its database lacks");
+              + " started a new incarnation: peers have writes that are missing from its database");
       current = own;
     }
     others.forEach(this::peer);
@@ -101,12 +101,12 @@ final class ClusterWatch {
       tell(
           before == null ? Kind.JOINED : Kind.BACK,
           node,
-          node + (before == null ? " is there" : " is back"));
+          node + (before == null ? " joined" : " is reachable again"));
     } else if (before != null) {
       // Report nothing for a peer that was gone before this node started.
       switch (peer.presence()) {
-        case GONE -> tell(Kind.LEFT, node, node + " is gone");
-        case SILENT -> tell(Kind.SILENT, node, node + " is silent");
+        case GONE -> tell(Kind.LEFT, node, node + " is unreachable: disconnected");
+        case SILENT -> tell(Kind.SILENT, node, node + " is unreachable: not responding");
         default -> tell(Kind.REMOVED, node, node + " was removed");
       }
     }

@@ -45,7 +45,7 @@ public final class NodeMonitor {
   private final SerialTask looking;
   private Digest digest = Digest.EMPTY;
   private Hash stateDigest = Digest.EMPTY.stateDigest();
-  private volatile List<NodeView> nodes = List.of();
+  private volatile ClusterView cluster;
   private volatile boolean ready;
 
   /**
@@ -77,6 +77,7 @@ public final class NodeMonitor {
     this.history = new History(clock.elapsed());
     this.journal = new EventJournal(events);
     this.watch = new ClusterWatch(journal::add, writer.state().current());
+    this.cluster = new ClusterView(writer.state(), List.of());
     this.looking = new SerialTask(executor, this::look);
   }
 
@@ -88,10 +89,11 @@ public final class NodeMonitor {
   private void look() {
     List<String> problems = problems();
     ready = problems.isEmpty();
-    ReplicaState state = writer.state();
+    // In this order, no peer has reported more of this node's writes than the state holds.
     GossipStatus status = writer.status();
+    ReplicaState state = writer.state();
     VersionVector here = state.version();
-    List<NodeView> others = peers.look(clock.elapsed(), here, status.peers());
+    List<NodeView> others = peers.look(clock.elapsed(), state, status.peers());
     history.look(
         clock.elapsed(), clock.time(), Traffic.of(status.statistics(), transport.statistics()));
     watch.look(clock.time(), state.current(), others, status, problems);
@@ -116,7 +118,7 @@ public final class NodeMonitor {
             here,
             peers.own(clock.elapsed())));
     all.sort(Comparator.comparing(NodeView::node));
-    nodes = List.copyOf(all);
+    cluster = new ClusterView(state, all);
     journal.flush();
   }
 
@@ -173,7 +175,7 @@ public final class NodeMonitor {
                     damageWarning(writer.state().current().node(), damaged())
                         + ", first "
                         + first));
-    for (NodeView peer : nodes) {
+    for (NodeView peer : nodes()) {
       long rows = peer.report().map(NodeReport::damaged).orElse(0L);
       if (rows > 0 && !peer.self() && peer.presence() == Presence.LIVE) {
         warnings.add(damageWarning(peer.node(), rows));
@@ -205,7 +207,12 @@ public final class NodeMonitor {
 
   /** This node and all known peers, by node id, as of the last check; empty before the first. */
   public List<NodeView> nodes() {
-    return nodes;
+    return cluster.nodes();
+  }
+
+  /** The nodes and this node's replica, both as of the last check. */
+  public ClusterView cluster() {
+    return cluster;
   }
 
   /** Figures of the last hour. */

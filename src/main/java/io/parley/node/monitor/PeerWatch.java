@@ -1,8 +1,12 @@
 package io.parley.node.monitor;
 
+import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.NodeReport;
 import io.parley.gossip.Peer;
 import io.parley.node.monitor.NodeView.Lag;
+import io.parley.replica.OriginState;
+import io.parley.replica.ReplicaState;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -38,24 +42,46 @@ final class PeerWatch {
    * Checks all peers.
    *
    * @param elapsed monotonic time in microseconds
-   * @param here what this node has
+   * @param state what this node has
    */
-  List<NodeView> look(long elapsed, VersionVector here, List<Peer> peers) {
+  List<NodeView> look(long elapsed, ReplicaState state, List<Peer> peers) {
+    VersionVector here = state.version();
     progress.look(elapsed, here);
     Map<String, Seen> now = new HashMap<>();
     List<NodeView> views = new ArrayList<>();
     for (Peer peer : peers) {
-      Seen latest = look(elapsed, here, peer, seen.get(peer.node()));
+      VersionVector held = held(peer, state, peers);
+      Seen latest = look(elapsed, here, peer, held, seen.get(peer.node()));
       now.put(peer.node(), latest);
-      views.add(view(peer, latest));
+      views.add(view(peer, held, latest));
     }
     seen = now;
     return views;
   }
 
+  /**
+   * What a peer is known to have. Its pushes arrive before its next digest, but it has everything
+   * that it wrote since it started (I1). Its earlier writes may be lost with a database.
+   */
+  private static VersionVector held(Peer peer, ReplicaState state, List<Peer> peers) {
+    long started = peer.report().map(NodeReport::started).orElse(Long.MAX_VALUE);
+    for (OriginState written : state.latestWritten()) {
+      Origin origin = written.origin();
+      if (origin.node().equals(peer.node()) && written.timestamp() >= started) {
+        long highest =
+            peers.stream()
+                .mapToLong(one -> one.known().get(origin))
+                .reduce(written.version(), Math::max);
+        return peer.known().with(origin, highest);
+      }
+    }
+    return peer.known();
+  }
+
   /** Compares by identity, because an unchanged digest is still a new observation. */
   @SuppressWarnings("ReferenceEquality")
-  private Seen look(long elapsed, VersionVector here, Peer peer, @Nullable Seen before) {
+  private Seen look(
+      long elapsed, VersionVector here, Peer peer, VersionVector held, @Nullable Seen before) {
     long stale = -1;
     if (peer.state() == Peer.State.STALE) {
       stale = before == null || before.stale() < 0 ? elapsed : before.stale();
@@ -66,7 +92,9 @@ final class PeerWatch {
     }
     VersionVector known = peer.known();
     if (before == null || before.known() != known) {
-      return new Seen(known, lag(known, here, elapsed), here.lacks(known), stale, presence);
+      // A peer that has not said anything yet is not called behind.
+      Lag lag = known.size() == 0 ? Lag.NONE : lag(held, here, elapsed);
+      return new Seen(known, lag, here.lacks(known), stale, presence);
     }
     long ahead = before.ahead() > 0 ? here.lacks(known) : 0;
     return new Seen(known, before.lag(), ahead, stale, presence);
@@ -87,21 +115,20 @@ final class PeerWatch {
   }
 
   private Lag lag(VersionVector known, VersionVector here, long elapsed) {
-    // A peer that has not said anything yet is not called behind.
-    long lacks = known.size() == 0 ? 0 : known.lacks(here);
+    long lacks = known.lacks(here);
     return lacks == 0
         ? Lag.NONE
         : new Lag(lacks, progress.behind(known, elapsed).orElse(Duration.ZERO));
   }
 
-  private static NodeView view(Peer peer, Seen seen) {
+  private static NodeView view(Peer peer, VersionVector held, Seen seen) {
     return new NodeView(
         peer.node(),
         false,
         seen.presence(),
         peer.lastHeardRound() < 0 ? OptionalLong.empty() : OptionalLong.of(peer.lastHeardMicros()),
         peer.report(),
-        peer.known(),
+        held,
         seen.lag());
   }
 

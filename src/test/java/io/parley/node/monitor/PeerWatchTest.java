@@ -4,9 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.NodeReport;
 import io.parley.gossip.Peer;
 import io.parley.gossip.PeerClock;
+import io.parley.merkle.Frontier;
+import io.parley.merkle.SetHash;
 import io.parley.node.monitor.NodeView.Lag;
+import io.parley.replica.Digest;
+import io.parley.replica.OriginState;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.Usage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,23 +23,64 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class PeerWatchTest {
+  private static final Origin N1 = new Origin("n1", 1);
+  private static final Origin N2 = new Origin("n2", 1);
+  private static final long STARTED = 100;
   private static final PeerClock CLOCK =
       new PeerClock(OptionalLong.of(0), true, OptionalLong.empty());
 
   private final PeerWatch watch = new PeerWatch();
 
   private static VersionVector version(long version) {
-    return VersionVector.of(Map.of(new Origin("n1", 1), version));
+    return VersionVector.of(Map.of(N1, version));
   }
 
   private NodeView look(
       long second, long here, Peer.State state, boolean member, VersionVector known) {
     Peer peer = new Peer("n2", "", state, member, true, 1, 1, known, CLOCK, Optional.empty());
-    return watch.look(TimeUnit.SECONDS.toMicros(second), version(here), List.of(peer)).get(0);
+    return watch.look(TimeUnit.SECONDS.toMicros(second), state(N1, here, 1), List.of(peer)).get(0);
   }
 
   private NodeView live(long second, long here, VersionVector known) {
     return look(second, here, Peer.State.LIVE, true, known);
+  }
+
+  private static ReplicaState state(Origin origin, long version, long timestamp) {
+    return new ReplicaState(
+        N1,
+        Map.of(
+            origin,
+            new OriginState(
+                origin, version, timestamp, Frontier.empty(), SetHash.empty(), Usage.NONE)));
+  }
+
+  private static Peer reporting(String node, long versionOfN2) {
+    NodeReport report = new NodeReport("1", STARTED, "", 0, 0, Digest.EMPTY.stateDigest());
+    VersionVector known = VersionVector.of(Map.of(N2, versionOfN2));
+    return new Peer(node, "", Peer.State.LIVE, true, true, 1, 1, known, CLOCK, Optional.of(report));
+  }
+
+  @Test
+  void aPeerHasTheWritesThatItPushedAfterItsDigest() {
+    List<NodeView> views =
+        watch.look(1, state(N2, 9, STARTED + 1), List.of(reporting("n2", 5), reporting("n3", 5)));
+    assertEquals(9, views.get(0).known().get(N2));
+    assertEquals(Lag.NONE, views.get(0).lag());
+    assertEquals(4, views.get(1).lag().versions());
+  }
+
+  @Test
+  void aPeerHasItsWritesThatOnlyAThirdNodeHasReported() {
+    List<NodeView> views =
+        watch.look(1, state(N2, 9, STARTED + 1), List.of(reporting("n2", 5), reporting("n3", 12)));
+    assertEquals(12, views.get(0).known().get(N2));
+  }
+
+  @Test
+  void aPeerRestoredFromABackupLagsBehindItsEarlierWrites() {
+    NodeView view = watch.look(1, state(N2, 9, STARTED - 1), List.of(reporting("n2", 5))).get(0);
+    assertEquals(5, view.known().get(N2));
+    assertEquals(4, view.lag().versions());
   }
 
   @Test
