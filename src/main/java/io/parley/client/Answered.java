@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import java.net.http.HttpResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,19 +14,24 @@ record Answered(String body, @Nullable RefusedException refusal) {
   private static final int FIRST_REFUSAL = 300;
 
   /** Parses a batch's answer. Throws an unchecked exception unless it has one item per line. */
-  static List<Answered> all(String answer, int lines) {
-    List<Answered> all =
-        Json.items(Json.members(answer).json("items")).stream().map(Answered::of).toList();
+  static List<Answered> all(HttpResponse<byte[]> response, Batch batch) {
+    String items = Calls.object(response).json("items");
+    if (batch.isAtomic()) {
+      return List.of(new Answered(items, null));
+    }
+    int lines = batch.lines().size();
+    List<Answered> all = Json.items(items).stream().map(item -> of(item, response)).toList();
     if (all.size() != lines) {
       throw new IllegalStateException("answer: got %d items, want %d".formatted(all.size(), lines));
     }
     return all;
   }
 
-  private static Answered of(String item) {
+  private static Answered of(String item, HttpResponse<byte[]> response) {
     JsonObject members = Json.members(item);
     int status = Integer.parseInt(members.json("status"));
     String body = members.json("body");
-    return new Answered(body, status < FIRST_REFUSAL ? null : Calls.refusal(status, body));
+    return new Answered(
+        body, status < FIRST_REFUSAL ? null : Calls.refusal(status, body, response));
   }
 }

@@ -33,7 +33,11 @@ record Batch(List<Line> lines, Optional<String> key) {
   }
 
   boolean hasKeyedUpdates() {
-    return key.isPresent() && lines.get(0).repetition() == Line.Repetition.UPDATE;
+    return key.isPresent() && (isAtomic() || lines.get(0).repetition() == Line.Repetition.UPDATE);
+  }
+
+  boolean isAtomic() {
+    return lines.get(0).repetition() == Line.Repetition.ATOMIC;
   }
 
   /** The time until the first of its open writes times out. */

@@ -26,7 +26,7 @@ record BatchOutcomes(Lane lane, Health health) {
     } else if (answer.statusCode() == 200 || NotReplicatedException.of(answer).isPresent()) {
       List<Answered> answers;
       try {
-        answers = Answered.all(Calls.json(answer), batch.lines().size());
+        answers = Answered.all(answer, batch);
       } catch (RuntimeException e) {
         failed(batch, e);
         return;

@@ -32,7 +32,6 @@ final class Calls {
 
   private static final String WRONG_NODE = "urn:parley:problem:wrong-node";
   private static final String PARLEY_PROBLEM = "urn:parley:problem:";
-  private static final String BASE = "/parley/api/v1/";
   private static final String PROBLEM = "application/problem+json";
   private static final int INTERNAL = 500;
   private static final int OVERLOADED = 503;
@@ -52,8 +51,8 @@ final class Calls {
   private final Supplier<String> authorization;
   private final SessionCursor session = new SessionCursor();
 
-  Calls(HttpClient.Builder client, Supplier<String> authorization) {
-    this.client = client.executor(threads).build();
+  Calls(Function<Executor, HttpClient> client, Supplier<String> authorization) {
+    this.client = client.apply(threads);
     this.local = new LocalTransport(threads, (node, timeout) -> status(node, "", timeout));
     this.exchanges = new Exchanges(this.client, threads);
     this.authorization = authorization;
@@ -95,13 +94,15 @@ final class Calls {
     URI node = target.address();
     byte[] body = batch.body();
     HttpRequest.Builder request =
-        only(target.name(), request(node, "batch", patience))
+        only(
+                target.name(),
+                request(node, batch.isAtomic() ? "batch?atomic=true" : "batch", patience))
             .header("Content-Type", "application/x-ndjson")
             .POST(BodyPublishers.ofByteArray(body));
     batch.key().ifPresent(key -> request.header("Idempotency-Key", key));
     askFor(level, batch::timeLeft, request);
-    // The EJB of an older node would ignore the level.
-    boolean mayBeLocal = target.hasKeys() || !level.needsPeers();
+    // The EJB has no atomic batches, and that of an older node would ignore the level.
+    boolean mayBeLocal = !batch.isAtomic() && (target.hasKeys() || !level.needsPeers());
     return authorised(
         request,
         ready ->
@@ -144,11 +145,18 @@ final class Calls {
 
   /** Writes to a node that has what this application has seen. */
   CompletableFuture<HttpResponse<byte[]>> call(
-      URI node, SingleCall.Request call, ReplicationLevel level, Duration patience) {
+      Route.Target target,
+      SingleCall.Request call,
+      String key,
+      ReplicationLevel level,
+      Duration patience) {
     HttpRequest.Builder request =
-        request(node, call.path(), patience)
+        request(target.address(), call.path(), patience)
             .header("Content-Type", call.mediaType())
             .method(call.method(), call.body());
+    if (target.hasKeys()) {
+      only(target.name(), request).header("Idempotency-Key", key);
+    }
     askFor(level, () -> patience, request);
     return inSession(request, patience);
   }
@@ -187,7 +195,7 @@ final class Calls {
   CompletableFuture<HttpResponse<byte[]>> events(
       URI node, String path, Flow.Subscriber<String> lines) {
     return send(
-        HttpRequest.newBuilder(node.resolve(BASE + path)),
+        HttpRequest.newBuilder(Addresses.url(node, path)),
         answer ->
             answer.statusCode() == 200
                 ? BodySubscribers.mapping(
@@ -201,7 +209,7 @@ final class Calls {
   }
 
   private HttpRequest.Builder request(URI node, String path, Duration patience) {
-    return HttpRequest.newBuilder(node.resolve(BASE + path)).timeout(patience);
+    return HttpRequest.newBuilder(Addresses.url(node, path)).timeout(patience);
   }
 
   private CompletableFuture<HttpResponse<byte[]>> send(HttpRequest.Builder request) {
@@ -259,7 +267,7 @@ final class Calls {
     }
     try {
       // Gateways send problem documents too, and cannot know what a node has done.
-      return Optional.of(refusal(answer.statusCode(), json(answer)))
+      return Optional.of(refusal(answer.statusCode(), json(answer), answer))
           .filter(refusal -> refusal.type().startsWith(PARLEY_PROBLEM) || isFromBefore(answer));
     } catch (RuntimeException malformed) {
       return Optional.empty();
@@ -278,14 +286,16 @@ final class Calls {
     return refusal(response).filter(refusal -> refusal.type().equals(WRONG_NODE)).isPresent();
   }
 
-  static RefusedException refusal(int status, String problem) {
+  static RefusedException refusal(int status, String problem, HttpResponse<byte[]> response) {
     JsonObject members = Json.members(problem);
     String why = members.has("detail") ? "detail" : "title";
     return new RefusedException(
         status,
         // RFC 9457, section 3.1: each may be left out.
         members.has("type") ? members.text("type") : "about:blank",
-        members.has(why) ? members.text(why) : "status " + status);
+        members.has(why) ? members.text(why) : "status " + status,
+        Addresses.node(response.uri()),
+        Route.servedBy(response).map(Route::nodeOf).orElse(""));
   }
 
   /** Whether an answer that is not Parley's says that Parley was not reached. */

@@ -19,6 +19,7 @@ public final class Connection {
   private final List<URI> nodes = new ArrayList<>();
   private @Nullable Supplier<String> authorization;
   private @Nullable SSLContext tls;
+  private @Nullable HttpClient http;
   private Duration timeout = Duration.ofSeconds(30);
   private ReplicationLevel level = ReplicationLevel.ONE;
 
@@ -53,6 +54,15 @@ public final class Connection {
     return this;
   }
 
+  /**
+   * Sends all requests through this HTTP client, such as one with a proxy. It should use HTTP/1.1.
+   * {@link #tls} then has no effect.
+   */
+  public Connection httpClient(HttpClient client) {
+    http = client;
+    return this;
+  }
+
   /** Sets the timeout of each call, 1 ms to 1 h. The default is 30 s. */
   public Connection timeout(Duration max) {
     if (max.toMillis() < 1 || max.compareTo(Duration.ofHours(1)) > 0) {
@@ -83,7 +93,8 @@ public final class Connection {
     if (tls != null) {
       client.sslContext(tls);
     }
-    Calls calls = new Calls(client, authorization);
+    Calls calls =
+        new Calls(threads -> http != null ? http : client.executor(threads).build(), authorization);
     return new Parley(new Nodes(nodes, Lanes.from(nodes, calls, level), calls, timeout, CAPACITY));
   }
 }

@@ -1,6 +1,7 @@
 package io.parley.client;
 
 import java.math.BigInteger;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -34,13 +35,15 @@ public final class Counter {
     if (change == 0) {
       return valueAsync();
     }
-    String line =
-        "{\"op\":\"%s\",\"name\":%s,\"by\":\"%s\"}"
-            .formatted(
-                change > 0 ? "increment" : "decrement",
-                Json.quoted(name),
-                BigInteger.valueOf(change).abs());
-    return nodes.write(line, Line.Repetition.UPDATE).thenApply(Counter::value);
+    return nodes.write(adding(change), Line.Repetition.UPDATE).thenApply(Counter::value);
+  }
+
+  String adding(long change) {
+    return "{\"op\":\"%s\",\"name\":%s,\"by\":\"%s\"}"
+        .formatted(
+            change > 0 ? "increment" : "decrement",
+            Json.quoted(name),
+            BigInteger.valueOf(change).abs());
   }
 
   /** The value at the node that answers; 0 if nobody has counted yet. */
@@ -56,24 +59,24 @@ public final class Counter {
   }
 
   /**
-   * Reports the current value, if the counter exists, and then its changes. It may skip changes,
-   * but never the latest. Callbacks of one {@link Parley} run one at a time, so they must not
-   * block. After a node fails, the value may briefly be an older one. It is 0 if all writes to the
-   * counter were lost.
+   * Reports the current value, which is 0 if the counter is not set, and then its changes. It may
+   * skip changes, but never the latest. Callbacks of one {@link Parley} run one at a time, so they
+   * must not block. After a node fails, the value may briefly be an older one. It is 0 if all
+   * writes to the counter were lost.
    */
   public Watch watch(Consumer<BigInteger> listener) {
     return nodes
         .watches()
         .add(
-            "counter",
-            name,
-            "value",
-            event ->
-                listener.accept(
-                    event.map(now -> new BigInteger(now.text("value"))).orElse(BigInteger.ZERO)));
+            Selector.name(Selector.Kind.COUNTER, name),
+            (unused, event) -> listener.accept(shown(event)));
   }
 
-  private static BigInteger value(String counter) {
+  static BigInteger shown(Optional<JsonObject> event) {
+    return event.map(now -> new BigInteger(now.text("value"))).orElse(BigInteger.ZERO);
+  }
+
+  static BigInteger value(String counter) {
     return new BigInteger(Json.members(counter).text("value"));
   }
 }

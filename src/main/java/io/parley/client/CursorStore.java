@@ -20,6 +20,24 @@ public interface CursorStore {
    */
   void advance(String cursor, Runnable work);
 
+  /** A store for one consumer whose position need not outlive the process. */
+  static CursorStore inMemory() {
+    return new CursorStore() {
+      private volatile String reached = "";
+
+      @Override
+      public String load() {
+        return reached;
+      }
+
+      @Override
+      public void advance(String cursor, Runnable work) {
+        work.run();
+        reached = cursor;
+      }
+    };
+  }
+
   /** Another consumer advanced the cursor first. This consumer did nothing. */
   final class OvertakenException extends RuntimeException {
     private static final long serialVersionUID = 1;

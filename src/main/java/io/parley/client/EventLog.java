@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 
@@ -42,31 +43,41 @@ public final class EventLog {
     return Outcome.of(appendAsync(value, codec));
   }
 
+  /** Appends a value with an idempotency key, another level or other options. */
+  public <T> Appended append(T value, Codec<? super T> codec, AppendOptions options) {
+    return Outcome.of(appendAsync(value, codec, options));
+  }
+
   /** As {@link #append(Object, Codec)}, without waiting. */
   public <T> CompletableFuture<Appended> appendAsync(T value, Codec<? super T> codec) {
-    return append(value, codec, "", Line.Repetition.SHARED_KEY);
+    return appendAsync(value, codec, AppendOptions.DEFAULT);
   }
 
-  /**
-   * Appends with the application's own idempotency key, 1 to 200 printable ASCII characters. For a
-   * day, the same node gives the first answer to any append with this key, even after this process
-   * has ended. Other nodes do not know the key.
-   */
+  /** Short for an append with {@link AppendOptions#withIdempotencyKey}. */
   public <T> CompletableFuture<Appended> appendAsync(T value, Codec<? super T> codec, String key) {
-    return append(value, codec, ",\"key\":" + Json.quoted(key), Line.Repetition.OWN_KEY);
+    return appendAsync(value, codec, AppendOptions.DEFAULT.withIdempotencyKey(key));
   }
 
-  private <T> CompletableFuture<Appended> append(
-      T value, Codec<? super T> codec, String key, Line.Repetition repetition) {
-    String line =
-        "{\"op\":\"append\","
-            + payload(codec.encode(value), codec.mediaType())
-            + ",\"mediaType\":"
-            + Json.quoted(codec.mediaType())
-            + key
-            + "}";
-    return (atLeastOnce ? nodes.writeAtLeastOnce(line, repetition) : nodes.write(line, repetition))
-        .thenApply(answer -> Appended.of(Json.members(answer)));
+  /** As {@link #append(Object, Codec, AppendOptions)}, without waiting. */
+  public <T> CompletableFuture<Appended> appendAsync(
+      T value, Codec<? super T> codec, AppendOptions options) {
+    String line = appending(value, codec, options);
+    Line.Repetition repetition =
+        options.idempotencyKey().isPresent() ? Line.Repetition.OWN_KEY : Line.Repetition.SHARED_KEY;
+    Nodes to = options.level().map(nodes::withLevel).orElse(nodes);
+    return (atLeastOnce || options.isAtLeastOnce()
+            ? to.writeAtLeastOnce(line, repetition)
+            : to.write(line, repetition))
+        .thenApply(response -> Appended.of(Json.members(response)));
+  }
+
+  static <T> String appending(T value, Codec<? super T> codec, AppendOptions options) {
+    return "{\"op\":\"append\","
+        + payload(codec.encode(value), codec.mediaType())
+        + ",\"mediaType\":"
+        + Json.quoted(codec.mediaType())
+        + options.idempotencyKey().map(key -> ",\"key\":" + Json.quoted(key)).orElse("")
+        + "}";
   }
 
   /** Encodes the payload as text if possible, because text is shorter than Base64. */
@@ -92,14 +103,62 @@ public final class EventLog {
 
   /** As {@link #read}, without waiting. */
   public CompletableFuture<Page> readAsync(String cursor, int max) {
+    return nodes
+        .readAfter("log/feed?limit=" + limit(max), cursor)
+        .thenApply(Calls::object)
+        .thenApply(EventLog::page);
+  }
+
+  private static int limit(int max) {
     if (max < 1 || max > MAX_PAGE) {
       throw new IllegalArgumentException("max: got " + max + ", want 1 to " + MAX_PAGE);
     }
+    return max;
+  }
 
+  /** One entry; empty if the responding node does not have it. */
+  public Optional<Entry> entry(Appended id) {
+    return Outcome.of(entryAsync(id));
+  }
+
+  /** As {@link #entry(Appended)}, by the two parts that identify an entry. */
+  public Optional<Entry> entry(String origin, long sequence) {
+    return Outcome.of(entryAsync(origin, sequence));
+  }
+
+  /** As {@link #entry(Appended)}, without waiting. */
+  public CompletableFuture<Optional<Entry>> entryAsync(Appended id) {
+    return entryAsync(id.origin(), id.sequence());
+  }
+
+  /** As {@link #entry(String, long)}, without waiting. */
+  public CompletableFuture<Optional<Entry>> entryAsync(String origin, long sequence) {
     return nodes
-        .readAfter("log/feed?limit=" + max, cursor)
+        .find("log/entries/" + Nodes.segment(origin) + "/" + sequence)
+        .thenApply(found -> found.map(response -> Entry.of(origin, sequence, response)));
+  }
+
+  /** The latest 1 to 1,000 entries, newest first, and the cursor at the end of the log. */
+  public Page latest(int max) {
+    return Outcome.of(latestAsync(max));
+  }
+
+  /** As {@link #latest}, without waiting. */
+  public CompletableFuture<Page> latestAsync(int max) {
+    return nodes
+        .read("log/latest?limit=" + limit(max))
         .thenApply(Calls::object)
-        .thenApply(EventLog::page);
+        .thenApply(page -> new Page(entries(page), page.text("feed"), false));
+  }
+
+  /** The cursor after all entries that the responding node has now. */
+  public String end() {
+    return Outcome.of(endAsync());
+  }
+
+  /** As {@link #end}, without waiting. */
+  public CompletableFuture<String> endAsync() {
+    return latestAsync(1).thenApply(Page::next);
   }
 
   /** How far a consumer with this cursor is behind. An empty cursor is the beginning. */
@@ -113,9 +172,12 @@ public final class EventLog {
     return nodes.readAfter("log/lag", cursor).thenApply(Calls::object).thenApply(Lag::of);
   }
 
+  private static List<Entry> entries(JsonObject page) {
+    return Json.items(page.json("items")).stream().map(Entry::of).toList();
+  }
+
   private static Page page(JsonObject page) {
-    List<Entry> entries = Json.items(page.json("items")).stream().map(Entry::of).toList();
-    return new Page(entries, page.text("next"), Boolean.parseBoolean(page.json("more")));
+    return new Page(entries(page), page.text("next"), Boolean.parseBoolean(page.json("more")));
   }
 
   /**

@@ -18,12 +18,15 @@ final class Line {
     /** By a key of its own. */
     OWN_KEY,
     /** By the key of the request that it goes with. */
-    SHARED_KEY
+    SHARED_KEY,
+    /** All lines of an atomic batch: as {@link #UPDATE}, in a request of their own. */
+    ATOMIC
   }
 
   private final byte[] json;
   private final Repetition repetition;
   private final long deadline;
+  private final Lanes lanes;
   private final CompletableFuture<String> answer = new CompletableFuture<>();
 
   /** The node that has or may have the write. */
@@ -43,8 +46,10 @@ final class Line {
 
   /**
    * @param json the write, including the line break
+   * @param lanes the nodes that may get it
    */
-  Line(byte[] json, Repetition repetition, Duration timeout) {
+  Line(byte[] json, Repetition repetition, Duration timeout, Lanes lanes) {
+    this.lanes = lanes;
     this.deadline = System.nanoTime() + timeout.toNanos();
     this.json = json;
     this.repetition = repetition;
@@ -96,7 +101,7 @@ final class Line {
   private ParleyException late() {
     Route.Target taker = node;
     return taker == null
-        ? new UnavailableException("no node has taken the write in time", trouble)
+        ? UnavailableException.of("no node has taken the write in time", lanes.all(), trouble)
         : new UnconfirmedException(taker.address(), trouble);
   }
 
@@ -105,7 +110,7 @@ final class Line {
   }
 
   int company() {
-    return company;
+    return repetition == Repetition.ATOMIC ? 1 : company;
   }
 
   /** Halves this line's batch size after one line made the whole batch fail. */

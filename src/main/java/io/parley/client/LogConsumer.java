@@ -28,11 +28,23 @@ public final class LogConsumer implements Runnable, AutoCloseable {
   private final Handler handler;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile @Nullable String reached;
+  private volatile String start = "";
 
   LogConsumer(EventLog log, CursorStore cursors, Handler handler) {
     this.log = log;
     this.cursors = cursors;
     this.handler = handler;
+  }
+
+  /**
+   * Makes this consumer skip the entries that a node has at this call, and returns it. That applies
+   * only while its store has no cursor, so a restart loses nothing. Call it before {@link #run}.
+   *
+   * @throws ParleyException if no node reports the end of its log
+   */
+  public LogConsumer fromNow() {
+    start = log.end();
+    return this;
   }
 
   /**
@@ -52,8 +64,22 @@ public final class LogConsumer implements Runnable, AutoCloseable {
     }
   }
 
+  private String firstCursor() {
+    String stored = cursors.load();
+    if (!stored.isEmpty() || start.isEmpty()) {
+      return stored;
+    }
+    try {
+      // Stored at once, or a restart before the first entry would move the start.
+      cursors.advance(start, () -> {});
+      return start;
+    } catch (CursorStore.OvertakenException e) {
+      return firstCursor();
+    }
+  }
+
   private void consume() {
-    String cursor = cursors.load();
+    String cursor = firstCursor();
     while (goesOn()) {
       reached = cursor;
       EventLog.Page page;
@@ -88,7 +114,10 @@ public final class LogConsumer implements Runnable, AutoCloseable {
    */
   public Lag lag() {
     String cursor = reached;
-    return log.lag(cursor == null ? cursors.load() : cursor);
+    if (cursor == null) {
+      cursor = cursors.load();
+    }
+    return log.lag(cursor.isEmpty() ? start : cursor);
   }
 
   private boolean goesOn() {

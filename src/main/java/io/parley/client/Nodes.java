@@ -157,7 +157,7 @@ final class Nodes {
     return isClosed()
         ? CompletableFuture.failedFuture(new UnavailableException("it was closed", null))
         : new SingleCall(
-                calls, request, lanes.level(), this::choice, System.nanoTime() + timeout.toNanos())
+                calls, request, SendQueue.newKey(), lanes, System.nanoTime() + timeout.toNanos())
             .make();
   }
 
@@ -173,7 +173,7 @@ final class Nodes {
           new UnavailableException(
               "more than " + capacity + " bytes wait to be written already", null));
     }
-    Line line = new Line(bytes, repetition, patience);
+    Line line = new Line(bytes, repetition, patience, lanes);
     CompletableFuture<String> answer = line.answer();
     var unused = answer.whenComplete((body, failure) -> room.release(size));
     lanes.dispatch(line);
@@ -253,7 +253,8 @@ final class Nodes {
               }
               if (System.nanoTime() - end > 0) {
                 return CompletableFuture.failedFuture(
-                    new UnavailableException("no node has answered in time", read.trouble()));
+                    UnavailableException.of(
+                        "no node has answered in time", lanes(), read.trouble()));
               }
               boolean all = (attempt + 1) % choice.size() == 0;
               if (all && read.isBehind()) {

@@ -14,6 +14,11 @@ public final class NotReplicatedException extends ParleyException {
 
   private final String nodes;
 
+  /** Takes the ids of the nodes that have the write. */
+  public NotReplicatedException(List<String> nodes) {
+    this(String.join(", ", nodes));
+  }
+
   private NotReplicatedException(String nodes) {
     super("the write is stored at " + nodes + ", but did not reach its level in time", null);
     this.nodes = nodes;
@@ -28,6 +33,6 @@ public final class NotReplicatedException extends ParleyException {
 
   /** The ids of the nodes that are known to have the write. */
   public List<String> nodes() {
-    return List.of(nodes.split(",\\s*"));
+    return nodes.isEmpty() ? List.of() : List.of(nodes.split(",\\s*"));
   }
 }

@@ -97,7 +97,7 @@ final class OutboxSender {
         taken.add(id);
       } else if (answer.failure() instanceof RefusedException refusal
           && Calls.isOfOneLine(refusal)) {
-        refused.put(id, refusal.getMessage());
+        refused.put(id, refusal.detail());
       } else {
         String node = underWay.remove(id);
         if (!isResting(node)) {

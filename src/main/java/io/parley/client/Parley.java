@@ -26,9 +26,9 @@ import java.util.concurrent.CompletableFuture;
  *   <li>{@link NotReplicatedException}: the write is stored, but at too few nodes so far.
  * </ul>
  *
- * <p>The client retries a write to the log, a counter or a register until its node responds. It
- * takes effect only once, because it names that node and carries a key that the node remembers for
- * a day. Writes without a key are retried only if the node certainly did not take them.
+ * <p>The client retries a write until its node responds. It takes effect only once, because it
+ * names that node and carries a key that the node remembers for a day. Writes without a key are
+ * retried only if the node certainly did not take them.
  */
 public final class Parley implements AutoCloseable {
   private final Nodes nodes;
@@ -40,7 +40,7 @@ public final class Parley implements AutoCloseable {
   /**
    * Starts building a client from node addresses such as {@code https://n1:8443}. List the nearest
    * node first. The others are for failover, as are the addresses that nodes advertise. An address
-   * may be a load balancer's.
+   * may be a load balancer's, and may have a path, which is put before {@code /parley}.
    */
   public static Connection at(URI nearest, URI... others) {
     return new Connection(nearest, List.of(others));
@@ -64,6 +64,31 @@ public final class Parley implements AutoCloseable {
   /** A named value that is stored as JSON; see {@link Codec#json(Class)}. */
   public <T> Register<T> register(String name, Class<T> type) {
     return register(name, Codec.json(type));
+  }
+
+  /** A number that only rises. */
+  public Maximum maximum(String name) {
+    return new Maximum(nodes, name);
+  }
+
+  /** The counters whose names begin with a prefix; all if it is empty. */
+  public Counters counters(String prefix) {
+    return new Counters(nodes, prefix);
+  }
+
+  /** The registers whose names begin with a prefix; all if it is empty. */
+  public <T> Registers<T> registers(String prefix, Codec<T> codec) {
+    return new Registers<>(nodes, prefix, codec);
+  }
+
+  /** The maxima whose names begin with a prefix; all if it is empty. */
+  public Maxima maxima(String prefix) {
+    return new Maxima(nodes, prefix);
+  }
+
+  /** Starts a batch of writes that take effect together or not at all. */
+  public AtomicBatch batch() {
+    return new AtomicBatch(nodes);
   }
 
   /** Checkpoints of the application's own state. */

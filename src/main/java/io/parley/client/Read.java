@@ -21,11 +21,14 @@ record Read(@Nullable HttpResponse<byte[]> answer, @Nullable Throwable failure) 
     return refusal != null && refusal.type().equals(Calls.BEHIND);
   }
 
+  boolean isSuccess() {
+    return answer != null && answer.statusCode() / 100 == 2;
+  }
+
   /** Whether the result is final, so that asking another node would not help. */
   boolean isOver() {
     RefusedException refusal = refusal();
-    return (answer != null && answer.statusCode() / 100 == 2)
-        || (refusal != null && !Calls.isPassing(refusal));
+    return isSuccess() || (refusal != null && !Calls.isPassing(refusal));
   }
 
   /** The answer or the refusal of a final result. */
@@ -38,6 +41,6 @@ record Read(@Nullable HttpResponse<byte[]> answer, @Nullable Throwable failure) 
 
   /** Why another node is to be asked. */
   @Nullable Throwable trouble() {
-    return failure == null ? refusal() : failure;
+    return answer == null ? failure : Calls.failure(answer);
   }
 }

@@ -1,21 +1,53 @@
 package io.parley.client;
 
+import java.net.URI;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /** A node has refused the call, and nothing has changed; the message says what would be right. */
 public final class RefusedException extends ParleyException {
   private static final long serialVersionUID = 1;
 
   private final int status;
   private final String type;
+  private final String detail;
+  private final @Nullable URI node;
+  private final String nodeId;
 
-  RefusedException(int status, String type, String detail) {
-    super(detail, null);
+  /** Takes the status, type and detail of a problem document. */
+  public RefusedException(int status, String type, String detail) {
+    this(status, type, detail, null);
+  }
+
+  /** Also takes the address of the node that refused. */
+  public RefusedException(int status, String type, String detail, @Nullable URI node) {
+    this(status, type, detail, node, "");
+  }
+
+  RefusedException(int status, String type, String detail, @Nullable URI node, String nodeId) {
+    super(
+        node == null ? detail : "%s (%s at %s)".formatted(detail, ("node " + nodeId).strip(), node),
+        null);
     this.status = status;
     this.type = type;
+    this.detail = detail;
+    this.node = node;
+    this.nodeId = nodeId;
   }
 
   /** Each caller needs its own exception, because the caller's stack trace is added to it. */
   RefusedException copy() {
-    return new RefusedException(status, type, String.valueOf(getMessage()));
+    return new RefusedException(status, type, detail, node, nodeId);
+  }
+
+  /** The node's explanation: the message without the node's name. */
+  public String detail() {
+    return detail;
+  }
+
+  /** The address of the node that refused. The client always sets it. */
+  public Optional<URI> node() {
+    return Optional.ofNullable(node);
   }
 
   /** The HTTP status, such as 412. */

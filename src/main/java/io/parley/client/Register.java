@@ -62,7 +62,7 @@ public final class Register<T> {
 
   /** As {@link #put}, without waiting. */
   public CompletableFuture<String> putAsync(T value) {
-    return write(value, "");
+    return write(putting(value));
   }
 
   /**
@@ -76,7 +76,7 @@ public final class Register<T> {
 
   /** As {@link #replace}, without waiting. */
   public CompletableFuture<String> replaceAsync(String stamp, T value) {
-    return write(value, ",\"ifMatch\":" + Json.quoted(stamp));
+    return write(replacing(stamp, value));
   }
 
   /** As {@link #replace}, but only if the register has no value yet. */
@@ -86,17 +86,35 @@ public final class Register<T> {
 
   /** As {@link #create}, without waiting. */
   public CompletableFuture<String> createAsync(T value) {
-    return write(value, ",\"ifNoneMatch\":" + Json.quoted(ANY));
+    return write(creating(value));
   }
 
-  private CompletableFuture<String> write(T value, String condition) {
-    String line =
-        "{\"op\":\"put\",\"name\":%s,\"base64\":\"%s\",\"mediaType\":%s%s}"
-            .formatted(
-                Json.quoted(name),
-                Base64.getEncoder().encodeToString(codec.encode(value)),
-                Json.quoted(codec.mediaType()),
-                condition);
+  String putting(T value) {
+    return line(value, "");
+  }
+
+  String replacing(String stamp, T value) {
+    return line(value, ",\"ifMatch\":" + Json.quoted(stamp));
+  }
+
+  String creating(T value) {
+    return line(value, ",\"ifNoneMatch\":" + Json.quoted(ANY));
+  }
+
+  String deleting() {
+    return "{\"op\":\"delete\",\"name\":" + Json.quoted(name) + "}";
+  }
+
+  private String line(T value, String condition) {
+    return "{\"op\":\"put\",\"name\":%s,\"base64\":\"%s\",\"mediaType\":%s%s}"
+        .formatted(
+            Json.quoted(name),
+            Base64.getEncoder().encodeToString(codec.encode(value)),
+            Json.quoted(codec.mediaType()),
+            condition);
+  }
+
+  private CompletableFuture<String> write(String line) {
     return nodes.write(line, Line.Repetition.UPDATE).thenApply(Register::stamp);
   }
 
@@ -107,24 +125,24 @@ public final class Register<T> {
 
   /** As {@link #delete}, without waiting. The result is the stamp of the deletion. */
   public CompletableFuture<String> deleteAsync() {
-    return nodes
-        .write("{\"op\":\"delete\",\"name\":" + Json.quoted(name) + "}", Line.Repetition.UPDATE)
-        .thenApply(Register::stamp);
+    return write(deleting());
   }
 
-  /** As {@link Counter#watch}; empty: it was deleted, or its writes were lost. */
+  /** As {@link Counter#watch}; empty if it is not set, was deleted, or its writes were lost. */
   public Watch watch(Consumer<Optional<Stored<T>>> listener) {
     return nodes
         .watches()
-        .add("register", name, "stamp", event -> listener.accept(event.map(this::shown)));
+        .add(
+            Selector.name(Selector.Kind.REGISTER, name),
+            (unused, event) -> listener.accept(event.map(this::shown)));
   }
 
-  private Stored<T> shown(JsonObject event) {
+  Stored<T> shown(JsonObject event) {
     return new Stored<>(
         codec.decode(event.payload()), event.text("stamp"), Instant.parse(event.text("timestamp")));
   }
 
-  private static String stamp(String written) {
+  static String stamp(String written) {
     return Json.members(written).text("stamp");
   }
 }

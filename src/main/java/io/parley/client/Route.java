@@ -74,6 +74,11 @@ final class Route {
     return now == null ? given.get(0) : now.address();
   }
 
+  /** Names the node in messages. */
+  String description() {
+    return (node.isEmpty() ? "" : node + " at ") + Addresses.text(address());
+  }
+
   /** Probes in the background, unless that was done lately. */
   void refresh() {
     if (System.nanoTime() - nextRefresh >= 0) {

@@ -47,7 +47,7 @@ final class SendQueue {
   private Deque<Line> of(Line line) {
     return switch (line.repetition()) {
       case SHARED_KEY -> appends;
-      case UPDATE -> updates;
+      case UPDATE, ATOMIC -> updates;
       case OWN_KEY -> ownKeys;
     };
   }
@@ -85,14 +85,14 @@ final class SendQueue {
     List<Line> lines = take(kinds.get(turn));
     Line.Repetition kind = lines.get(0).repetition();
     boolean keyed =
-        kind == Line.Repetition.SHARED_KEY || (kind == Line.Repetition.UPDATE && keyForUpdates);
+        kind == Line.Repetition.SHARED_KEY || (kind != Line.Repetition.OWN_KEY && keyForUpdates);
     return new Batch(lines, keyed ? Optional.of(newKey()) : Optional.empty());
   }
 
   /**
    * Starts with the time, so that the node adds keys at one end of its index instead of all over.
    */
-  private static String newKey() {
+  static String newKey() {
     return Long.toHexString(System.currentTimeMillis()) + "-" + UUID.randomUUID();
   }
 

@@ -12,7 +12,8 @@ public final class UnconfirmedException extends ParleyException {
 
   private final URI node;
 
-  UnconfirmedException(URI node, @Nullable Throwable cause) {
+  /** Takes the address of the node that got the write, and the last failure, if any. */
+  public UnconfirmedException(URI node, @Nullable Throwable cause) {
     super("the write has gone to " + node + ", which did not say whether it took it", cause);
     this.node = node;
   }

@@ -1,76 +1,99 @@
 package io.parley.client;
 
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
- * Watches one value until closed. Closing returns at once. A running callback finishes, and no new
- * one starts.
+ * Watches a name or a prefix until closed. Closing returns at once. A running callback finishes,
+ * and no new one starts.
  */
 public final class Watch implements AutoCloseable {
+  private static final System.Logger LOG = System.getLogger(Watches.class.getName());
+
   private final Watches all;
-  private final String kind;
-  private final String name;
-  private final String identity;
-  private final Consumer<Optional<JsonObject>> listener;
-  private String last = "";
+  private final Selector selector;
+  private final BiConsumer<String, Optional<JsonObject>> listener;
+
+  /** The identity of each value that the listener holds, by name. */
+  private final Map<String, String> held = new HashMap<>();
+
+  /** The held names that the stream has not shown since its start or its last reset. */
+  private final Set<String> unconfirmed = new HashSet<>();
+
   private long stream;
-
-  /** Whether the listener holds a value. */
-  private boolean present;
-
-  /** Whether the stream has shown the value since its start or its last reset. */
-  private boolean shown;
-
   private volatile boolean closed;
 
   /**
-   * @param kind the parameter that names the value, and the member that its events have
-   * @param identity the member that differs after each change
-   * @param listener gets each event, or nothing if the value is gone
+   * @param firstStream the number of the first stream whose query includes this watch
+   * @param listener gets a name and its event, or nothing if it is not set
    */
   Watch(
       Watches all,
-      String kind,
-      String name,
-      String identity,
-      Consumer<Optional<JsonObject>> listener) {
+      Selector selector,
+      long firstStream,
+      BiConsumer<String, Optional<JsonObject>> listener) {
     this.all = all;
-    this.kind = kind;
-    this.name = name;
-    this.identity = identity;
+    this.selector = selector;
+    this.stream = firstStream;
     this.listener = listener;
+    if (!selector.isPrefix()) {
+      // No value has this identity, so the first state is reported even if it is "not set".
+      held.put(selector.text(), "");
+      unconfirmed.add(selector.text());
+    }
   }
 
-  String query() {
-    return kind + "=" + Nodes.segment(name);
+  Selector selector() {
+    return selector;
   }
 
   /**
-   * Calls the listener, unless the event is a duplicate or is for another value. Not thread-safe.
+   * Takes a marker or an event of a selected name, and reports what has changed. Not thread-safe.
    *
    * @param number the stream's number; an abandoned stream may deliver late
    */
   void accept(long number, String type, JsonObject event) {
-    if (closed || number < stream) {
+    if (number < stream) {
       return;
     }
     if (number > stream || type.equals("reset")) {
       stream = number;
-      shown = false;
+      unconfirmed.addAll(held.keySet());
     }
-    if (event.has(kind) && event.text(kind).equals(name)) {
-      shown = true;
-      if (!event.text(identity).equals(last)) {
-        last = event.text(identity);
-        present = !event.has("deleted");
-        listener.accept(present ? Optional.of(event) : Optional.empty());
+    if (event.has(selector.kind().member)) {
+      String name = event.text(selector.kind().member);
+      String identity = event.text(selector.kind().identity);
+      unconfirmed.remove(name);
+      if (event.has("deleted")) {
+        unset(name);
+      } else if (!identity.equals(held.put(name, identity))) {
+        report(name, Optional.of(event));
       }
-    } else if (type.equals("synced") && present && !shown) {
-      // All current values have come, so this one's writes are lost or have not reached the node.
-      last = "";
-      present = false;
-      listener.accept(Optional.empty());
+    } else if (type.equals("synced")) {
+      // All current values have come, so the node has none of these.
+      unconfirmed.forEach(this::unset);
+      unconfirmed.clear();
+    }
+  }
+
+  private void unset(String name) {
+    if (held.remove(name) != null) {
+      report(name, Optional.empty());
+    }
+  }
+
+  /** A failing listener must not end the stream for the others. */
+  private void report(String name, Optional<JsonObject> event) {
+    try {
+      if (!closed && !all.isClosed()) {
+        listener.accept(name, event);
+      }
+    } catch (RuntimeException e) {
+      LOG.log(System.Logger.Level.WARNING, "A watch's listener failed for " + name, e);
     }
   }
 

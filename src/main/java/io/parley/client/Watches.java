@@ -4,15 +4,18 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,13 +26,13 @@ import org.jspecify.annotations.Nullable;
 final class Watches {
   private static final System.Logger LOG = System.getLogger(Watches.class.getName());
 
-  /** The most watches that a node allows in one stream. */
-  private static final int MAX = 64;
+  /**
+   * New watches replace the stream at this interval at most, after a burst. A node counts an
+   * abandoned stream against the user's limit until a write to it fails.
+   */
+  private static final Duration REOPEN = Duration.ofSeconds(2);
 
-  private static final int MAX_NAME = 200;
-
-  /** Servers refuse long URLs, and their limits differ. */
-  private static final int MAX_CHARS = 4000;
+  private static final int REOPEN_BURST = 8;
 
   /** A delay that lets watches started together share one request. */
   private static final Duration GATHER = Duration.ofMillis(5);
@@ -44,7 +47,8 @@ final class Watches {
 
   private final Calls calls;
   private final IntFunction<URI> node;
-  private final List<Watch> watches = new ArrayList<>();
+  private final Map<Selector, List<Watch>> watches = new LinkedHashMap<>();
+  private final Set<Selector> prefixes = new LinkedHashSet<>();
 
   /** Held while listeners run, because an old and a new stream may overlap. */
   private final Object telling = new Object();
@@ -59,6 +63,9 @@ final class Watches {
   private int failures;
   private long streams;
 
+  /** When a whole burst is allowed again, by {@link System#nanoTime}. */
+  private long burstRestored = System.nanoTime();
+
   /**
    * @param node chooses a node, given the number of failures
    */
@@ -67,46 +74,38 @@ final class Watches {
     this.node = node;
   }
 
-  /** Adds a {@link Watch} that reports one value to {@code listener}. */
-  synchronized Watch add(
-      String kind, String name, String identity, Consumer<Optional<JsonObject>> listener) {
-    requireName(name);
-    Watch watch = new Watch(this, kind, name, identity, listener);
-    watches.add(watch);
-    int chars = query().length();
-    if (closed || watches.size() > MAX || chars > MAX_CHARS) {
-      watches.remove(watch);
-      throw new IllegalStateException(
-          closed
-              ? "watch: it was closed"
-              : "watch: got %d, whose names take %d characters in a URL, want %d and %d at most"
-                  .formatted(watches.size() + 1, chars, MAX, MAX_CHARS));
+  /** Adds a {@link Watch} that reports the selected values to {@code listener}. */
+  synchronized Watch add(Selector selector, BiConsumer<String, Optional<JsonObject>> listener) {
+    selector.requireValid();
+    if (closed) {
+      throw new IllegalStateException("watch: it was closed");
     }
-    openLater(GATHER.toMillis());
+    Watch watch = new Watch(this, selector, streams + 1, listener);
+    watches.computeIfAbsent(selector, first -> new ArrayList<>()).add(watch);
+    if (selector.isPrefix()) {
+      prefixes.add(selector);
+    }
+    if (!due) {
+      long now = System.nanoTime();
+      Duration used = Duration.ofNanos(Math.max(0, burstRestored - now)).plus(REOPEN);
+      burstRestored = now + used.toNanos();
+      openLater(Math.max(GATHER.toMillis(), used.toMillis() - REOPEN_BURST * REOPEN.toMillis()));
+    }
     return watch;
   }
 
-  /** Checks the name here, because a node's refusal would end all other watches too. */
-  private static void requireName(String name) {
-    if (name.isEmpty()
-        || name.codePointCount(0, name.length()) > MAX_NAME
-        || name.codePoints()
-            .anyMatch(
-                c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE)) {
-      throw new IllegalArgumentException(
-          "name: got \"%s\", want 1 to %d characters, none of them for control"
-              .formatted(name, MAX_NAME));
-    }
-  }
-
-  private String query() {
-    return watches.stream().map(Watch::query).distinct().collect(Collectors.joining("&"));
+  boolean isClosed() {
+    return closed;
   }
 
   void remove(Watch watch) {
     List<EventLines> last;
     synchronized (this) {
-      watches.remove(watch);
+      List<Watch> same = watches.get(watch.selector());
+      if (same != null && same.remove(watch) && same.isEmpty()) {
+        watches.remove(watch.selector());
+        prefixes.remove(watch.selector());
+      }
       last = watches.isEmpty() ? leave() : List.of();
     }
     last.forEach(EventLines::end);
@@ -117,6 +116,7 @@ final class Watches {
     synchronized (this) {
       closed = true;
       watches.clear();
+      prefixes.clear();
       last = leave();
     }
     last.forEach(EventLines::end);
@@ -152,7 +152,7 @@ final class Watches {
       if (watches.isEmpty()) {
         return;
       }
-      query = query();
+      query = StreamQuery.of(watches.keySet());
       long number = ++streams;
       lines = new EventLines(() -> begun(number), (type, event) -> tell(number, type, event));
       if (before == null) {
@@ -186,26 +186,30 @@ final class Watches {
     }
   }
 
-  /** Delivers an event. One failing listener must not end the stream for the others. */
   private void tell(long number, String type, String event) {
+    JsonObject members = Json.members(event.isBlank() ? "{}" : event.strip());
     List<Watch> told;
     synchronized (this) {
-      failures = 0;
-      told = List.copyOf(watches);
+      if (number == streams) {
+        failures = 0;
+      }
+      told =
+          selecting(members).flatMap(one -> watches.getOrDefault(one, List.of()).stream()).toList();
     }
-    JsonObject members = Json.members(event.isBlank() ? "{}" : event.strip());
     synchronized (telling) {
-      for (Watch watch : told) {
-        try {
-          if (closed) {
-            return;
-          }
-          watch.accept(number, type, members);
-        } catch (RuntimeException e) {
-          LOG.log(System.Logger.Level.WARNING, "A watch's listener failed", e);
-        }
+      told.forEach(watch -> watch.accept(number, type, members));
+    }
+  }
+
+  /** The selectors that match an event. A marker has no name, and is for all. */
+  private Stream<Selector> selecting(JsonObject event) {
+    for (Selector.Kind kind : Selector.Kind.values()) {
+      if (event.has(kind.member)) {
+        Selector name = Selector.name(kind, event.text(kind.member));
+        return Stream.concat(Stream.of(name), prefixes.stream().filter(one -> one.covers(name)));
       }
     }
+    return watches.keySet().stream();
   }
 
   private void lookLater(EventLines lines) {
@@ -240,7 +244,9 @@ final class Watches {
           System.Logger.Level.WARNING,
           "{0} shows no changes, and is asked again: {1}",
           asked,
-          Calls.refusal(answer).map(Throwable::getMessage).orElse("status " + answer.statusCode()));
+          Calls.refusal(answer)
+              .map(RefusedException::detail)
+              .orElse("status " + answer.statusCode()));
     }
     openLater(ThreadLocalRandom.current().nextLong(pause / 2, pause + 1));
   }

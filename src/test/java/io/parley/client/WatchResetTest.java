@@ -41,7 +41,7 @@ class WatchResetTest {
       List<Integer> told = new CopyOnWriteArrayList<>();
       parley.counter("c").watch(value -> told.add(value.intValue()));
       eventually("the last value", () -> told, values -> values.contains(1));
-      assertEquals(List.of(5, 6, 0, 1), told.stream().limit(4).toList());
+      assertEquals(List.of(0, 5, 6, 0, 1), told.stream().limit(5).toList());
     }
   }
 

@@ -14,6 +14,6 @@ import java.util.Optional;
  * register.
  *
  * @param name its name
- * @param value empty: the register was deleted
+ * @param value empty: the register is not set
  */
 public record Changed<T>(String name, Optional<T> value) {}

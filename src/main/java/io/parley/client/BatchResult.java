@@ -1,0 +1,27 @@
+package io.parley.client;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What an {@link AtomicBatch} has written, as the responding node saw it.
+ *
+ * @param entries the ids of the appended entries, in order
+ * @param counters the new value of each changed counter, by name
+ * @param maxima the value of each maximum, by name
+ * @param stamps the stamp of the last write to each register, by name
+ */
+public record BatchResult(
+    List<Appended> entries,
+    Map<String, BigInteger> counters,
+    Map<String, Long> maxima,
+    Map<String, String> stamps) {
+  /** Copies the collections. */
+  public BatchResult {
+    entries = List.copyOf(entries);
+    counters = Map.copyOf(counters);
+    maxima = Map.copyOf(maxima);
+    stamps = Map.copyOf(stamps);
+  }
+}

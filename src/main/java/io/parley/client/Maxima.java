@@ -1,0 +1,25 @@
+package io.parley.client;
+
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** The maxima whose names begin with a prefix. */
+public final class Maxima {
+  private final Nodes nodes;
+  private final String prefix;
+
+  Maxima(Nodes nodes, String prefix) {
+    this.nodes = nodes;
+    this.prefix = prefix;
+  }
+
+  /** Their values, ordered by name. Each 1,000 take a request, so this is no snapshot. */
+  public Map<String, Long> list() {
+    return Outcome.of(listAsync());
+  }
+
+  /** As {@link #list}, without waiting. */
+  public CompletableFuture<Map<String, Long>> listAsync() {
+    return new Listing(nodes, "maxima", prefix).read(Maximum::parse);
+  }
+}

@@ -1,0 +1,88 @@
+package io.parley.client;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+
+/**
+ * The registers whose names begin with a prefix.
+ *
+ * @param <T> the values
+ */
+public final class Registers<T> {
+  /** Concurrent reads of one list, far below a node's limit for a user. */
+  private static final int READS = 8;
+
+  private final Nodes nodes;
+  private final String prefix;
+  private final Codec<T> codec;
+
+  Registers(Nodes nodes, String prefix, Codec<T> codec) {
+    this.nodes = nodes;
+    this.prefix = prefix;
+    this.codec = codec;
+  }
+
+  /** The names of those that are set, in order. Each 1,000 take a request. */
+  public List<String> names() {
+    return Outcome.of(namesAsync());
+  }
+
+  /** As {@link #names}, without waiting. */
+  public CompletableFuture<List<String>> namesAsync() {
+    return new Listing(nodes, "registers", prefix)
+        .read(Register::stamp)
+        .thenApply(stamps -> List.copyOf(stamps.keySet()));
+  }
+
+  /** Their values, ordered by name. Each takes a request, so this is no snapshot. */
+  public Map<String, Stored<T>> list() {
+    return Outcome.of(listAsync());
+  }
+
+  /** As {@link #list}, without waiting. */
+  public CompletableFuture<Map<String, Stored<T>>> listAsync() {
+    return namesAsync().thenCompose(this::values);
+  }
+
+  private CompletableFuture<Map<String, Stored<T>>> values(List<String> names) {
+    Map<String, Stored<T>> values = new LinkedHashMap<>();
+    CompletableFuture<?> done = CompletableFuture.completedFuture(values);
+    for (int i = 0; i < names.size(); i += READS) {
+      List<String> some = names.subList(i, Math.min(i + READS, names.size()));
+      done = done.thenCompose(unused -> readInto(values, some));
+    }
+    return done.thenApply(unused -> Collections.unmodifiableMap(values));
+  }
+
+  private CompletableFuture<?> readInto(Map<String, Stored<T>> values, List<String> names) {
+    CompletableFuture<?> done = CompletableFuture.completedFuture(values);
+    for (String name : names) {
+      done =
+          done.thenAcceptBoth(
+              register(name).getAsync(),
+              (unused, found) -> found.ifPresent(value -> values.put(name, value)));
+    }
+    return done;
+  }
+
+  /**
+   * As {@link Register#watch}, for each register that exists or is created. Reports name and value,
+   * which is empty once a reported register is deleted.
+   */
+  public Watch watch(BiConsumer<String, Optional<Stored<T>>> listener) {
+    return nodes
+        .watches()
+        .add(
+            Selector.prefix(Selector.Kind.REGISTER, prefix),
+            (name, event) -> listener.accept(name, event.map(register(name)::shown)));
+  }
+
+  private Register<T> register(String name) {
+    return new Register<>(nodes, name, codec);
+  }
+}

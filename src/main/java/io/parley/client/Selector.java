@@ -1,0 +1,52 @@
+package io.parley.client;
+
+/** What a watch asks for: one name, or all names with a prefix. */
+record Selector(Kind kind, String text, boolean isPrefix) {
+  private static final int MAX_NAME = 200;
+
+  /** What can be watched. */
+  enum Kind {
+    COUNTER("counter", "value"),
+    REGISTER("register", "stamp");
+
+    /** The parameter that selects a name, and the member that has it in events. */
+    final String member;
+
+    /** The member that differs after each change. */
+    final String identity;
+
+    Kind(String member, String identity) {
+      this.member = member;
+      this.identity = identity;
+    }
+  }
+
+  static Selector name(Kind kind, String name) {
+    return new Selector(kind, name, false);
+  }
+
+  static Selector prefix(Kind kind, String prefix) {
+    return new Selector(kind, prefix, true);
+  }
+
+  /** Checks the text here, because a node's refusal would end all other watches too. */
+  void requireValid() {
+    if ((text.isEmpty() && !isPrefix)
+        || text.codePointCount(0, text.length()) > MAX_NAME
+        || text.codePoints()
+            .anyMatch(
+                c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE)) {
+      throw new IllegalArgumentException(
+          "%s: got \"%s\", want %d to %d characters, none of them for control"
+              .formatted(isPrefix ? "prefix" : "name", text, isPrefix ? 0 : 1, MAX_NAME));
+    }
+  }
+
+  boolean covers(Selector other) {
+    return isPrefix ? kind == other.kind && other.text.startsWith(text) : equals(other);
+  }
+
+  String parameter() {
+    return kind.member + (isPrefix ? "s=" : "=") + Nodes.segment(text);
+  }
+}
