@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If this node lacks a write that the client may have seen, the stream starts over with {@code
  * reset}. It cannot tell a lost write from a late one. {@code synced} follows the current values.
  */
-final class CellEvents implements EventSource {
+public final class CellEvents implements EventSource {
   private static final int PAGE = 50;
 
   /** A page ends once it reaches this size. */
@@ -75,7 +75,7 @@ final class CellEvents implements EventSource {
    * @param cells all of {@code state}
    * @param later asks for another page in a moment, also when there are no more now
    */
-  CellEvents(
+  public CellEvents(
       List<WatchFilter> watched,
       Optional<VersionVector> after,
       boolean syncedData,

@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What a stream sends, page by page. For one thread at a time. */
-interface EventSource {
+public interface EventSource {
   /** The next events. Called once the previous page has been sent. */
   EventPage next();
 
