@@ -10,12 +10,9 @@
 name: parley
 
 x-node: &node
-  build:
-    context: ../..
-    dockerfile: server-config/wildfly/Containerfile
-    args:
-      DATABASE: postgresql
+  # n1 builds the image for all; no registry has it.
   image: parley:postgresql
+  pull_policy: never
   restart: unless-stopped
   stop_grace_period: 1m
   # By default a container's output is kept forever.
@@ -48,6 +45,11 @@ x-database: &database
 services:
   n1:
     <<: *node
+    build:
+      context: ../..
+      dockerfile: server-config/wildfly/Containerfile
+      args:
+        DATABASE: postgresql
     hostname: n1
     environment:
       <<: *environment

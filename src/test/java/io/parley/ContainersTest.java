@@ -91,4 +91,17 @@ class ContainersTest {
     String earlier = manifests.substring(0, advertised);
     assertTrue(earlier.contains("name: POD\n") && earlier.contains("name: NAMESPACE\n"));
   }
+
+  /** Parallel builds of one image fail when they tag it. */
+  @Test
+  void composeBuildsTheImageOnceAndNeverPullsIt() throws IOException {
+    Map<?, ?> compose = objects(Files.readString(FOLDER.resolve("compose.yml"))).get(0);
+    Map<?, ?> services = (Map<?, ?>) compose.get("services");
+    for (String name : List.of("n1", "n2", "n3")) {
+      Map<?, ?> node = (Map<?, ?>) services.get(name);
+      assertEquals(name.equals("n1"), node.containsKey("build"), name);
+      assertEquals("parley:postgresql", node.get("image"), name);
+      assertEquals("never", node.get("pull_policy"), name);
+    }
+  }
 }
