@@ -66,8 +66,14 @@ groups:
         annotations:
           summary: "The clock of {{ $labels.instance }} is {{ $value }} s off. Look at its NTP."
 
+      # The count usually rises before a restarted node is first scraped, which increase() misses. So any count fires, unless the same
+      # process had it ten minutes ago. Fewer rounds than then mean another process.
       - alert: ParleyNewIncarnation
-        expr: increase(parley_gossip_incarnations_total[10m]) > 0
+        expr: |
+          parley_gossip_incarnations_total > 0 unless (
+            parley_gossip_incarnations_total == last_over_time(parley_gossip_incarnations_total[1d] offset 10m)
+            unless parley_gossip_rounds_total < last_over_time(parley_gossip_rounds_total[1d] offset 10m)
+          ) or increase(parley_gossip_incarnations_total[10m]) > 0
         labels: {severity: ticket}
         annotations:
           summary: "The database of {{ $labels.instance }} had lost writes, or was restored."

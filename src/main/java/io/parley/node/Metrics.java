@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
@@ -50,6 +51,7 @@ final class Metrics {
 
   private final MultiGauge offsets;
   private volatile Supplier<List<Peer>> peers = List::of;
+  private volatile LongSupplier losses = () -> 0;
 
   /** Strong references to the meters' sources, because the registry holds only weak ones. */
   private final List<Supplier<?>> sources = new CopyOnWriteArrayList<>();
@@ -109,7 +111,7 @@ final class Metrics {
         "parley.gossip.incarnations",
         "New incarnations since the start",
         gossip,
-        GossipStatistics::incarnations);
+        g -> g.incarnations() + losses.getAsLong());
     gauge(
         "parley.gossip.held",
         "Pushes that wait for what they build on",
@@ -129,6 +131,11 @@ final class Metrics {
           .tag("state", label(one))
           .register(registry);
     }
+  }
+
+  /** Also counts the incarnations that the database ends, of which the protocol knows nothing. */
+  void watchLosses(LongSupplier losses) {
+    this.losses = losses;
   }
 
   /** Watches what the transport counts. */

@@ -104,6 +104,11 @@ record NodeDatabase(
     return store.health().warnings();
   }
 
+  /** How often lost commits have ended an incarnation. */
+  long losses() {
+    return store.health().losses();
+  }
+
   /** Call it after the last write. */
   void close() {
     store.end();

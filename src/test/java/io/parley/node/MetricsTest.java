@@ -34,6 +34,15 @@ class MetricsTest {
     assertTrue(scraped.contains("parley_messages_sent_total 7.0"), scraped);
   }
 
+  @Test
+  void aLossOfCommitsCountsAsANewIncarnation() {
+    Metrics metrics = new Metrics();
+    watch(metrics, 7);
+    assertTrue(metrics.registry().scrape().contains("parley_gossip_incarnations_total 0.0"));
+    metrics.watchLosses(() -> 1);
+    assertTrue(metrics.registry().scrape().contains("parley_gossip_incarnations_total 1.0"));
+  }
+
   /** Registers suppliers that nothing else references, as a node does. */
   private static void watch(Metrics metrics, long seven) {
     metrics.watch(

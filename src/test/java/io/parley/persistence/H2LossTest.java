@@ -62,6 +62,7 @@ class H2LossTest {
 
   private void assertWhole(long entries) {
     assertEquals(entries, replica.state().entries());
+    assertEquals(0, store.health().losses());
     assertEquals(List.of(), store.health().warnings());
     assertEquals(List.of(), store.health().problems());
   }
@@ -108,6 +109,7 @@ class H2LossTest {
     assertNotEquals(origin, open());
     assertEquals(20, replica.state().entries());
     assertWarning("parley.redo has a damaged record");
+    assertEquals(1, store.health().losses());
     kill();
     assertNotEquals(origin, open());
     try (var kept = Files.newDirectoryStream(folder, "parley.redo.damaged-*")) {
@@ -123,6 +125,7 @@ class H2LossTest {
     Files.delete(log());
     assertNotEquals(origin, open(Address.h2(folder, delay)));
     assertWarning("is missing");
+    assertEquals(1, store.health().losses());
   }
 
   @Test
@@ -131,6 +134,7 @@ class H2LossTest {
     Files.delete(log());
     store.relieve();
     assertWarning("was deleted");
+    assertEquals(0, store.health().losses());
     append(1);
     kill();
     assertEquals(origin, open());
@@ -145,6 +149,7 @@ class H2LossTest {
     kill();
     assertNotEquals(origin, open());
     assertWarning("parley.db.sync");
+    assertEquals(1, store.health().losses());
   }
 
   @Test

@@ -126,8 +126,7 @@ public final class CommitCounter {
   /** Reports a loss, and ends the incarnation so that no number is issued twice (I7). */
   void lost(EntityManager em, String cause) {
     SettingRow.delete(em, SettingRow.CURRENT_ORIGIN);
-    health.warn(
-        "loss",
+    health.lost(
         cause
             + ". Acknowledged writes may be lost. The node writes as a new incarnation, and peers"
             + " return what they had received");

@@ -4,6 +4,7 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The latest finding on each subject about a database. Logs each one once. Thread-safe. */
 public final class DatabaseHealth {
@@ -11,6 +12,7 @@ public final class DatabaseHealth {
 
   private final Map<String, String> problems = new ConcurrentSkipListMap<>();
   private final Map<String, String> warnings = new ConcurrentSkipListMap<>();
+  private final AtomicLong losses = new AtomicLong();
 
   /** Makes the node not ready until the subject is {@link #solved}. */
   void problem(String subject, String text) {
@@ -30,6 +32,12 @@ public final class DatabaseHealth {
     report(warnings, Level.WARNING, subject, text);
   }
 
+  /** Warns of lost commits, and counts the loss. */
+  void lost(String text) {
+    losses.incrementAndGet();
+    warn("loss", text);
+  }
+
   private static void report(Map<String, String> all, Level level, String subject, String text) {
     String finding = "database: " + text;
     if (!finding.equals(all.put(subject, finding))) {
@@ -45,5 +53,10 @@ public final class DatabaseHealth {
   /** What an operator should know about a database that works. */
   public List<String> warnings() {
     return List.copyOf(warnings.values());
+  }
+
+  /** How often lost commits have ended an incarnation since the database was opened. */
+  public long losses() {
+    return losses.get();
   }
 }

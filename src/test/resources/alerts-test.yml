@@ -1,0 +1,102 @@
+# For `promtool test rules`; AlertsTest runs it.
+rule_files: [../../../server-config/monitoring/alerts.yml]
+tests:
+  - name: a running node
+    interval: 1m
+    input_series:
+      - series: parley_gossip_incarnations_total{instance="n1"}
+        values: 0x29 1x30
+      - series: parley_gossip_rounds_total{instance="n1"}
+        values: 0+60x60
+    alert_rule_test:
+      - {eval_time: 29m, alertname: ParleyNewIncarnation, exp_alerts: []}
+      - eval_time: 30m
+        alertname: ParleyNewIncarnation
+        exp_alerts: &fires
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: "The database of n1 had lost writes, or was restored."}
+      - {eval_time: 39m, alertname: ParleyNewIncarnation, exp_alerts: *fires}
+      - {eval_time: 41m, alertname: ParleyNewIncarnation, exp_alerts: []}
+
+  - name: a start after an hour
+    interval: 1m
+    input_series:
+      - series: parley_gossip_incarnations_total{instance="n1"}
+        values: 0x28 stale _x60 1x30
+      - series: parley_gossip_rounds_total{instance="n1"}
+        values: 0+60x28 stale _x60 0+60x30
+    alert_rule_test:
+      - {eval_time: 89m, alertname: ParleyNewIncarnation, exp_alerts: []}
+      - {eval_time: 90m, alertname: ParleyNewIncarnation, exp_alerts: *fires}
+      - {eval_time: 99m, alertname: ParleyNewIncarnation, exp_alerts: *fires}
+      - {eval_time: 101m, alertname: ParleyNewIncarnation, exp_alerts: []}
+
+  - name: a start after two days
+    interval: 1m
+    input_series:
+      - series: parley_gossip_incarnations_total{instance="n1"}
+        values: 0x28 stale _x2880 1x30
+      - series: parley_gossip_rounds_total{instance="n1"}
+        values: 0+60x28 stale _x2880 0+60x30
+    alert_rule_test:
+      - {eval_time: 2910m, alertname: ParleyNewIncarnation, exp_alerts: *fires}
+      - {eval_time: 2921m, alertname: ParleyNewIncarnation, exp_alerts: []}
+
+  - name: a quick restart that finds its redo log damaged again
+    interval: 1m
+    input_series:
+      - series: parley_gossip_incarnations_total{instance="n1"}
+        values: 1x60
+      - series: parley_gossip_rounds_total{instance="n1"}
+        values: 0+60x29 0+60x30
+    alert_rule_test:
+      - {eval_time: 29m, alertname: ParleyNewIncarnation, exp_alerts: []}
+      - {eval_time: 30m, alertname: ParleyNewIncarnation, exp_alerts: *fires}
+      - {eval_time: 39m, alertname: ParleyNewIncarnation, exp_alerts: *fires}
+      - {eval_time: 41m, alertname: ParleyNewIncarnation, exp_alerts: []}
+
+  - name: a second loss, after an hour
+    interval: 1m
+    input_series:
+      - series: parley_gossip_incarnations_total{instance="n1"}
+        values: 1x28 stale _x60 1x30
+      - series: parley_gossip_rounds_total{instance="n1"}
+        values: 0+60x28 stale _x60 0+60x30
+    alert_rule_test:
+      - {eval_time: 28m, alertname: ParleyNewIncarnation, exp_alerts: []}
+      - {eval_time: 90m, alertname: ParleyNewIncarnation, exp_alerts: *fires}
+      - {eval_time: 101m, alertname: ParleyNewIncarnation, exp_alerts: []}
+
+  - name: a new node
+    interval: 1m
+    input_series:
+      - series: parley_gossip_incarnations_total{instance="n1"}
+        values: _x30 0x30
+      - series: parley_gossip_rounds_total{instance="n1"}
+        values: _x30 0+60x30
+    alert_rule_test:
+      - {eval_time: 30m, alertname: ParleyNewIncarnation, exp_alerts: []}
+      - {eval_time: 35m, alertname: ParleyNewIncarnation, exp_alerts: []}
+      - {eval_time: 45m, alertname: ParleyNewIncarnation, exp_alerts: []}
+
+  - name: a clean restart long after a loss
+    interval: 1m
+    input_series:
+      - series: parley_gossip_incarnations_total{instance="n1"}
+        values: 1x28 stale _x60 0x30
+      - series: parley_gossip_rounds_total{instance="n1"}
+        values: 0+60x28 stale _x60 0+60x30
+    alert_rule_test:
+      - {eval_time: 90m, alertname: ParleyNewIncarnation, exp_alerts: []}
+      - {eval_time: 95m, alertname: ParleyNewIncarnation, exp_alerts: []}
+
+  - name: missed scrapes long after a loss
+    interval: 1m
+    input_series:
+      - series: parley_gossip_incarnations_total{instance="n1"}
+        values: 1x28 stale _x60 1x30
+      - series: parley_gossip_rounds_total{instance="n1"}
+        values: 0+60x28 stale _x60 5400+60x30
+    alert_rule_test:
+      - {eval_time: 90m, alertname: ParleyNewIncarnation, exp_alerts: []}
+      - {eval_time: 95m, alertname: ParleyNewIncarnation, exp_alerts: []}
