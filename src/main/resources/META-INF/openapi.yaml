@@ -9,10 +9,15 @@ info:
 
     Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds. `Parley-Served-By` gives the node's origin. A route refuses a `Parley-` header that it cannot honour with 400.
 
+    JSON Lines may be sent as application/x-ndjson, or with the subtype ndjson, jsonl, x-jsonl, jsonlines, x-jsonlines, json-lines or json-seq. A byte order mark and blank lines are ignored. An empty query parameter counts as absent, except for the prefixes of /watch. A slash in a name is written `%2F`. A duration in a request is ISO 8601, or numbers with the units us, ms, s, m, h and d, such as `1h30m`; responses use ISO 8601.
+
     Every error is an RFC 9457 problem; an error means that nothing has changed, except `unconfirmed`.
   license:
     name: Apache-2.0
     url: https://www.apache.org/licenses/LICENSE-2.0.txt
+servers:
+- url: /parley
+  description: The application on any node. Give a generated client the whole address, such as http://localhost:8080/parley
 tags:
 - name: log
   description: Append-only entries, and the feed for consumers
@@ -48,6 +53,9 @@ paths:
       tags:
       - operations
       summary: List the paths of the API
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: The paths of this API
@@ -55,6 +63,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Index'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -83,20 +96,26 @@ paths:
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/prefer'
       requestBody:
         description: 'Any body becomes one entry with its media type (default: application/octet-stream). A body declared as JSON must be valid JSON, in UTF-8 whatever a charset says. With application/x-ndjson each line, ended by LF or CR LF, becomes
-          one application/json entry, all or none; an empty line is an error.'
+          one application/json entry, all or none. A JSON array is one entry.'
         required: false
         content:
+          # Generators take the first media type, and cannot send a wildcard.
+          application/json:
+            schema: {}
+          application/x-ndjson:
+            schema:
+              type: string
+          application/jsonl:
+            schema:
+              type: string
           '*/*':
             schema:
               type: string
               format: binary
-          application/x-ndjson:
-            schema:
-              type: string
-          application/json:
-            schema: {}
       responses:
         '201':
           description: 'Appended, durable at this node. Of one body: `sequence` and `timestamp`; of lines: `first`,
@@ -104,17 +123,21 @@ paths:
           content:
             application/json:
               schema:
-                oneOf:
-                - $ref: '#/components/schemas/Appended'
-                - $ref: '#/components/schemas/AppendedLines'
+                $ref: '#/components/schemas/AppendResult'
           headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
             Location:
               description: The first entry
               schema:
                 type: string
                 format: uri
         '202':
-          $ref: '#/components/responses/TooFewNodes'
+          $ref: '#/components/responses/PendingAppendResult'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -153,6 +176,8 @@ paths:
           $ref: '#/components/schemas/Origin'
       - $ref: '#/components/parameters/limit'
       - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: A page
@@ -160,6 +185,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/EntryPage'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -209,6 +239,8 @@ paths:
         description: '`*` or stamps in double quotes'
         schema:
           type: string
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: 'The bytes as they were written, with their media type. Never to be run as a page: `nosniff`,
@@ -219,6 +251,10 @@ paths:
                 type: string
                 format: binary
           headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
             Parley-Origin:
               description: Who wrote it
               schema:
@@ -289,6 +325,8 @@ paths:
       parameters:
       - $ref: '#/components/parameters/limit'
       - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: 'A page. `next` is always there: a consumer keeps it and asks again, on any node; `more`
@@ -297,6 +335,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/FeedPage'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -322,6 +365,8 @@ paths:
       summary: The same, for a cursor that is too long for a URL
       parameters:
       - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       requestBody:
         required: true
         description: The cursor. At most `parley.max-lines-bytes`.
@@ -336,6 +381,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/FeedPage'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -404,6 +454,8 @@ paths:
         description: The last id that was received, from any node; wins over `after`. Without one, start from the beginning.
         schema:
           type: string
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: 'For each counter `{"counter":"visits","value":"7"}`. For each register its name as `register`, `stamp`, `origin`, `timestamp`,
@@ -412,6 +464,15 @@ paths:
             keeps the stream alive.'
           content:
             text/event-stream:
+              schema:
+                type: string
+          headers:
+            Cache-Control:
+              description: '`no-cache, no-transform`'
+              schema:
+                type: string
+            X-Accel-Buffering:
+              description: '`no`, so that nginx passes each event on at once'
               schema:
                 type: string
         '400':
@@ -445,12 +506,23 @@ paths:
         description: The id of the last event that was received, from any node; wins over `after`.
         schema:
           type: string
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: 'For each entry one event: its id is a cursor, its data is the entry as in the feed. A comment
             about every 15 s keeps the stream alive.'
           content:
             text/event-stream:
+              schema:
+                type: string
+          headers:
+            Cache-Control:
+              description: '`no-cache, no-transform`'
+              schema:
+                type: string
+            X-Accel-Buffering:
+              description: '`no`, so that nginx passes each event on at once'
               schema:
                 type: string
         '400':
@@ -479,6 +551,8 @@ paths:
       summary: How far a consumer is behind this node
       parameters:
       - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: What follows a cursor of the feed
@@ -486,6 +560,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/ConsumerLag'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -509,6 +588,9 @@ paths:
       tags:
       - log
       summary: The same, for a cursor that is too long for a URL
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       requestBody:
         required: true
         description: The cursor. At most `parley.max-lines-bytes`.
@@ -523,6 +605,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/ConsumerLag'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -551,6 +638,13 @@ paths:
       summary: The end of the log, the newest entry first, for browsing
       parameters:
       - $ref: '#/components/parameters/limit'
+      - name: before
+        in: query
+        description: '`ORIGIN/SEQUENCE`: only the entries before that one in the log''s order; 404 if this node does not have it'
+        schema:
+          type: string
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: The latest entries of all origins that are here
@@ -558,12 +652,19 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/LatestEntries'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
           $ref: '#/components/responses/Unauthenticated'
         '403':
           $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
         '406':
           $ref: '#/components/responses/NotAcceptable'
         '415':
@@ -586,6 +687,8 @@ paths:
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/prefer'
       requestBody:
         description: None; an empty object counts as no body.
         required: false
@@ -601,8 +704,15 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Counter'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
         '202':
-          $ref: '#/components/responses/TooFewNodes'
+          $ref: '#/components/responses/PendingCounter'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -642,6 +752,8 @@ paths:
           maxLength: 200
       - $ref: '#/components/parameters/limit'
       - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: A page, in the order of this node's database; `events` and `activity`, which the log keeps
@@ -650,6 +762,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/CounterPage'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -683,6 +800,8 @@ paths:
           type: string
           minLength: 1
           maxLength: 200
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: The counter at this node
@@ -690,6 +809,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Counter'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -728,6 +852,8 @@ paths:
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/prefer'
       requestBody:
         description: 'Default: 1.'
         required: false
@@ -742,8 +868,15 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Counter'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
         '202':
-          $ref: '#/components/responses/TooFewNodes'
+          $ref: '#/components/responses/PendingCounter'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -786,6 +919,8 @@ paths:
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/prefer'
       requestBody:
         description: 'Default: 1.'
         required: false
@@ -800,8 +935,15 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Counter'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
         '202':
-          $ref: '#/components/responses/TooFewNodes'
+          $ref: '#/components/responses/PendingCounter'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -832,7 +974,7 @@ paths:
       tags:
       - batch
       summary: Write many things in one request
-      description: 'Each line is one write. It is answered as the same write alone would be, in the same order. If a line is not a write, the whole
+      description: 'Each line, or each element of a JSON array, is one write. It is answered as the same write alone would be, in the same order. If a line is not a write, the whole
         request is refused and nothing is written. With an Idempotency-Key the batch is one commit, and a repeat gets the first result of every line.'
       parameters:
       - $ref: '#/components/parameters/idempotencyKey'
@@ -844,22 +986,30 @@ paths:
           default: false
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/prefer'
       requestBody:
         required: true
         content:
+          application/json:
+            schema:
+              type: array
+              minItems: 1
+              items:
+                $ref: '#/components/schemas/BatchLine'
+            example:
+            - {op: append, json: {order: 7}, key: order-7}
+            - {op: append, text: hello}
+            - {op: increment, name: visits, by: 2}
+            - {op: raise, name: high-water, value: 42}
+            - {op: put, name: motd, text: good morning, ifNoneMatch: '*'}
+            - {op: delete, name: old}
           application/x-ndjson:
             schema:
               $ref: '#/components/schemas/BatchLine'
-            examples:
-              lines:
-                summary: One line for each kind of write
-                value: |
-                  {"op":"append","json":{"order":7},"key":"order-7"}
-                  {"op":"append","text":"hello"}
-                  {"op":"increment","name":"visits","by":2}
-                  {"op":"raise","name":"high-water","value":42}
-                  {"op":"put","name":"motd","text":"good morning","ifNoneMatch":"*"}
-                  {"op":"delete","name":"old"}
+          application/jsonl:
+            schema:
+              $ref: '#/components/schemas/BatchLine'
       responses:
         '200':
           description: The result of each line
@@ -867,8 +1017,15 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/BatchAnswers'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
         '202':
-          $ref: '#/components/responses/TooFewNodes'
+          $ref: '#/components/responses/PendingBatchAnswers'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -910,6 +1067,8 @@ paths:
           maxLength: 200
       - $ref: '#/components/parameters/limit'
       - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: A page, in the order of this node's database
@@ -917,6 +1076,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/MaximumPage'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -950,6 +1114,8 @@ paths:
           type: string
           minLength: 1
           maxLength: 200
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: The maximum at this node
@@ -957,6 +1123,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Maximum'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -994,6 +1165,8 @@ paths:
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/prefer'
       requestBody:
         required: true
         content:
@@ -1007,8 +1180,15 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Maximum'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
         '202':
-          $ref: '#/components/responses/TooFewNodes'
+          $ref: '#/components/responses/PendingMaximum'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -1048,6 +1228,8 @@ paths:
           maxLength: 200
       - $ref: '#/components/parameters/limit'
       - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: A page, in the order of this node's database
@@ -1055,6 +1237,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/RegisterPage'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -1098,6 +1285,8 @@ paths:
         description: '`*` or stamps in double quotes'
         schema:
           type: string
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: 'The bytes as they were written, with their media type. Never to be run as a page: `nosniff`,
@@ -1108,6 +1297,10 @@ paths:
                 type: string
                 format: binary
           headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
             Parley-Origin:
               description: Who wrote it
               schema:
@@ -1194,10 +1387,16 @@ paths:
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/prefer'
       requestBody:
         description: 'Any bytes, with their media type (default: application/octet-stream).'
         required: false
         content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
           '*/*':
             schema:
               type: string
@@ -1210,6 +1409,12 @@ paths:
               schema:
                 $ref: '#/components/schemas/RegisterWrite'
           headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
             ETag:
               description: The stamp of the write, in double quotes
               schema:
@@ -1223,7 +1428,7 @@ paths:
               schema:
                 $ref: '#/components/schemas/Time'
         '202':
-          $ref: '#/components/responses/TooFewNodes'
+          $ref: '#/components/responses/PendingRegisterWrite'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -1277,6 +1482,8 @@ paths:
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/prefer'
       responses:
         '200':
           description: Written, durable at this node
@@ -1285,6 +1492,12 @@ paths:
               schema:
                 $ref: '#/components/schemas/RegisterWrite'
           headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
             ETag:
               description: The stamp of the write, in double quotes
               schema:
@@ -1298,7 +1511,7 @@ paths:
               schema:
                 $ref: '#/components/schemas/Time'
         '202':
-          $ref: '#/components/responses/TooFewNodes'
+          $ref: '#/components/responses/PendingRegisterWrite'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -1334,6 +1547,8 @@ paths:
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/prefer'
       requestBody:
         required: false
         content:
@@ -1348,6 +1563,12 @@ paths:
               schema:
                 $ref: '#/components/schemas/Checkpoint'
           headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
             Location:
               description: The checkpoint
               schema:
@@ -1360,13 +1581,19 @@ paths:
               schema:
                 $ref: '#/components/schemas/Checkpoint'
           headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
             Location:
               description: The checkpoint
               schema:
                 type: string
                 format: uri
         '202':
-          $ref: '#/components/responses/TooFewNodes'
+          $ref: '#/components/responses/PendingCheckpoint'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -1406,6 +1633,8 @@ paths:
           $ref: '#/components/schemas/CheckpointStatus'
       - $ref: '#/components/parameters/limit'
       - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: A page
@@ -1413,6 +1642,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/CheckpointPage'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -1437,6 +1671,9 @@ paths:
       tags:
       - checkpoints
       summary: The checkpoint that became complete last
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: The checkpoint at this node
@@ -1444,6 +1681,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Checkpoint'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -1470,6 +1712,9 @@ paths:
       tags:
       - checkpoints
       summary: When checkpoints are opened automatically, and how long they are kept
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: The current policy
@@ -1477,6 +1722,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/CheckpointPolicy'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -1504,6 +1754,8 @@ paths:
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/prefer'
       requestBody:
         required: true
         content:
@@ -1520,8 +1772,15 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/CheckpointPolicy'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
         '202':
-          $ref: '#/components/responses/TooFewNodes'
+          $ref: '#/components/responses/PendingCheckpointPolicy'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -1558,6 +1817,8 @@ paths:
         required: true
         schema:
           $ref: '#/components/schemas/CheckpointId'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: The checkpoint at this node
@@ -1565,6 +1826,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Checkpoint'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -1599,6 +1865,8 @@ paths:
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/prefer'
       responses:
         '200':
           description: What was done
@@ -1606,8 +1874,15 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/CheckpointEnd'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
         '202':
-          $ref: '#/components/responses/TooFewNodes'
+          $ref: '#/components/responses/PendingCheckpointEnd'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -1645,6 +1920,8 @@ paths:
         required: true
         schema:
           $ref: '#/components/schemas/CheckpointId'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       requestBody:
         description: None; an empty object counts as no body.
         required: false
@@ -1660,6 +1937,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/CheckpointReport'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -1719,10 +2001,16 @@ paths:
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/prefer'
       requestBody:
         description: Any bytes, from 1 up to the limit, with or without Content-Length. They are not kept in memory.
         required: true
         content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
           '*/*':
             schema:
               type: string
@@ -1734,14 +2022,28 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/SubmittedState'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
         '201':
           description: Stored, and the checkpoint is now complete
           content:
             application/json:
               schema:
                 $ref: '#/components/schemas/SubmittedState'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
         '202':
-          $ref: '#/components/responses/TooFewNodes'
+          $ref: '#/components/responses/PendingSubmittedState'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -1810,6 +2112,8 @@ paths:
         description: '`*` or roots in double quotes'
         schema:
           type: string
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: All bytes
@@ -1819,6 +2123,10 @@ paths:
                 type: string
                 format: binary
           headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
             ETag:
               description: The root of the state, in double quotes
               schema:
@@ -1854,6 +2162,10 @@ paths:
                 type: string
                 format: binary
           headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
             Content-Range:
               description: Which bytes, of how many
               schema:
@@ -1957,6 +2269,8 @@ paths:
           type: integer
           minimum: 0
           maximum: 16383
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: The proof
@@ -1964,6 +2278,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/ChunkProof'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2003,6 +2322,8 @@ paths:
         required: true
         schema:
           $ref: '#/components/schemas/NodeId'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: Automatic and submitted states are separate series
@@ -2010,6 +2331,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/StateIncrement'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2038,6 +2364,9 @@ paths:
       tags:
       - replica
       summary: What this node holds, as hashes
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: 'Equal state digests: equal state'
@@ -2045,6 +2374,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Replica'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2069,6 +2403,9 @@ paths:
       tags:
       - replica
       summary: How far the running verification is
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: Its progress
@@ -2076,6 +2413,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/VerificationProgress'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2100,6 +2442,9 @@ paths:
       - replica
       summary: Read the whole store again and compare it with the roots
       description: Waits up to ten minutes; a second call joins the first.
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       requestBody:
         description: None; an empty object counts as no body.
         required: false
@@ -2115,6 +2460,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Verification'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2146,6 +2496,9 @@ paths:
         sequences and values stay. Each peer is asked what it has, and this node sends nothing
         meanwhile, 10 s at the most. The call is refused unless each peer is live and answers, or is removed, and has
         none of these cells. Reads all of this node's own log; writes wait meanwhile.
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       requestBody:
         description: None; an empty object counts as no body.
         required: false
@@ -2170,6 +2523,11 @@ paths:
                 required:
                 - origin
                 - cells
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2198,6 +2556,9 @@ paths:
       tags:
       - operations
       summary: The status of this node, and why it is not ready
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: Its status
@@ -2205,6 +2566,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Status'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2229,6 +2595,9 @@ paths:
       tags:
       - operations
       summary: All nodes as this one sees them, and what each has
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: The current view of the cluster
@@ -2236,6 +2605,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Cluster'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2267,6 +2641,8 @@ paths:
         schema:
           type: string
           pattern: '^[0-9]{1,18}$'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: One array for each figure, a value for each step
@@ -2274,6 +2650,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/History'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2301,6 +2682,8 @@ paths:
       parameters:
       - $ref: '#/components/parameters/limit'
       - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: A page
@@ -2308,6 +2691,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/EventPage'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2335,6 +2723,8 @@ paths:
       parameters:
       - $ref: '#/components/parameters/limit'
       - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: A page
@@ -2342,6 +2732,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/UserPage'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2372,6 +2767,8 @@ paths:
         required: true
         schema:
           $ref: '#/components/schemas/UserName'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: The user
@@ -2379,6 +2776,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/User'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2404,13 +2806,16 @@ paths:
       tags:
       - users
       summary: Create a user, or change one
-      description: A new user needs both fields. An existing user keeps the fields that you omit.
+      description: A new user needs both fields. An existing user keeps the fields that you omit. With `scope=cluster`, the node may refuse the write while a peer runs an older release.
       parameters:
       - name: name
         in: path
         required: true
         schema:
           $ref: '#/components/schemas/UserName'
+      - $ref: '#/components/parameters/scope'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       requestBody:
         required: true
         content:
@@ -2424,12 +2829,22 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/User'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '201':
           description: Made
           content:
             application/json:
               schema:
                 $ref: '#/components/schemas/User'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2465,6 +2880,9 @@ paths:
         required: true
         schema:
           $ref: '#/components/schemas/UserName'
+      - $ref: '#/components/parameters/scope'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '204':
           description: Removed
@@ -2499,6 +2917,8 @@ paths:
       parameters:
       - $ref: '#/components/parameters/limit'
       - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: A page
@@ -2506,6 +2926,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/AuditPage'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2533,6 +2958,8 @@ paths:
       parameters:
       - $ref: '#/components/parameters/limit'
       - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: A page
@@ -2540,6 +2967,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/PeerPage'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2570,6 +3002,8 @@ paths:
         required: true
         schema:
           $ref: '#/components/schemas/NodeId'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: The peer
@@ -2577,6 +3011,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Peer'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2610,6 +3049,8 @@ paths:
         required: true
         schema:
           $ref: '#/components/schemas/NodeId'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       requestBody:
         description: None; an empty object counts as no body.
         required: false
@@ -2625,6 +3066,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Peer'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2659,6 +3105,8 @@ paths:
         required: true
         schema:
           $ref: '#/components/schemas/NodeId'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: The peer, removed
@@ -2666,6 +3114,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Peer'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2692,6 +3145,9 @@ paths:
       tags:
       - gossip
       summary: Settings and statistics
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: The current values
@@ -2699,6 +3155,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Gossip'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2722,6 +3183,9 @@ paths:
       tags:
       - gossip
       summary: Change settings, immediately and permanently
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       requestBody:
         required: true
         content:
@@ -2738,6 +3202,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Gossip'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2764,6 +3233,9 @@ paths:
       tags:
       - gossip
       summary: Run one round now, also when paused
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       requestBody:
         description: None; an empty object counts as no body.
         required: false
@@ -2779,6 +3251,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Gossip'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2805,6 +3282,9 @@ paths:
       tags:
       - operations
       summary: Whether this node is safe to stop
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: The progress of the drain
@@ -2812,6 +3292,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Drain'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2833,6 +3318,9 @@ paths:
       tags:
       - operations
       summary: Refuse writes until cancelled or restarted, and hand all data to the peers
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       requestBody:
         description: None; an empty object counts as no body.
         required: false
@@ -2848,6 +3336,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Drain'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2873,6 +3366,9 @@ paths:
       tags:
       - operations
       summary: Take writes again
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: The progress of the drain
@@ -2880,6 +3376,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Drain'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2902,6 +3403,9 @@ paths:
       tags:
       - operations
       summary: The figures of this node at a glance
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: The current values
@@ -2909,6 +3413,11 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/Stats'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -2933,6 +3442,9 @@ paths:
       tags:
       - operations
       summary: All metrics, for Prometheus
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
       responses:
         '200':
           description: One scrape
@@ -2940,6 +3452,11 @@ paths:
             text/plain; version=0.0.4:
               schema:
                 type: string
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
         '400':
           $ref: '#/components/responses/InvalidRequest'
         '401':
@@ -3097,6 +3614,31 @@ components:
         otherOrigins:
           type: integer
           description: How many origins are not listed
+        usage:
+          type: object
+          description: What the responding node uses, as of its last check, which runs once a second
+          required: [entries, storedBytes, maxStoredBytes, heapBytes, maxHeapBytes]
+          properties:
+            entries:
+              type: integer
+              format: int64
+              description: Entries in the log
+            storedBytes:
+              type: integer
+              format: int64
+              description: What counts against the storage limit
+            maxStoredBytes:
+              type: integer
+              format: int64
+              description: The storage limit, `parley.max-bytes`
+            heapBytes:
+              type: integer
+              format: int64
+              description: The heap that the server's JVM uses
+            maxHeapBytes:
+              type: integer
+              format: int64
+              description: The limit of that heap
     VerificationProgress:
       type: object
       required: [running, read, entries]
@@ -3273,10 +3815,16 @@ components:
       - parley-reader
       - parley-writer
       - parley-admin
+    UserScope:
+      type: string
+      description: Whether a user exists on one node or on all
+      enum: [node, cluster]
     User:
       type: object
       required: [name, roles]
       properties:
+        scope:
+          $ref: '#/components/schemas/UserScope'
         name:
           $ref: '#/components/schemas/UserName'
         roles:
@@ -3429,6 +3977,10 @@ components:
       - playground
       - paths
       - openapi
+    AppendResult:
+      oneOf:
+      - $ref: '#/components/schemas/Appended'
+      - $ref: '#/components/schemas/AppendedLines'
     Appended:
       type: object
       properties:
@@ -3520,6 +4072,9 @@ components:
         feed:
           type: string
           description: Pass it as after to /log/feed or /log/events, for all that comes later
+        more:
+          type: boolean
+          description: Whether older entries exist
     FeedPage:
       type: object
       properties:
@@ -3605,6 +4160,7 @@ components:
         op:
           type: string
           enum: [append, increment, decrement, raise, put, delete]
+          description: '`put` and `delete` act on registers only; a counter or maximum of that name stays'
         name:
           type: string
           minLength: 1
@@ -3628,7 +4184,8 @@ components:
           type: integer
           format: int64
           minimum: 1
-          default: 1
+          # Not a `default`: generated clients would send it with every operation.
+          description: For `increment` and `decrement`; 1 if absent
         value:
           type: integer
           format: int64
@@ -3756,8 +4313,7 @@ components:
             $ref: '#/components/schemas/NodeId'
         timeout:
           type: string
-          description: 'How long states are accepted: ISO 8601 duration, PT0.1S to PT168H. Default: that of the policy'
-          format: duration
+          description: 'How long states are accepted: a duration from 100ms to 7d. Default: that of the policy'
         automatic:
           type: boolean
           description: Whether each node submits a snapshot of its replica by itself
@@ -3887,13 +4443,11 @@ components:
       properties:
         interval:
           type: string
-          description: ISO 8601 duration, PT1S to PT8760H; null or PT0S switches it off
-          format: duration
+          description: A duration from 1s to 365d; null or 0s switches it off
           nullable: true
         timeout:
           type: string
-          description: ISO 8601 duration, PT0.1S to PT168H
-          format: duration
+          description: A duration from 100ms to 7d
         retain:
           type: integer
           minimum: 1
@@ -4256,8 +4810,7 @@ components:
           maximum: 64
         interval:
           type: string
-          description: ISO 8601 duration, PT0.05S to PT1H
-          format: duration
+          description: A duration from 50ms to 1h
         staleRounds:
           type: integer
           minimum: 2
@@ -4429,7 +4982,7 @@ components:
     password:
       type: http
       scheme: basic
-      description: A user of this node
+      description: A user of this node or of the cluster
     token:
       type: http
       scheme: bearer
@@ -4553,13 +5106,123 @@ components:
         application/problem+json:
           schema:
             $ref: '#/components/schemas/Problem'
-    TooFewNodes:
-      description: 'Written, but on fewer nodes than `Parley-Nodes` asked for when the time was over; the body is that of the full answer'
-      headers:
-        Parley-Nodes:
-          description: The nodes that have it
+    PendingAppendResult:
+      description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
+      content:
+        application/json:
           schema:
-            type: string
+            $ref: '#/components/schemas/AppendResult'
+      headers:
+        Parley-Cursor:
+          $ref: '#/components/headers/Parley-Cursor'
+        Parley-Served-By:
+          $ref: '#/components/headers/Parley-Served-By'
+        Parley-Nodes:
+          $ref: '#/components/headers/Parley-Nodes'
+    PendingCounter:
+      description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
+      content:
+        application/json:
+          schema:
+            $ref: '#/components/schemas/Counter'
+      headers:
+        Parley-Cursor:
+          $ref: '#/components/headers/Parley-Cursor'
+        Parley-Served-By:
+          $ref: '#/components/headers/Parley-Served-By'
+        Parley-Nodes:
+          $ref: '#/components/headers/Parley-Nodes'
+    PendingBatchAnswers:
+      description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
+      content:
+        application/json:
+          schema:
+            $ref: '#/components/schemas/BatchAnswers'
+      headers:
+        Parley-Cursor:
+          $ref: '#/components/headers/Parley-Cursor'
+        Parley-Served-By:
+          $ref: '#/components/headers/Parley-Served-By'
+        Parley-Nodes:
+          $ref: '#/components/headers/Parley-Nodes'
+    PendingMaximum:
+      description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
+      content:
+        application/json:
+          schema:
+            $ref: '#/components/schemas/Maximum'
+      headers:
+        Parley-Cursor:
+          $ref: '#/components/headers/Parley-Cursor'
+        Parley-Served-By:
+          $ref: '#/components/headers/Parley-Served-By'
+        Parley-Nodes:
+          $ref: '#/components/headers/Parley-Nodes'
+    PendingRegisterWrite:
+      description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
+      content:
+        application/json:
+          schema:
+            $ref: '#/components/schemas/RegisterWrite'
+      headers:
+        Parley-Cursor:
+          $ref: '#/components/headers/Parley-Cursor'
+        Parley-Served-By:
+          $ref: '#/components/headers/Parley-Served-By'
+        Parley-Nodes:
+          $ref: '#/components/headers/Parley-Nodes'
+    PendingCheckpoint:
+      description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
+      content:
+        application/json:
+          schema:
+            $ref: '#/components/schemas/Checkpoint'
+      headers:
+        Parley-Cursor:
+          $ref: '#/components/headers/Parley-Cursor'
+        Parley-Served-By:
+          $ref: '#/components/headers/Parley-Served-By'
+        Parley-Nodes:
+          $ref: '#/components/headers/Parley-Nodes'
+    PendingCheckpointPolicy:
+      description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
+      content:
+        application/json:
+          schema:
+            $ref: '#/components/schemas/CheckpointPolicy'
+      headers:
+        Parley-Cursor:
+          $ref: '#/components/headers/Parley-Cursor'
+        Parley-Served-By:
+          $ref: '#/components/headers/Parley-Served-By'
+        Parley-Nodes:
+          $ref: '#/components/headers/Parley-Nodes'
+    PendingCheckpointEnd:
+      description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
+      content:
+        application/json:
+          schema:
+            $ref: '#/components/schemas/CheckpointEnd'
+      headers:
+        Parley-Cursor:
+          $ref: '#/components/headers/Parley-Cursor'
+        Parley-Served-By:
+          $ref: '#/components/headers/Parley-Served-By'
+        Parley-Nodes:
+          $ref: '#/components/headers/Parley-Nodes'
+    PendingSubmittedState:
+      description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
+      content:
+        application/json:
+          schema:
+            $ref: '#/components/schemas/SubmittedState'
+      headers:
+        Parley-Cursor:
+          $ref: '#/components/headers/Parley-Cursor'
+        Parley-Served-By:
+          $ref: '#/components/headers/Parley-Served-By'
+        Parley-Nodes:
+          $ref: '#/components/headers/Parley-Nodes'
     Unavailable:
       description: '`replication`: this node cannot do it now, nothing has changed, it is safe to try again. `behind`: it lacks what `Parley-Cursor` names.'
       content:
@@ -4594,7 +5257,7 @@ components:
         the answer is 202, and the same header in the answer names the nodes that have it'
       schema:
         type: string
-        pattern: ^([1-9][0-9]{0,3}|majority|all)$
+        pattern: ^([1-9][0-9]{0,3}|[Mm][Aa][Jj][Oo][Rr][Ii][Tt][Yy]|[Aa][Ll][Ll])$
     idempotencyKey:
       name: Idempotency-Key
       in: header
@@ -4606,5 +5269,36 @@ components:
       name: Parley-Target
       in: header
       description: A node id or an origin. Any other node refuses the request with 421 (`wrong-node`). Every route takes it
+      schema:
+        type: string
+    cursor:
+      name: Parley-Cursor
+      in: header
+      description: The same header of an earlier response, from any node. The node waits up to 2 s to catch up with it, and otherwise responds 503 (`behind`)
+      schema:
+        type: string
+    prefer:
+      name: Prefer
+      in: header
+      description: '`wait=5`: how many seconds to wait for `Parley-Nodes`; 10 by default, at most 25'
+      schema:
+        type: string
+    scope:
+      name: scope
+      in: query
+      description: 'Default: the scope that the user already has, and `node` for a new one'
+      schema:
+        $ref: '#/components/schemas/UserScope'
+  headers:
+    Parley-Cursor:
+      description: Covers what the body shows. Send it with a later request to read your own writes on any node
+      schema:
+        type: string
+    Parley-Served-By:
+      description: The origin of the node that responds
+      schema:
+        type: string
+    Parley-Nodes:
+      description: The nodes that have committed the write, if the request had this header
       schema:
         type: string

@@ -14,7 +14,9 @@ class AlertsTest {
   @Test
   void aNewIncarnationFiresAfterAnyOutageButANewNodeDoesNot() throws Exception {
     assumeTrue(Program.works("promtool", "--version"), "promtool is not on the path");
-    String report = Program.output(Path.of("src/test/resources"), "promtool", "test", "rules", "alerts-test.yml");
+    String report =
+        Program.output(
+            Path.of("src/test/resources"), "promtool", "test", "rules", "alerts-test.yml");
     assertTrue(report.contains("SUCCESS"), report);
   }
 }

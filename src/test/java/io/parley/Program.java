@@ -26,17 +26,23 @@ public final class Program {
   }
 
   /** Returns both output streams of a program, which must succeed. */
-  public static String output(Path directory, String... command) throws IOException, InterruptedException {
+  public static String output(Path directory, String... command)
+      throws IOException, InterruptedException {
     Result result = run(directory, command);
     assertEquals(0, result.status(), result.output());
     return result.output();
   }
 
-  private static Result run(Path directory, String... command) throws IOException, InterruptedException {
+  private static Result run(Path directory, String... command)
+      throws IOException, InterruptedException {
     Path log = Files.createTempFile("program", ".log");
     try {
-      Process process = new ProcessBuilder(command).directory(directory.toFile())
-              .redirectErrorStream(true).redirectOutput(log.toFile()).start();
+      Process process =
+          new ProcessBuilder(command)
+              .directory(directory.toFile())
+              .redirectErrorStream(true)
+              .redirectOutput(log.toFile())
+              .start();
       try {
         assertTrue(process.waitFor(5, TimeUnit.MINUTES), command[0] + " timed out");
         return new Result(process.exitValue(), Files.readString(log));

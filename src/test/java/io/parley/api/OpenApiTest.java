@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.api.session.Route;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
@@ -175,6 +176,39 @@ class OpenApiTest {
                               .values()
                               .forEach(r -> assertNotNull(resolved(r).get("description")));
                         }));
+  }
+
+  @Test
+  void everyCallHasTheHeadersOfItsRouteAndEveryWriteTheBodyOf202() {
+    map(DOCUMENT.get("paths"))
+        .forEach(
+            (path, methods) ->
+                map(methods).forEach((method, call) -> checkRoute(method, path, map(call))));
+  }
+
+  private static void checkRoute(String method, String path, Map<String, Object> call) {
+    String below = path.substring(BASE.length()).replaceFirst("^/", "");
+    Route route = Route.of(method.toUpperCase(Locale.ROOT), List.of(below.split("/", -1)));
+    Set<String> expected = new TreeSet<>(Set.of("Parley-Cursor", "Parley-Target"));
+    if (route == Route.SUBMISSION) {
+      expected.add("Parley-Root");
+    }
+    if (route == Route.SUBMISSION || route == Route.DATA_WRITE) {
+      expected.addAll(Set.of("Parley-Nodes", "Prefer"));
+      Map<String, Object> responses = map(call.get("responses"));
+      assertEquals(
+          resolved(responses.getOrDefault("200", responses.get("201"))).get("content"),
+          resolved(responses.get("202")).get("content"),
+          method + " " + path);
+    }
+    List<String> headers =
+        ((List<?>) call.get("parameters"))
+            .stream()
+                .map(parameter -> (String) resolved(parameter).get("name"))
+                .filter(name -> name.matches("Parley-.*|Prefer"))
+                .sorted()
+                .toList();
+    assertEquals(List.copyOf(expected), headers, method + " " + path);
   }
 
   private static void checkReferences(Object node) {
