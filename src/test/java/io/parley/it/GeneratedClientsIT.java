@@ -25,8 +25,6 @@ class GeneratedClientsIT extends ApiTest {
       Path.of("target/tools/openapi-generator-cli.jar").toAbsolutePath();
   private static final String TSC =
       Path.of(".ci/linters/node_modules/.bin/tsc").toAbsolutePath().toString();
-  private static final String IMPORTS =
-      "import dateutil, pydantic, urllib3\nif pydantic.VERSION < '2': import aenum";
 
   @TempDir private Path folder;
   private final String name = "generated-" + UUID.randomUUID();
@@ -36,6 +34,9 @@ class GeneratedClientsIT extends ApiTest {
     String python = python();
     boolean pydantic2 = Program.works(python, "-c", "from pydantic import validate_call");
     generate(pydantic2 ? "python" : "python-pydantic-v1", ".");
+    if (!pydantic2) {
+      useStandardEnums();
+    }
     saveExample("python", "example.py");
     assertExampleWorks(python, "-W", "ignore", "example.py");
   }
@@ -53,12 +54,21 @@ class GeneratedClientsIT extends ApiTest {
   /** The Python on the path may not see the system's packages. */
   private static String python() throws InterruptedException {
     for (String python : List.of("python3", "/usr/bin/python3")) {
-      if (Program.works(python, "-c", IMPORTS)) {
+      if (Program.works(python, "-c", "import dateutil, pydantic, urllib3")) {
         return python;
       }
     }
-    return abort(
-        "needs Python 3 with aenum, dateutil, pydantic and urllib3, which .ci/full installs");
+    return abort("needs Python 3 with dateutil, pydantic and urllib3, which .ci/full installs");
+  }
+
+  /** As the manual says for Debian, which does not package aenum. */
+  private void useStandardEnums() throws IOException {
+    try (var models = Files.newDirectoryStream(folder.resolve("parley/models"), "*.py")) {
+      for (Path model : models) {
+        Files.writeString(
+            model, Files.readString(model).replaceAll("from aenum .*", "from enum import Enum"));
+      }
+    }
   }
 
   private void generate(String generator, String output) throws Exception {
