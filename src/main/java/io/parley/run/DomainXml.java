@@ -109,6 +109,14 @@ final class DomainXml {
     }
   }
 
+  /** Points {@code java:comp/DefaultDataSource} at another H2 database. */
+  void defaultDatabase(String url) throws IOException {
+    for (Element property :
+        find("//jdbc-connection-pool[@name='H2Pool']/property[@name='URL']", document)) {
+      property.setAttribute("value", url);
+    }
+  }
+
   /** Sets these system properties of the server and keeps the others. */
   void systemProperties(Map<String, String> properties) throws IOException {
     Element server = find("/domain/servers/server[@name='server']", document).get(0);

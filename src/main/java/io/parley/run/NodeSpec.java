@@ -46,6 +46,13 @@ public record NodeSpec(
     return directory.resolve("data");
   }
 
+  /** The URL of the server's default database, where client applications keep their cursors. */
+  String defaultDatabase() {
+    return "jdbc:h2:file:"
+        + data().resolve("applications")
+        + ";WRITE_DELAY=0;OPTIMIZE_REUSE_RESULTS=0;DB_CLOSE_ON_EXIT=FALSE";
+  }
+
   /** The server's log file. */
   public Path log() {
     return directory.resolve("log").resolve("server.log");

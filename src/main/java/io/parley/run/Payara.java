@@ -93,6 +93,9 @@ record Payara(Installation installation) implements ServerProduct {
     xml.port("http-listener-1", node.http().number());
     xml.port("admin-listener", node.management().number());
     xml.systemProperties(node.settings());
+    if (installation.dedicated()) {
+      xml.defaultDatabase(node.defaultDatabase());
+    }
     xml.write();
     Files.createDirectories(deployments(node));
   }

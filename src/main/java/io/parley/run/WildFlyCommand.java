@@ -51,6 +51,7 @@ final class WildFlyCommand {
     command.add("-Djava.net.preferIPv4Stack=true");
     if (wildFly.installation().dedicated()) {
       command.addAll(DEDICATED);
+      command.add("-Dserver.default.db.url=" + node.defaultDatabase());
     }
     // WildFly Preview scans each new jar to convert it to Jakarta EE, which takes 20 s for ours.
     command.add("-Dorg.wildfly.unsupported.skip.jakarta.transformer=true");
