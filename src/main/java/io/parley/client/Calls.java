@@ -58,7 +58,7 @@ final class Calls {
     this.authorization = authorization;
   }
 
-  private static Thread daemon(Runnable work) {
+  static Thread daemon(Runnable work) {
     Thread thread = new Thread(null, work, "parley-client", 0, false);
     thread.setDaemon(true);
     return thread;

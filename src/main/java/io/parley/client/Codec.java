@@ -31,9 +31,18 @@ public interface Codec<T> {
     return of("application/json", text()::encode, text()::decode);
   }
 
-  /** Objects as JSON, using the application's JSON-B provider. */
+  /**
+   * Objects of a public class or record as JSON, using the application's JSON-B provider.
+   *
+   * @throws IllegalStateException if there is no provider
+   */
   static <T> Codec<T> json(Class<T> type) {
-    return new JsonbCodec<>(type);
+    try {
+      return new JsonbCodec<>(type);
+    } catch (NoClassDefFoundError | ExceptionInInitializerError e) {
+      throw new IllegalStateException(
+          "Codec.json(Class) needs a JSON-B provider: add org.eclipse:yasson to the class path", e);
+    }
   }
 
   /** Any bytes. */

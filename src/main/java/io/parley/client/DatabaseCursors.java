@@ -17,12 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores a consumer's position in a table of the application's database, in one transaction (JTA)
- * with the consumer's work. The application creates the table:
- *
- * <pre>{@code
- * CREATE TABLE parley_cursor (
- *   consumer VARCHAR(200) PRIMARY KEY, changes BIGINT NOT NULL, reached TEXT NOT NULL)
- * }</pre>
+ * with the consumer's work. It creates the table {@code parley_cursor} if that is missing.
  *
  * <p>If an application runs on several servers, each may have a consumer of the same name. When
  * several are at the same position, one does the work and the others continue after it. Each
@@ -57,6 +52,19 @@ public final class DatabaseCursors implements CursorStore {
 
   @Override
   public String load() {
+    try {
+      return select();
+    } catch (SQLException perhapsNoTable) {
+      try {
+        ApplicationTable.CURSOR.createIfMissing(database);
+        return select();
+      } catch (SQLException e) {
+        throw failed(e);
+      }
+    }
+  }
+
+  private String select() throws SQLException {
     try (Connection connection = database.getConnection();
         PreparedStatement select =
             connection.prepareStatement(
@@ -67,8 +75,6 @@ public final class DatabaseCursors implements CursorStore {
         changes = known ? rows.getLong(1) : NONE;
         return known ? rows.getString(2) : "";
       }
-    } catch (SQLException e) {
-      throw failed(e);
     }
   }
 

@@ -12,14 +12,7 @@ import javax.sql.DataSource;
 /**
  * Makes appends part of an application's transaction. Each append stays in a table of the
  * application's database until a node has taken it. It reaches the log once, even if processes are
- * killed. The application creates the table, using its database's type for large binary values:
- *
- * <pre>{@code
- * CREATE TABLE parley_outbox (
- *   id VARCHAR(36) PRIMARY KEY, written BIGINT NOT NULL, media_type VARCHAR(200) NOT NULL,
- *   payload BYTEA NOT NULL, node VARCHAR(500), refused VARCHAR(1000));
- * CREATE INDEX parley_outbox_node ON parley_outbox (node, written);
- * }</pre>
+ * killed. It creates the table {@code parley_outbox} if that is missing.
  *
  * <p>Any thread may call {@link #append}. One thread calls {@link #run}, and {@link #close} stops
  * it. Each server of the application may run its own outbox on the same table.
@@ -41,10 +34,24 @@ public final class Outbox implements Runnable, AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private final AtomicBoolean warned = new AtomicBoolean();
   private volatile boolean strict;
+  private volatile boolean hasTable;
 
   Outbox(DataSource database, Nodes nodes) {
     this.table = new OutboxTable(database);
     this.nodes = nodes;
+    try {
+      prepareTable();
+    } catch (SQLException e) {
+      // The database may be down. The sender tries again.
+      LOG.log(System.Logger.Level.WARNING, "parley_outbox: " + e.getMessage());
+    }
+  }
+
+  private void prepareTable() throws SQLException {
+    if (!hasTable) {
+      ApplicationTable.OUTBOX.createIfMissing(table.database());
+      hasTable = true;
+    }
   }
 
   /**
@@ -131,8 +138,9 @@ public final class Outbox implements Runnable, AutoCloseable {
   }
 
   /** Runs one step. A database outage does not stop the outbox. */
-  private static boolean step(OutboxSender sender) {
+  private boolean step(OutboxSender sender) {
     try {
+      prepareTable();
       return sender.step();
     } catch (SQLException | IllegalArgumentException e) {
       LOG.log(System.Logger.Level.WARNING, "parley_outbox: " + e.getMessage());

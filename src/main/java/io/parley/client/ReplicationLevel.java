@@ -1,6 +1,7 @@
 package io.parley.client;
 
 import java.time.Duration;
+import java.util.Locale;
 
 /**
  * How many nodes must have a write before it is acknowledged. If too few have it in time, the call
@@ -45,7 +46,8 @@ public record ReplicationLevel(String nodes, Duration timeout) {
 
   /** The level {@code majority}, {@code all} or a number, within 10 s. */
   public static ReplicationLevel parse(String nodes) {
-    return new ReplicationLevel(nodes, Duration.ofSeconds(DEFAULT_SECONDS));
+    return new ReplicationLevel(
+        nodes.strip().toLowerCase(Locale.ROOT), Duration.ofSeconds(DEFAULT_SECONDS));
   }
 
   /** The same nodes with another timeout. */

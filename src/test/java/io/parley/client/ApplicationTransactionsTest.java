@@ -2,6 +2,7 @@ package io.parley.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.Eventually;
 import io.parley.it.Ports;
@@ -13,13 +14,14 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Parley work in an application's transaction takes effect with that transaction, exactly once. */
 class ApplicationTransactionsTest {
-  /** The schema as the classes document it. */
+  /** The schema as the manual gives it. */
   static final String OUTBOX =
       "CREATE TABLE parley_outbox (id VARCHAR(36) PRIMARY KEY, written BIGINT NOT NULL,"
           + " media_type VARCHAR(200) NOT NULL, payload BYTEA NOT NULL, node VARCHAR(500),"
@@ -113,6 +115,34 @@ class ApplicationTransactionsTest {
       }
       sender.join();
       assertEquals(List.of("good"), node.entries());
+    }
+  }
+
+  @Test
+  void creatingATableDoesNotCommitTheCallersTransaction() throws Exception {
+    try (ApplicationDatabase database =
+            new ApplicationDatabase("missing", "CREATE TABLE bill (entry VARCHAR(100))");
+        UnreliableNode node = new UnreliableNode(1, 0);
+        Parley parley = ParleyTest.connect(node.uri())) {
+      database.transaction().begin();
+      bill(database, "a");
+      parley.log().outbox(database.source()).append("a", Codec.text());
+      database.transaction().rollback();
+      assertEquals(0, left(database));
+      assertEquals(0, database.number("SELECT count(*) FROM bill"));
+    }
+  }
+
+  @Test
+  void aUserWhoMayNotCreateTheTableGetsItsDefinition() throws Exception {
+    try (ApplicationDatabase database =
+        new ApplicationDatabase("limited", "CREATE USER shop PASSWORD ''")) {
+      JdbcDataSource limited = new JdbcDataSource();
+      limited.setURL("jdbc:h2:mem:limited");
+      limited.setUser("shop");
+      CursorStore cursors = new DatabaseCursors("billing", limited, database.transaction());
+      String error = assertThrows(IllegalStateException.class, cursors::load).getMessage();
+      assertTrue(error.contains("run: CREATE TABLE parley_cursor"), error);
     }
   }
 

@@ -13,8 +13,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -66,6 +68,7 @@ public final class UnreliableNode implements AutoCloseable {
   private volatile boolean stalling;
   private volatile long nanosPerLine;
   private final List<String> levels = new CopyOnWriteArrayList<>();
+  private final Queue<Request> received = new ConcurrentLinkedQueue<>();
   private final AtomicInteger incarnation = new AtomicInteger(1);
   private volatile String id;
   private volatile boolean current;
@@ -85,7 +88,7 @@ public final class UnreliableNode implements AutoCloseable {
     this.faults = faults;
     this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     id = "n" + server.getAddress().getPort();
-    server.createContext("/parley/api/v1/", this::answer);
+    server.createContext("/", this::answer);
     server.setExecutor(threads);
     server.start();
   }
@@ -174,6 +177,12 @@ public final class UnreliableNode implements AutoCloseable {
     return asked.get();
   }
 
+  record Request(URI uri, Headers headers) {}
+
+  List<Request> received() {
+    return List.copyOf(received);
+  }
+
   void thaw() {
     frozen.countDown();
   }
@@ -209,6 +218,7 @@ public final class UnreliableNode implements AutoCloseable {
   void answer(HttpExchange exchange) throws IOException {
     String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
     asked.incrementAndGet();
+    received.add(new Request(exchange.getRequestURI(), exchange.getRequestHeaders()));
     if (stalling && exchange.getRequestMethod().equals("GET")) {
       exchange.sendResponseHeaders(200, 1000);
       exchange.getResponseBody().write(' ');
@@ -243,6 +253,10 @@ public final class UnreliableNode implements AutoCloseable {
           200,
           "text/event-stream",
           events != null ? events : event.formatted(entries().size()));
+      return;
+    }
+    if (exchange.getRequestMethod().equals("PUT") && fault() != Fault.NONE) {
+      exchange.close();
       return;
     }
     if (!exchange.getRequestURI().getPath().endsWith("/batch")) {

@@ -102,7 +102,7 @@ final class PayaraDeployments implements Deployments {
   }
 
   private static String application(String file) {
-    return file.replaceFirst("\\.war$", "");
+    return file.replaceFirst("\\.[we]ar$", "");
   }
 
   @Override

@@ -39,14 +39,7 @@ import javax.sql.DataSource;
 @ApplicationScoped
 public class Orders {
   private static final List<String> TABLES =
-      List.of(
-          "CREATE TABLE parley_outbox (id VARCHAR(36) PRIMARY KEY, written BIGINT NOT NULL,"
-              + " media_type VARCHAR(200) NOT NULL, payload VARBINARY NOT NULL, node VARCHAR(500),"
-              + " refused VARCHAR(1000))",
-          "CREATE TABLE parley_cursor (consumer VARCHAR(200) PRIMARY KEY, changes BIGINT NOT NULL,"
-              + " reached TEXT NOT NULL)",
-          "CREATE TABLE taken (name VARCHAR(100))",
-          "CREATE TABLE bill (name VARCHAR(100))");
+      List.of("CREATE TABLE taken (name VARCHAR(100))", "CREATE TABLE bill (name VARCHAR(100))");
 
   @Resource private DataSource database;
 

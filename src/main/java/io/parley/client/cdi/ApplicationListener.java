@@ -4,28 +4,28 @@ import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.CDI;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
-import jakarta.servlet.annotation.WebListener;
 import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Starts and stops with the web application, because the server's JNDI names are available only
- * then. Servers find this listener in every application with this jar, even one without beans.
+ * then. It runs in every application with this jar, even one without beans.
  */
-@WebListener
 public class ApplicationListener implements ServletContextListener {
   private @Nullable AutoCloseable begun;
 
   @Override
   public void contextInitialized(ServletContextEvent event) {
     BeanManager beans;
+    ParleyExtension extension;
     try {
       beans = CDI.current().getBeanManager();
-    } catch (IllegalStateException | NoClassDefFoundError e) {
+      extension = beans.getExtension(ParleyExtension.class);
+    } catch (IllegalStateException | IllegalArgumentException | NoClassDefFoundError e) {
       // There are no beans here.
       return;
     }
-    ParleyExtension extension = beans.getExtension(ParleyExtension.class);
+
     begun = extension::end;
     try {
       extension.begin(beans);

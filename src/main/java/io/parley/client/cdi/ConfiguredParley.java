@@ -1,12 +1,15 @@
 package io.parley.client.cdi;
 
+import io.parley.client.Connection;
 import io.parley.client.Parley;
 import io.parley.client.ReplicationLevel;
+import io.parley.text.Durations;
+import io.parley.text.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.util.Arrays;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
@@ -19,6 +22,7 @@ final class ConfiguredParley {
   private static final String PASSWORD = "parley.client.password";
   private static final String FILE = "parley.client.password-file";
   private static final String LEVEL = "parley.client.level";
+  private static final String TIMEOUT = "parley.client.timeout";
 
   private ConfiguredParley() {}
 
@@ -37,17 +41,28 @@ final class ConfiguredParley {
             .map(String::strip)
             .map(URI::create)
             .toArray(URI[]::new);
-    return Parley.at(nodes[0], Arrays.copyOfRange(nodes, 1, nodes.length))
-        .login(required(config, USER, "the name of a user"), password(config))
-        .level(level(config))
-        .connect();
+    Connection connection =
+        Parley.at(nodes[0], Arrays.copyOfRange(nodes, 1, nodes.length))
+            .login(required(config, USER, "the name of a user").strip(), password(config))
+            .level(level(config));
+    config.getOptionalValue(TIMEOUT, String.class).ifPresent(text -> timeout(connection, text));
+    return connection.connect();
+  }
+
+  private static void timeout(Connection connection, String text) {
+    try {
+      connection.timeout(Durations.parse(text.strip()));
+    } catch (DateTimeException e) {
+      throw new IllegalArgumentException(TIMEOUT + ": " + e.getMessage(), e);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("parley.client." + e.getMessage(), e);
+    }
   }
 
   private static ReplicationLevel level(Config config) {
     try {
       return config
           .getOptionalValue(LEVEL, String.class)
-          .map(String::strip)
           .map(ReplicationLevel::parse)
           .orElse(ReplicationLevel.ONE);
     } catch (IllegalArgumentException e) {
@@ -61,9 +76,9 @@ final class ConfiguredParley {
       return required(config, PASSWORD, "the user's password, or " + FILE);
     }
     try {
-      return Files.readString(Path.of(file.get())).strip();
+      return String.join("\n", TextFile.credentials(Path.of(file.get().strip())));
     } catch (IOException e) {
-      throw new UncheckedIOException(FILE + ": cannot read " + file.get(), e);
+      throw new UncheckedIOException(FILE + ": cannot read " + file.get() + ": " + e, e);
     }
   }
 

@@ -4,6 +4,7 @@ import io.parley.client.DatabaseCursors;
 import io.parley.client.Entry;
 import io.parley.client.LogConsumer;
 import io.parley.client.Parley;
+import io.parley.client.ParleyException;
 import jakarta.enterprise.context.control.RequestContextController;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.spi.Bean;
@@ -20,6 +21,7 @@ import javax.sql.DataSource;
 
 /** A bean's method that consumes the log, in a thread of its own until it is closed. */
 final class ConsumingMethod implements Runnable, AutoCloseable {
+  private static final System.Logger LOG = System.getLogger(LogConsumer.class.getName());
   private static final long LONGEST_PAUSE_SECONDS = 60;
 
   private final BeanManager beans;
@@ -27,9 +29,10 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
   private final Method method;
   private final LogConsumer consumer;
   private final CountDownLatch closed = new CountDownLatch(1);
+  private boolean needsEnd;
 
   /**
-   * @throws NamingException if the server has no such database
+   * @throws NamingException if the server offers no transactions
    */
   @SuppressWarnings("BanJNDI") // The names are the server's, and the application's own.
   ConsumingMethod(BeanManager beans, Bean<?> bean, Method method, Parley parley)
@@ -39,7 +42,16 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
     this.method = method;
     method.setAccessible(true); // Its class may be the application's own.
     Consumes how = method.getAnnotation(Consumes.class);
-    DataSource database = InitialContext.doLookup(how.dataSource());
+    needsEnd = how.fromNow();
+    DataSource database;
+    try {
+      database = InitialContext.doLookup(how.dataSource());
+    } catch (NamingException e) {
+      throw new IllegalStateException(
+          "%s: the server has no data source %s; name one in @Consumes(dataSource = ...)"
+              .formatted(method, how.dataSource()),
+          e);
+    }
     UserTransaction transaction = InitialContext.doLookup("java:comp/UserTransaction");
     consumer =
         parley
@@ -90,6 +102,16 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
   }
 
   private boolean isDone() {
+    if (needsEnd) {
+      // Not at deployment, which must succeed while the nodes are down.
+      try {
+        consumer.fromNow();
+        needsEnd = false;
+      } catch (ParleyException e) {
+        LOG.log(System.Logger.Level.WARNING, "{0} cannot start yet: {1}", method, e.getMessage());
+        return false;
+      }
+    }
     try {
       consumer.run();
       return true;

@@ -3,6 +3,7 @@ package io.parley.client.cdi;
 import io.parley.client.Codec;
 import io.parley.client.Counter;
 import io.parley.client.EventLog;
+import io.parley.client.Maximum;
 import io.parley.client.Parley;
 import io.parley.client.Register;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
@@ -11,9 +12,11 @@ import jakarta.enterprise.event.NotificationOptions;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.literal.NamedLiteral;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
 import jakarta.enterprise.inject.spi.AnnotatedMethod;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.enterprise.inject.spi.BeforeShutdown;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ObserverMethod;
@@ -32,6 +35,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -40,8 +44,8 @@ import javax.naming.NamingException;
 
 /**
  * Gives beans what they ask for: a {@link Parley}, an {@link EventLog}, and by {@link Named} each
- * {@link Counter} and {@link Register}. Notifies observers of {@link Changed} values and runs
- * {@link Consumes} methods. Containers find this extension automatically.
+ * {@link Counter}, {@link Maximum} and {@link Register}. Notifies observers of {@link Changed}
+ * values and runs {@link Consumes} methods. Containers find this extension automatically.
  *
  * <p>The application has one {@link Parley}. Either one of its producer methods makes it, or it is
  * built from MicroProfile Config: {@code parley.client.nodes} (addresses, the nearest first,
@@ -49,9 +53,14 @@ import javax.naming.NamingException;
  * parley.client.password-file}.
  */
 public class ParleyExtension implements Extension {
-  /** A counter or a register that some bean asks for. */
+  private static final System.Logger LOG = System.getLogger(ParleyExtension.class.getName());
+
+  /** A counter, maximum or register that some bean asks for. */
   private record Wanted(Type type, String name) {
     Object of(Parley parley) {
+      if (type == Maximum.class) {
+        return parley.maximum(name);
+      }
       return type == Counter.class ? parley.counter(name) : parley.register(name, codec());
     }
 
@@ -62,6 +71,7 @@ public class ParleyExtension implements Extension {
     /** Whether there is a codec for the values. Generic value types have none. */
     boolean isReadable() {
       return type == Counter.class
+          || type == Maximum.class
           || (type instanceof ParameterizedType register
               && register.getActualTypeArguments()[0] instanceof Class<?>);
     }
@@ -73,6 +83,7 @@ public class ParleyExtension implements Extension {
   private final Set<ObservedValue> observed = new LinkedHashSet<>();
   private final List<Consuming> consuming = new ArrayList<>();
   private final List<AutoCloseable> begun = new ArrayList<>();
+  private final CompletableFuture<Boolean> startedInTime = new CompletableFuture<>();
   private boolean made;
 
   void isMade(@Observes ProcessProducerMethod<Parley, ?> producer) {
@@ -83,6 +94,7 @@ public class ParleyExtension implements Extension {
     InjectionPoint point = injection.getInjectionPoint();
     Type type = point.getType();
     if (type != Counter.class
+        && type != Maximum.class
         && !(type instanceof ParameterizedType generic && generic.getRawType() == Register.class)) {
       return;
     }
@@ -128,10 +140,37 @@ public class ParleyExtension implements Extension {
     }
   }
 
-  /** Starts delivering changes and entries to beans, in application threads. */
-  @SuppressWarnings("BanJNDI") // The name is the server's.
-  void begin(BeanManager beans) throws NamingException {
+  /** An application without a web module never calls {@link #begin}, and no event tells. */
+  void warnUnlessStarted(@Observes AfterDeploymentValidation deployed) {
     if (observed.isEmpty() && consuming.isEmpty()) {
+      return;
+    }
+    var unused =
+        startedInTime
+            .completeOnTimeout(false, 1, TimeUnit.MINUTES)
+            .thenAccept(
+                started -> {
+                  if (!started) {
+                    LOG.log(
+                        System.Logger.Level.WARNING,
+                        "@Consumes methods and observers of Changed have not started."
+                            + " They start with a web module: add a WAR if the application has none");
+                  }
+                });
+  }
+
+  void cancelWarning(@Observes BeforeShutdown shutdown) {
+    startedInTime.cancel(false);
+  }
+
+  /**
+   * Starts delivering changes and entries to beans, in application threads. Of an EAR's web
+   * modules, the first does.
+   */
+  @SuppressWarnings("BanJNDI") // The name is the server's.
+  synchronized void begin(BeanManager beans) throws NamingException {
+    startedInTime.complete(true);
+    if (!begun.isEmpty() || (observed.isEmpty() && consuming.isEmpty())) {
       return;
     }
     Parley parley = beans.createInstance().select(Parley.class).get();
@@ -155,10 +194,11 @@ public class ParleyExtension implements Extension {
   }
 
   /** Ends what {@link #begin} has begun. */
-  void end() throws Exception {
+  synchronized void end() throws Exception {
     for (AutoCloseable one : begun) {
       one.close();
     }
+    begun.clear();
   }
 
   void add(@Observes AfterBeanDiscovery discovery) {

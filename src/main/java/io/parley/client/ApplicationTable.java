@@ -1,0 +1,116 @@
+package io.parley.client;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.sql.DataSource;
+
+/** The tables that the client keeps in an application's database. */
+enum ApplicationTable {
+  CURSOR(
+      "parley_cursor",
+      "CREATE TABLE parley_cursor (consumer VARCHAR(200) NOT NULL PRIMARY KEY,"
+          + " changes BIGINT NOT NULL, reached TEXT NOT NULL)"),
+  OUTBOX(
+      "parley_outbox",
+      "CREATE TABLE parley_outbox (id VARCHAR(36) NOT NULL PRIMARY KEY, written BIGINT NOT NULL,"
+          + " media_type VARCHAR(200) NOT NULL, payload BYTEA NOT NULL, node VARCHAR(500),"
+          + " refused VARCHAR(1000));"
+          + " CREATE INDEX parley_outbox_node ON parley_outbox (node, written)");
+
+  /** The caller may hold the pool's last connection. */
+  private static final int TIMEOUT_SECONDS = 10;
+
+  private final String table;
+  private final String definition;
+
+  ApplicationTable(String table, String definition) {
+    this.table = table;
+    this.definition = definition;
+  }
+
+  /**
+   * Creates the table unless it exists. Another thread does the work, because the caller may be in
+   * a transaction, which DDL would commit in H2 and a failed query would abort in PostgreSQL.
+   */
+  void createIfMissing(DataSource database) throws SQLException {
+    FutureTask<Boolean> task = new FutureTask<>(() -> create(database));
+    Calls.daemon(task).start();
+    try {
+      task.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof SQLException cause ? cause : new SQLException(e.getCause());
+    } catch (TimeoutException e) {
+      throw new SQLException("the database did not respond within " + TIMEOUT_SECONDS + " s", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new SQLException("interrupted while waiting for the database", e);
+    }
+  }
+
+  private boolean create(DataSource database) throws SQLException {
+    try (Connection connection = database.getConnection()) {
+      if (exists(connection)) {
+        return false;
+      }
+      String script = script(connection.getMetaData().getDatabaseProductName());
+      try {
+        execute(connection, script);
+        return true;
+      } catch (SQLException e) {
+        // Another server may have been faster.
+        if (exists(connection)) {
+          return false;
+        }
+        throw new SQLException(
+            "cannot read or create the table (%s). Grant access, or run: %s"
+                .formatted(e.getMessage(), script),
+            e);
+      }
+    }
+  }
+
+  private boolean exists(Connection connection) {
+    try {
+      execute(connection, "SELECT 1 FROM " + table + " WHERE 1 = 0");
+      return true;
+    } catch (SQLException e) {
+      return false;
+    }
+  }
+
+  private static void execute(Connection connection, String script) throws SQLException {
+    boolean inTransaction = !connection.getAutoCommit();
+    try (Statement statement = connection.createStatement()) {
+      for (String sql : script.split("; ", -1)) {
+        statement.execute(sql);
+      }
+      if (inTransaction) {
+        connection.commit();
+      }
+    } catch (SQLException e) {
+      if (inTransaction) {
+        connection.rollback();
+      }
+      throw e;
+    }
+  }
+
+  private String script(String product) {
+    return switch (product) {
+      case "H2", "PostgreSQL" -> definition;
+      case "MySQL", "MariaDB" -> withTypes("LONGTEXT", "LONGBLOB");
+      case "Microsoft SQL Server" -> withTypes("VARCHAR(MAX)", "VARBINARY(MAX)");
+      case "Oracle" -> withTypes("CLOB", "BLOB").replace("BIGINT", "NUMBER(19)");
+      default -> withTypes("CLOB", "BLOB");
+    };
+  }
+
+  private String withTypes(String text, String binary) {
+    return definition.replace("TEXT", text).replace("BYTEA", binary);
+  }
+}
