@@ -637,7 +637,7 @@
           <attachClasses>true</attachClasses>
           <classesClassifier>classes</classesClassifier>
           <!-- Leaves out code that starts servers or runs without one. Trimmed, indexed jars replace the full ones. -->
-          <packagingExcludes>WEB-INF/classes/io/parley/client/**,WEB-INF/classes/io/parley/local/**,WEB-INF/classes/io/parley/run/**,WEB-INF/classes/io/parley/verify/**,WEB-INF/lib/hazelcast-${hazelcast.version}.jar,WEB-INF/lib/bc*-jdk18on-*.jar,WEB-INF/lib/uplot-*.jar</packagingExcludes>
+          <packagingExcludes>WEB-INF/classes/io/parley/api/DataApi*.class,WEB-INF/classes/io/parley/client/**,WEB-INF/classes/io/parley/local/**,WEB-INF/classes/io/parley/run/**,WEB-INF/classes/io/parley/verify/**,WEB-INF/lib/hazelcast-${hazelcast.version}.jar,WEB-INF/lib/bc*-jdk18on-*.jar,WEB-INF/lib/uplot-*.jar</packagingExcludes>
           <webResources>
             <resource>
               <directory>${indexed.directory}</directory>
@@ -992,22 +992,55 @@
             </goals>
             <configuration>
               <target>
+                <patternset id="client.packages" includes="io/parley/client/**,io/parley/text/**" excludes="io/parley/client/testing/**"/>
                 <jar destfile="${project.build.directory}/parley-client.jar" update="false">
-                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/client/**"/>
+                  <fileset dir="${project.build.outputDirectory}"><patternset refid="client.packages"/></fileset>
                   <manifest>
                     <attribute name="Automatic-Module-Name" value="io.parley.client"/>
                   </manifest>
                   <service type="jakarta.enterprise.inject.spi.Extension" provider="io.parley.client.cdi.ParleyExtension"/>
                 </jar>
                 <jar destfile="${project.build.directory}/parley-client-sources.jar" update="false">
-                  <fileset dir="src/main/java" includes="io/parley/client/**"/>
+                  <fileset dir="src/main/java"><patternset refid="client.packages"/></fileset>
                 </jar>
                 <javadoc destdir="${project.build.directory}/client-javadoc" failonerror="true" windowtitle="Parley's client"
                          classpath="${org.jspecify:jspecify:jar}:${jakarta.platform:jakarta.jakartaee-api:jar}:${org.eclipse.microprofile.config:microprofile-config-api:jar}">
-                  <fileset dir="src/main/java" includes="io/parley/client/**"/>
+                  <fileset dir="src/main/java"><patternset refid="client.packages"/></fileset>
                   <arg line="-J-XX:TieredStopAtLevel=1 -quiet -Xdoclint:none -notimestamp --release 17"/>
                 </javadoc>
                 <jar destfile="${project.build.directory}/parley-client-javadoc.jar" basedir="${project.build.directory}/client-javadoc" update="false"/>
+              </target>
+            </configuration>
+          </execution>
+          <!-- For applications' unit tests: parley-testing.jar, the in-memory cluster with the server's classes that it runs. -->
+          <execution>
+            <id>testing</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <patternset id="testing.packages" includes="io/parley/**">
+                  <exclude name="io/parley/client/*.*"/>
+                  <exclude name="io/parley/client/cdi/**"/>
+                  <exclude name="io/parley/hazelcast/tls/**"/>
+                  <exclude name="io/parley/hazelcast/wire/**"/>
+                  <exclude name="io/parley/run/**"/>
+                  <exclude name="io/parley/text/**"/>
+                  <exclude name="io/parley/timer/**"/>
+                  <exclude name="io/parley/verify/**"/>
+                </patternset>
+                <jar destfile="${project.build.directory}/parley-testing.jar" update="false">
+                  <fileset dir="${project.build.outputDirectory}"><patternset refid="testing.packages"/></fileset>
+                  <metainf file="src/testing/beans.xml"/>
+                  <manifest>
+                    <attribute name="Automatic-Module-Name" value="io.parley.client.testing"/>
+                  </manifest>
+                </jar>
+                <jar destfile="${project.build.directory}/parley-testing-sources.jar" update="false">
+                  <fileset dir="src/main/java"><patternset refid="testing.packages"/></fileset>
+                </jar>
               </target>
             </configuration>
           </execution>
@@ -1051,7 +1084,19 @@
               <artifactId>parley-client</artifactId>
               <version>${project.version}</version>
               <packaging>jar</packaging>
-              <generatePom>true</generatePom>
+              <pomFile>src/client/pom.xml</pomFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>testing</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/parley-testing.jar</file>
+              <sources>${project.build.directory}/parley-testing-sources.jar</sources>
+              <pomFile>src/testing/pom.xml</pomFile>
             </configuration>
           </execution>
         </executions>
@@ -1268,7 +1313,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Puts the client into the local repository, without tests or servers: mvn -Pclient install -->
+      <!-- Puts the client and its test jar into the local repository, without tests or servers: mvn -Pclient install -->
       <id>client</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>

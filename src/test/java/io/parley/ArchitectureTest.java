@@ -21,6 +21,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.parley.api.DataApi;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -97,6 +98,12 @@ class ArchitectureTest {
   /** Checks proofs without a server, using only the core. */
   private static final String VERIFY = "io.parley.verify..";
 
+  /** The in-memory cluster, which has a jar of its own. */
+  private static final String TESTING = "io.parley.client.testing..";
+
+  /** In both the WAR and the client's jar. */
+  private static final String TEXT = "io.parley.text..";
+
   /** Annotations that only the compiler reads. */
   private static final String NULLNESS = "org.jspecify.annotations..";
 
@@ -115,9 +122,26 @@ class ArchitectureTest {
           .should()
           .resideInAnyPackage(packages(ROWS))
           .orShould()
-          .resideInAnyPackage(CLIENT, LOCAL, RUN, VERIFY);
+          .resideInAnyPackage(CLIENT, LOCAL, RUN, TEXT, VERIFY);
 
   @ArchTest static final ArchRule arrowsPointDownOnly = arrows(ROWS);
+
+  @ArchTest
+  static final ArchRule whatReadsTextUsesJavaAlone =
+      classes()
+          .that()
+          .resideInAPackage(TEXT)
+          .should()
+          .onlyDependOnClassesThat()
+          .resideInAnyPackage("java..", NULLNESS, TEXT);
+
+  @ArchTest
+  static final ArchRule nothingUsesWhatOnlyTheTestJarHas =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage(TESTING)
+          .should()
+          .dependOnClassesThat(resideInAnyPackage(TESTING).or(belongToAnyOf(DataApi.class)));
 
   @ArchTest static final ArchRule arrowsPointDownOnlyWithinANode = arrows(NODE_ROWS);
 
@@ -164,7 +188,7 @@ class ArchitectureTest {
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
-              "java..", "javax.naming..", "javax.net.ssl..", "javax.sql..", NULLNESS, CLIENT);
+              "java..", "javax.naming..", "javax.net.ssl..", "javax.sql..", NULLNESS, CLIENT, TEXT);
 
   @ArchTest
   static final ArchRule whatStartsServersUsesJavaAlone =
@@ -176,7 +200,7 @@ class ArchitectureTest {
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
-              "java..", "javax.xml..", "org.w3c.dom..", "org.xml.sax..", NULLNESS, RUN)
+              "java..", "javax.xml..", "org.w3c.dom..", "org.xml.sax..", NULLNESS, RUN, TEXT)
           .allowEmptyShould(true);
 
   @ArchTest
@@ -234,6 +258,7 @@ class ArchitectureTest {
               "java..",
               NULLNESS,
               VERIFY,
+              TEXT,
               packageOf("checkpoint"),
               packageOf("replica"),
               packageOf("crdt"),
@@ -252,7 +277,7 @@ class ArchitectureTest {
   static final ArchRule nothingUsesWhatRunsTheCoreInOneProcess =
       noClasses()
           .that()
-          .resideOutsideOfPackage(LOCAL)
+          .resideOutsideOfPackages(LOCAL, TESTING)
           .should()
           .dependOnClassesThat()
           .resideInAPackage(LOCAL);

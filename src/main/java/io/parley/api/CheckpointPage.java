@@ -34,7 +34,7 @@ final class CheckpointPage {
   }
 
   /** Parses a cursor; null means the beginning. */
-  static Position place(String after) {
+  static Position place(@Nullable String after) {
     if (after == null) {
       return Position.FIRST;
     }
@@ -51,7 +51,7 @@ final class CheckpointPage {
   }
 
   /** Parses a status filter; null means any status. */
-  static Checkpoint.@Nullable Status status(String text) {
+  static Checkpoint.@Nullable Status status(@Nullable String text) {
     if (text == null) {
       return null;
     }

@@ -44,7 +44,7 @@ import java.util.Set;
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
 public class CheckpointResource {
-  private static final List<String> FIELDS = List.of("id", "expectedNodes", "timeout", "automatic");
+  static final List<String> FIELDS = List.of("id", "expectedNodes", "timeout", "automatic");
 
   /** Room for the ids of the maximum number of expected nodes. */
   private static final int MAX_OPENING_BYTES = 128 * 1024;

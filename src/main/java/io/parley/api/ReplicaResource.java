@@ -43,7 +43,7 @@ public class ReplicaResource {
     return budget.page(request, 0, state.states().size(), () -> json(state));
   }
 
-  private static byte[] json(ReplicaState state) {
+  static byte[] json(ReplicaState state) {
     JsonArrayBuilder origins = Json.array();
     state
         .origins()

@@ -5,7 +5,9 @@ import io.parley.gossip.ClockReading;
 import io.parley.gossip.Message;
 import io.parley.replica.Store;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
@@ -13,8 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Nodes in one process that gossip with each other. A message arrives in the next {@link #round},
- * or never if its sender or its receiver is cut off then.
+ * Nodes in one process that gossip with each other. A message arrives in the next {@link #round} or
+ * {@link #settle}, or never if its sender cannot reach its receiver then.
  *
  * <p>The same calls with the same seed give the same run.
  */
@@ -25,11 +27,15 @@ public final class LocalNetwork {
   /** A node that starts waits for a second to learn that it is alone. */
   private static final int JOINING_ROUNDS = 10;
 
+  /** Far more rounds than any timeout of the protocol takes. */
+  private static final int MAX_SETTLING_ROUNDS = 1000;
+
   private record Sent(String from, String to, Message message) {}
 
   private final Map<String, LocalNode> nodes = new LinkedHashMap<>();
   private final Queue<Sent> sent = new ArrayDeque<>();
   private final Set<String> away = new TreeSet<>();
+  private final Map<String, Integer> sides = new HashMap<>();
   private final Random random;
   private final long start;
   private long elapsed;
@@ -78,13 +84,90 @@ public final class LocalNetwork {
     away.remove(id);
   }
 
+  /**
+   * Lets nodes reach only those of their own side. Nodes that are not named form one more side, so
+   * an empty list connects all. It replaces any earlier split, and the nodes notice it at once.
+   */
+  public void split(List<Set<String>> groups) {
+    sides.clear();
+    for (int i = 0; i < groups.size(); i++) {
+      for (String id : groups.get(i)) {
+        sides.put(id, i);
+      }
+    }
+    for (LocalNode node : nodes.values()) {
+      for (String other : nodes.keySet()) {
+        if (!sameSide(node.id(), other)) {
+          node.loses(other);
+        } else if (!other.equals(node.id())) {
+          node.meets(other);
+        }
+      }
+    }
+  }
+
+  /** Whether messages between these nodes arrive. */
+  public boolean connected(String one, String other) {
+    return !away.contains(one) && !away.contains(other) && sameSide(one, other);
+  }
+
+  private boolean sameSide(String one, String other) {
+    return sides.getOrDefault(one, -1).equals(sides.getOrDefault(other, -1));
+  }
+
+  /**
+   * Delivers messages and gossips until connected nodes have the same writes. Time passes only if
+   * the protocol waits for it.
+   *
+   * @throws IllegalStateException if they do not converge
+   */
+  public void settle() {
+    deliver();
+    if (!settled()) {
+      nodes.values().forEach(LocalNode::gossipNow);
+      deliver();
+    }
+    for (int rounds = 0; !settled(); rounds++) {
+      if (rounds == MAX_SETTLING_ROUNDS) {
+        throw new IllegalStateException("The nodes still differ after " + rounds + " rounds");
+      }
+      round();
+    }
+  }
+
+  private boolean settled() {
+    for (LocalNode one : nodes.values()) {
+      for (LocalNode other : nodes.values()) {
+        if (connected(one.id(), other.id())
+            && !one.state().version().covers(other.state().version())) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  /** The time on all nodes, in microseconds since the epoch. */
+  public long time() {
+    return start + elapsed;
+  }
+
+  /** Lets time pass without gossip, up to this {@link #time}. An earlier one changes nothing. */
+  public void advanceTo(long time) {
+    elapsed = Math.max(elapsed, time - start);
+  }
+
   /** Half a second passes, every node gossips, and all resulting messages arrive. */
   public void round() {
     elapsed += ROUND_MICROS;
     nodes.values().forEach(LocalNode::gossip);
+    deliver();
+  }
+
+  private void deliver() {
     for (Sent next = sent.poll(); next != null; next = sent.poll()) {
       LocalNode to = nodes.get(next.to());
-      if (to != null && !away.contains(next.from()) && !away.contains(next.to())) {
+      if (to != null && connected(next.from(), next.to())) {
         to.receive(next.message());
       }
     }

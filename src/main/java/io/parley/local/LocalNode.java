@@ -5,6 +5,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.gossip.Committer;
 import io.parley.gossip.Gossip;
 import io.parley.gossip.GossipSettings;
+import io.parley.gossip.GossipStatus;
 import io.parley.gossip.Message;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.Transport;
@@ -95,12 +96,25 @@ public final class LocalNode {
     return store.only(RegisterCell.KIND, name).filter(cell -> !cell.deleted());
   }
 
+  /** What it knows of its peers. */
+  public GossipStatus status() {
+    return gossip.status();
+  }
+
   boolean isWritable() {
     return gossip.writable();
   }
 
   void meets(String other) {
     gossip.peerUp(other, "local");
+  }
+
+  void loses(String other) {
+    gossip.peerDown(other);
+  }
+
+  void gossipNow() {
+    gossip.roundNow(network.clock());
   }
 
   void gossip() {

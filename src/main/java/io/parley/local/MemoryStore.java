@@ -94,6 +94,16 @@ public final class MemoryStore implements Store {
     return copy;
   }
 
+  /** The names that have a cell of this kind, in ascending order. */
+  public List<String> names(CellKind<?> kind) {
+    read();
+    return named.entrySet().stream()
+        .filter(one -> one.getKey().kind().equals(kind) && !one.getValue().isEmpty())
+        .map(one -> one.getKey().name())
+        .sorted()
+        .toList();
+  }
+
   @Override
   public Contents load() {
     read();

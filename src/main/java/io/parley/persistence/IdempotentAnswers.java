@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The answers that are stored under idempotency keys. Any thread may read. */
-public final class IdempotentAnswers {
+public final class IdempotentAnswers implements KeyedStore.Keys {
   private final Reads reads;
   private final Commits commits;
 
@@ -19,6 +19,7 @@ public final class IdempotentAnswers {
   }
 
   /** The answer that was given under an idempotency key, however old. */
+  @Override
   public Optional<IdempotentAnswer> find(String key) {
     return reads.read(
         "an answer",
@@ -45,6 +46,7 @@ public final class IdempotentAnswers {
   }
 
   /** How many answers are stored. */
+  @Override
   public long count() {
     return reads.read(
         "the number of answers",
@@ -60,6 +62,7 @@ public final class IdempotentAnswers {
    * @param max the maximum count, to bound the transaction
    * @return how many; {@code max} means that there may be more
    */
+  @Override
   public int forget(long createdMicros, int max) {
     List<String> old =
         reads.read(

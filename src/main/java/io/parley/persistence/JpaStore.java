@@ -18,7 +18,6 @@ import io.parley.replica.Limits;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.Restamping;
-import io.parley.replica.Store;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -35,7 +34,7 @@ import java.util.function.Consumer;
  * <p>Any thread may read. Only one thread at a time may write, and no other process writes to the
  * same database.
  */
-public final class JpaStore implements Store {
+public final class JpaStore implements KeyedStore {
   /** The size of a large value. */
   private static final int PROBE_ROW_BYTES = 256 * 1024;
 
@@ -105,6 +104,7 @@ public final class JpaStore implements Store {
   }
 
   /** The answers that are remembered in the transactions of {@link #write}. */
+  @Override
   public IdempotentAnswers answers() {
     return answers;
   }
@@ -279,6 +279,7 @@ public final class JpaStore implements Store {
    * As {@link #write(Changes, List)}, with changes to completed checkpoints in the same
    * transaction; {@link GlobalCheckpoints} reads them.
    */
+  @Override
   public void write(
       Changes changes, List<IdempotentAnswer> answers, CheckpointChanges checkpoints) {
     bounds.include(changes.entries());

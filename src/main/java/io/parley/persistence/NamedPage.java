@@ -17,7 +17,7 @@ public record NamedPage<T>(List<T> items, Optional<String> next) {
   }
 
   /** A page of the first {@code max} items. Extra items only show that more follow. */
-  static <T> NamedPage<T> first(int max, List<T> items, Function<T, String> name) {
+  public static <T> NamedPage<T> first(int max, List<T> items, Function<T, String> name) {
     return items.size() <= max
         ? new NamedPage<>(items, Optional.empty())
         : new NamedPage<>(items.subList(0, max), Optional.of(name.apply(items.get(max - 1))));

@@ -18,7 +18,7 @@ import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.NodeStore;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
-import io.parley.node.writer.Writer;
+import io.parley.node.writer.Writes;
 import io.parley.replica.BarrierCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.WriteBatch;
@@ -47,11 +47,11 @@ public final class CheckpointService {
   /** What a waiting write of a checkpoint weighs. */
   static final int CELL_BYTES = 400;
 
-  private final Writer writer;
+  private final Writes writer;
   private final NodeStore store;
   private final NodeClock clock;
 
-  CheckpointService(Writer writer, NodeStore store, NodeClock clock) {
+  public CheckpointService(Writes writer, NodeStore store, NodeClock clock) {
     this.writer = writer;
     this.store = store;
     this.clock = clock;
@@ -139,7 +139,7 @@ public final class CheckpointService {
   }
 
   /** Submits a state whose bytes are in the store; see {@link Checkpoints#submit}. */
-  CompletionStage<Checkpoints.Submitted> submit(
+  public CompletionStage<Checkpoints.Submitted> submit(
       String id, String node, long logicalTime, StateHead head) {
     return writer.submit(
         granted(batch -> Checkpoints.submit(batch, id, node, logicalTime, head)), CELL_BYTES);

@@ -38,7 +38,8 @@ public final class StoredStates {
     return new StoredState(header, chunks, pins.pin(header.root()));
   }
 
-  private static HeaderCell header(Checkpoint checkpoint, String node) {
+  /** The header of a node's state. Throws {@link NodeNotRegisteredException} if it has none. */
+  public static HeaderCell header(Checkpoint checkpoint, String node) {
     return Optional.ofNullable(checkpoint.headers().get(node))
         .orElseThrow(
             () ->

@@ -4,7 +4,7 @@ import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.UnconfirmedException;
 import io.parley.node.writer.NodeStore;
 import io.parley.node.writer.Write;
-import io.parley.node.writer.Writer;
+import io.parley.node.writer.Writes;
 import io.parley.replica.Limits;
 import io.parley.replica.WriteBatch;
 import java.time.Duration;
@@ -18,11 +18,11 @@ public final class BatchService {
   /** How long a batch may stage before other writes get a turn. Thousands of names take seconds. */
   private static final long TURN_NANOS = Duration.ofMillis(250).toNanos();
 
-  private final Writer writer;
+  private final Writes writer;
   private final NodeStore store;
 
   /** Writes through the one writer, whose store is {@code store}. */
-  public BatchService(Writer writer, NodeStore store) {
+  public BatchService(Writes writer, NodeStore store) {
     this.writer = writer;
     this.store = store;
   }

@@ -6,7 +6,7 @@ import io.parley.node.error.ReplicationException;
 import io.parley.node.writer.NodeStore;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
-import io.parley.node.writer.Writer;
+import io.parley.node.writer.Writes;
 import io.parley.replica.CellKind;
 import io.parley.replica.NamedCell;
 import io.parley.replica.ReplicaState;
@@ -25,12 +25,12 @@ public final class CellService {
 
   private static final int PAGE = 256;
 
-  private final Writer writer;
+  private final Writes writer;
   private final NodeStore store;
   private final StorageLimits limits;
 
   /** Writes through the one writer, whose store is {@code store}, while there is room. */
-  public CellService(Writer writer, NodeStore store, StorageLimits limits) {
+  public CellService(Writes writer, NodeStore store, StorageLimits limits) {
     this.writer = writer;
     this.store = store;
     this.limits = limits;

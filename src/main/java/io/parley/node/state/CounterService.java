@@ -4,7 +4,7 @@ import io.parley.crdt.PnCounter;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.writer.Write;
-import io.parley.node.writer.Writer;
+import io.parley.node.writer.Writes;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Counters;
 import io.parley.replica.ReplicaState;
@@ -17,11 +17,11 @@ import java.util.function.Function;
 
 /** Named counters. Thread-safe; a write may hold its thread for one commit. */
 public final class CounterService {
-  private final Writer writer;
+  private final Writes writer;
   private final CellService cells;
 
   /** Writes through {@code cells}. */
-  public CounterService(Writer writer, CellService cells) {
+  public CounterService(Writes writer, CellService cells) {
     this.writer = writer;
     this.cells = cells;
   }

@@ -11,7 +11,7 @@ import io.parley.node.error.ReplicationException;
 import io.parley.node.error.SerialisationException;
 import io.parley.node.writer.NodeStore;
 import io.parley.node.writer.Write;
-import io.parley.node.writer.Writer;
+import io.parley.node.writer.Writes;
 import io.parley.replica.Entry;
 import io.parley.replica.Feed;
 import io.parley.replica.WriteBatch;
@@ -31,13 +31,13 @@ public final class EventLog {
   /** Payload bytes that one page of the feed reads into memory. */
   public static final long PAGE_BYTES = 1L << 20;
 
-  private final Writer writer;
+  private final Writes writer;
   private final NodeStore store;
   private final StorageLimits limits;
   private final IdempotencyKeys keys;
 
   /** Writes through the one writer, whose store is {@code store}, while there is room. */
-  public EventLog(Writer writer, NodeStore store, StorageLimits limits) {
+  public EventLog(Writes writer, NodeStore store, StorageLimits limits) {
     this.writer = writer;
     this.store = store;
     this.limits = limits;

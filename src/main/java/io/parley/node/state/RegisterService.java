@@ -6,7 +6,7 @@ import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.PreconditionFailedException;
 import io.parley.node.writer.NodeStore;
 import io.parley.node.writer.Write;
-import io.parley.node.writer.Writer;
+import io.parley.node.writer.Writes;
 import io.parley.replica.DamagedException;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.WriteBatch;
@@ -16,12 +16,12 @@ import java.util.concurrent.CompletionStage;
 
 /** Named last-writer-wins values. Thread-safe; a write may hold its thread for one commit. */
 public final class RegisterService {
-  private final Writer writer;
+  private final Writes writer;
   private final NodeStore store;
   private final StorageLimits limits;
 
   /** Writes through the one writer, whose store is {@code store}, while there is room. */
-  public RegisterService(Writer writer, NodeStore store, StorageLimits limits) {
+  public RegisterService(Writes writer, NodeStore store, StorageLimits limits) {
     this.writer = writer;
     this.store = store;
     this.limits = limits;

@@ -4,7 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.OriginMap;
 import io.parley.persistence.IdempotentAnswer;
 import io.parley.persistence.IdempotentAnswers;
-import io.parley.persistence.JpaStore;
+import io.parley.persistence.KeyedStore;
 import io.parley.replica.Cell;
 import io.parley.replica.CellKind;
 import io.parley.replica.Changes;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The replica's store. It commits idempotent answers in the same transaction as their batch. */
 public final class NodeStore implements Store {
-  private final JpaStore store;
+  private final KeyedStore store;
   private final VisibleOrigins visible;
   private final Map<String, IdempotentAnswer> answers = new LinkedHashMap<>();
 
@@ -34,7 +34,7 @@ public final class NodeStore implements Store {
   private CompletedCheckpoints completed = new CompletedCheckpoints(CheckpointCells.EMPTY);
 
   /** Wraps the database store. */
-  public NodeStore(JpaStore store) {
+  public NodeStore(KeyedStore store) {
     this.store = store;
     this.visible = new VisibleOrigins(store);
   }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * commit forms the next batch. A lone caller gains nothing from batching, and two thread hand-offs
  * would cost more than the commit: see {@link #write}.
  */
-public final class Writer {
+public final class Writer implements Writes {
 
   /** A task yields its thread after this many turns, so that a busy writer does not look hung. */
   private static final int TURNS = 256;
@@ -100,6 +100,7 @@ public final class Writer {
   }
 
   /** The state as of the last commit. */
+  @Override
   public ReplicaState state() {
     return commit.state();
   }
@@ -110,6 +111,7 @@ public final class Writer {
   }
 
   /** The gossip status, at most one round old. */
+  @Override
   public GossipStatus status() {
     return status;
   }
@@ -121,6 +123,7 @@ public final class Writer {
    *
    * @param bytes what it holds in memory
    */
+  @Override
   public <T> CompletableFuture<T> submit(Operation<T> operation, int bytes) {
     CompletableFuture<T> answer = queue.add(operation, bytes);
     task.ask();
@@ -133,6 +136,7 @@ public final class Writer {
    * waits or the store fails, writes go to the writer's task again. Do not call this from another
    * write's callback, because it would delay the other answers.
    */
+  @Override
   public <T> CompletableFuture<T> write(Operation<T> operation, int bytes) {
     boolean alone = single >= ALONE && failure.what() == null && !hasWork();
     CompletableFuture<T> answer = queue.add(operation, bytes);

@@ -1,0 +1,84 @@
+package io.parley.client.testing;
+
+import io.parley.api.DataApi;
+import io.parley.api.http.MediaTypes;
+import io.parley.checkpoint.Checkpoints;
+import io.parley.checkpoint.Retention;
+import io.parley.checkpoint.StateHasher;
+import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
+import io.parley.node.checkpoint.CheckpointView;
+import io.parley.node.checkpoint.StoredStates;
+import io.parley.node.config.LimitSettings;
+import io.parley.node.writer.Operation;
+import io.parley.node.writer.Write;
+import io.parley.replica.BarrierCell;
+import io.parley.replica.HeaderCell;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/** Checkpoints of application data. */
+final class CheckpointRoutes {
+  /** By root, for all nodes. A node finds a state only once the header has reached it. */
+  private final Map<Hash, byte[]> states = new HashMap<>();
+
+  Reply open(MemoryNode node, Call call) {
+    CheckpointView opened =
+        node.checkpointService().open(DataApi.opening(call.body())).toCompletableFuture().join();
+    return Reply.json(DataApi.checkpoint(opened));
+  }
+
+  Reply list(MemoryNode node, Call call) {
+    return Reply.json(
+        DataApi.checkpoints(
+            node.checkpointService().all(),
+            call.parameter("status"),
+            call.parameter("limit"),
+            call.parameter("after")));
+  }
+
+  Reply find(MemoryNode node, Call call) {
+    return Reply.json(DataApi.checkpoint(view(node, call)));
+  }
+
+  Reply submit(MemoryNode node, Call call) {
+    StateHasher hasher = new StateHasher(chunk -> {});
+    hasher.update(call.bodyWithin(node.settings(), LimitSettings.MAX_STATE));
+    HeaderCell header =
+        node.checkpointService()
+            .submit(
+                BarrierCell.requireId(call.segment(1)),
+                Origin.requireNodeId(call.segment(3)),
+                Long.parseUnsignedLong(Objects.toString(call.parameter("logicalTime"), "")),
+                hasher.head())
+            .toCompletableFuture()
+            .join()
+            .header();
+    states.put(header.root(), call.body());
+    Reply reply = Reply.json(DataApi.submitted(header, view(node, call)));
+    removeOld(node);
+    return reply;
+  }
+
+  /** A real node does this on a timer. */
+  private static void removeOld(MemoryNode node) {
+    int retain = node.checkpointService().policy().retain();
+    Operation<Boolean> removal =
+        batch -> {
+          Retention.apply(batch, retain, Checkpoints.MAX);
+          return true;
+        };
+    node.batches().commit(new Write<>(removal, 0)).toCompletableFuture().join();
+  }
+
+  Reply state(MemoryNode node, Call call) {
+    HeaderCell header =
+        StoredStates.header(view(node, call).checkpoint(), Origin.requireNodeId(call.segment(3)));
+    return Reply.of(MediaTypes.BYTES, Objects.requireNonNull(states.get(header.root())));
+  }
+
+  private static CheckpointView view(MemoryNode node, Call call) {
+    return node.checkpointService().find(BarrierCell.requireId(call.segment(1)));
+  }
+}

@@ -1,0 +1,44 @@
+package io.parley.client.testing;
+
+import io.parley.gossip.GossipStatus;
+import io.parley.local.LocalNetwork;
+import io.parley.local.LocalNode;
+import io.parley.node.writer.Operation;
+import io.parley.node.writer.Writes;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.WriteBatch;
+import java.util.concurrent.CompletableFuture;
+
+/** Commits each write on the caller's thread. */
+record DirectWrites(LocalNode node, LocalNetwork network) implements Writes {
+  @Override
+  public ReplicaState state() {
+    return node.state();
+  }
+
+  @Override
+  public GossipStatus status() {
+    return node.status();
+  }
+
+  @Override
+  public <T> CompletableFuture<T> submit(Operation<T> operation, int bytes) {
+    return write(operation, bytes);
+  }
+
+  @Override
+  public <T> CompletableFuture<T> write(Operation<T> operation, int bytes) {
+    try {
+      return CompletableFuture.completedFuture(node.write(batch -> stage(operation, batch)));
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private <T> T stage(Operation<T> operation, WriteBatch batch) {
+    T result = operation.stage(batch);
+    // The test's next write must be the later one, even on the other side of a split.
+    network.advanceTo(batch.nextTimestamp() + 1);
+    return result;
+  }
+}

@@ -1,0 +1,105 @@
+package io.parley.client.testing;
+
+import io.parley.api.problem.Problems;
+import io.parley.api.session.ReplicationLevel;
+import io.parley.api.session.Target;
+import io.parley.local.LocalNetwork;
+import io.parley.node.writer.NodeClock;
+import java.net.ConnectException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+/** Serves one request at a time, and replicates its writes before it responds. Thread-safe. */
+final class MemoryNodes {
+  /** Joining takes simulated time, which must not put the clocks ahead. */
+  private static final long JOINING_MICROS = TimeUnit.HOURS.toMicros(1);
+
+  private final NodeClock system = NodeClock.system();
+  private final LocalNetwork network;
+  private final Map<String, MemoryNode> byHost = new LinkedHashMap<>();
+  private final Routes routes = new Routes();
+  private final List<OpenStream> streams = new ArrayList<>();
+  private long advanced;
+
+  MemoryNodes(List<String> ids) {
+    // Each cluster has its own origins, so a cursor left by another test skips no entries.
+    network =
+        new LocalNetwork(system.time() - JOINING_MICROS, ThreadLocalRandom.current().nextLong());
+    ids.forEach(id -> byHost.put(address(id).getHost(), new MemoryNode(id, network)));
+  }
+
+  /** No resolver knows this name (RFC 2606). */
+  static URI address(String node) {
+    return URI.create("http://" + node + ".invalid");
+  }
+
+  synchronized void split(List<Set<String>> sides) {
+    network.split(sides);
+    replicate();
+  }
+
+  synchronized void advance(Duration time) {
+    long micros = TimeUnit.MICROSECONDS.convert(time);
+    advanced += micros;
+    network.advanceTo(network.time() + micros);
+  }
+
+  synchronized Reply serve(Call call) throws ConnectException {
+    MemoryNode node = byHost.get(call.request().uri().getHost());
+    if (node == null) {
+      throw new ConnectException(call.request().uri() + " is not in this in-memory cluster");
+    }
+    network.advanceTo(system.time() + advanced);
+    node.forgetOldKeys();
+    Reply reply;
+    try {
+      reply =
+          Optional.ofNullable(call.header("Parley-Target"))
+              .flatMap(target -> Target.problem(target, node))
+              .map(problem -> Reply.of(problem, call))
+              .orElseGet(() -> serve(node, call));
+    } catch (RuntimeException e) {
+      reply = Reply.of(Problems.of(e), call);
+    }
+    return reply.with("Parley-Served-By", node.state().current().toString());
+  }
+
+  private Reply serve(MemoryNode node, Call call) {
+    Optional<ReplicationLevel> level =
+        ReplicationLevel.of(call.header(ReplicationLevel.HEADER), null);
+    Reply reply = routes.serve(node, call);
+    replicate();
+    return level.map(asked -> withHolders(reply, node, asked)).orElse(reply);
+  }
+
+  /** Does not wait, because only the test can bring another node into reach. */
+  private Reply withHolders(Reply reply, MemoryNode writer, ReplicationLevel level) {
+    List<String> holders =
+        byHost.values().stream()
+            .filter(node -> node.state().version().covers(writer.state().version()))
+            .map(node -> node.state().current().node())
+            .toList();
+    boolean enough = holders.size() >= level.count().applyAsInt(byHost.size());
+    return (enough ? reply : reply.withStatus(202))
+        .with(ReplicationLevel.HEADER, String.join(", ", holders));
+  }
+
+  synchronized void open(OpenStream stream) {
+    streams.add(stream);
+    stream.send();
+  }
+
+  private void replicate() {
+    network.settle();
+    streams.removeIf(OpenStream::isClosed);
+    streams.forEach(OpenStream::send);
+  }
+}

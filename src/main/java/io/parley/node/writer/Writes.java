@@ -1,0 +1,20 @@
+package io.parley.node.writer;
+
+import io.parley.gossip.GossipStatus;
+import io.parley.replica.ReplicaState;
+import java.util.concurrent.CompletableFuture;
+
+/** What the services need of the {@link Writer}. The in-memory cluster has one without threads. */
+public interface Writes {
+  /** The state as of the last commit. */
+  ReplicaState state();
+
+  /** The gossip status. */
+  GossipStatus status();
+
+  /** See {@link Writer#submit}. */
+  <T> CompletableFuture<T> submit(Operation<T> operation, int bytes);
+
+  /** See {@link Writer#write}. */
+  <T> CompletableFuture<T> write(Operation<T> operation, int bytes);
+}

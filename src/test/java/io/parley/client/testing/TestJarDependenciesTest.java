@@ -1,0 +1,69 @@
+package io.parley.client.testing;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/**
+ * The in-memory cluster runs server classes, but applications lack the server's libraries. So the
+ * contract must pass with only those that the test jar declares.
+ */
+class TestJarDependenciesTest {
+  private static final Pattern DEPENDENCY =
+      Pattern.compile("<artifactId>(.+)</artifactId>\\s*<version>(.+)</version>");
+  private static final String OF_THE_CONTRACT = "(junit-|opentest4j-|h2-).*";
+
+  @Test
+  void theContractNeedsOnlyTheDeclaredLibraries() throws Exception {
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    try (URLClassLoader loader =
+        new URLClassLoader(classPath(), ClassLoader.getPlatformClassLoader())) {
+      thread.setContextClassLoader(loader);
+      assertThrows(ClassNotFoundException.class, () -> loader.loadClass("jakarta.inject.Inject"));
+      Class<?> type = loader.loadClass(InMemoryClusterTest.class.getName());
+      for (Method method : ClientContract.class.getMethods()) {
+        if (method.isAnnotationPresent(Test.class)) {
+          Object test = ReflectionSupport.newInstance(type);
+          try {
+            ReflectionSupport.invokeMethod(type.getMethod(method.getName()), test);
+          } finally {
+            ReflectionSupport.invokeMethod(type.getDeclaredMethod("close"), test);
+          }
+        }
+      }
+    } finally {
+      thread.setContextClassLoader(before);
+    }
+  }
+
+  private static URL[] classPath() throws IOException {
+    List<String> declared =
+        DEPENDENCY
+            .matcher(Files.readString(Path.of("src/testing/pom.xml")))
+            .results()
+            .map(found -> found.group(1) + "-" + found.group(2) + ".jar")
+            .toList();
+    List<URL> urls = new ArrayList<>();
+    for (String item : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      File file = new File(item);
+      if (file.isDirectory()
+          || declared.contains(file.getName())
+          || file.getName().matches(OF_THE_CONTRACT)) {
+        urls.add(file.toURI().toURL());
+      }
+    }
+    return urls.toArray(URL[]::new);
+  }
+}
