@@ -164,6 +164,19 @@
       <version>4.0.2</version>
       <scope>provided</scope>
     </dependency>
+    <!-- WildFly alone has it. -->
+    <dependency>
+      <groupId>org.jboss.msc</groupId>
+      <artifactId>jboss-msc</artifactId>
+      <version>1.5.6.Final</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
 
     <!-- What the WAR brings. -->
     <dependency>
@@ -999,6 +1012,7 @@
                     <attribute name="Automatic-Module-Name" value="io.parley.client"/>
                   </manifest>
                   <service type="jakarta.enterprise.inject.spi.Extension" provider="io.parley.client.cdi.ParleyExtension"/>
+                  <service type="jakarta.servlet.ServletContainerInitializer" provider="io.parley.client.cdi.ApplicationInitializer"/>
                 </jar>
                 <jar destfile="${project.build.directory}/parley-client-sources.jar" update="false">
                   <fileset dir="src/main/java"><patternset refid="client.packages"/></fileset>
@@ -1027,6 +1041,7 @@
                   <exclude name="io/parley/hazelcast/tls/**"/>
                   <exclude name="io/parley/hazelcast/wire/**"/>
                   <exclude name="io/parley/run/**"/>
+                  <exclude name="io/parley/stock/**"/>
                   <exclude name="io/parley/text/**"/>
                   <exclude name="io/parley/timer/**"/>
                   <exclude name="io/parley/verify/**"/>
@@ -1200,6 +1215,8 @@
             <it.maven.home>${maven.home}</it.maven.home>
             <it.wildfly.home>${wildfly.home}</it.wildfly.home>
             <it.payara.home>${payara.home}</it.payara.home>
+            <it.wildfly.zip>${settings.localRepository}/org/wildfly/wildfly-dist/${wildfly.version}/wildfly-dist-${wildfly.version}.zip</it.wildfly.zip>
+            <it.payara.zip>${settings.localRepository}/fish/payara/distributions/payara/${payara.version}/payara-${payara.version}.zip</it.payara.zip>
             <it.preview.home>${servers}/wildfly-preview-${wildfly.version}</it.preview.home>
             <it.payara7.home>${servers}/payara7</it.payara7.home>
             <it.jdk>${it.jdk}</it.jdk>

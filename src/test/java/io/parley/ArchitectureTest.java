@@ -41,7 +41,7 @@ class ArchitectureTest {
   /** The layers, top first. A package may use lower rows, but not its own row. */
   private static final List<List<String>> ROWS =
       List.of(
-          List.of("api", "timer", "web"),
+          List.of("api", "stock", "timer", "web"),
           List.of("node"),
           List.of("persistence", "hazelcast"),
           List.of("access"),
@@ -232,7 +232,7 @@ class ArchitectureTest {
           .that()
           .haveNameNotMatching(String.join("|", FOR_HIBERNATE))
           .and()
-          .resideOutsideOfPackage(packageOf("api.grizzly"))
+          .resideOutsideOfPackages(packageOf("api.grizzly"), packageOf("stock"))
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
@@ -447,6 +447,8 @@ class ArchitectureTest {
                 .noneMatch(a -> a.getRawType().getPackageName().startsWith("jakarta."))
             && !type.isAssignableTo("jakarta.servlet.Servlet")
             && !type.isAssignableTo("jakarta.servlet.Filter")
+            && !(type.getPackageName().equals("io.parley.stock")
+                && !type.getRawInterfaces().isEmpty())
             && !FOR_HIBERNATE.contains(type.getName())
             && !(type.getMethods().isEmpty() && !type.getFields().isEmpty())
             && type.tryGetMethod("main", String[].class).isEmpty();
