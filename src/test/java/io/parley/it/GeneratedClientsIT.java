@@ -35,7 +35,7 @@ class GeneratedClientsIT extends ApiTest {
     boolean pydantic2 = Program.works(python, "-c", "from pydantic import validate_call");
     generate(pydantic2 ? "python" : "python-pydantic-v1", ".");
     if (!pydantic2) {
-      useStandardEnums();
+      correctEnums();
     }
     saveExample("python", "example.py");
     assertExampleWorks(python, "-W", "ignore", "example.py");
@@ -61,14 +61,14 @@ class GeneratedClientsIT extends ApiTest {
     return abort("needs Python 3 with dateutil, pydantic and urllib3, which .ci/full installs");
   }
 
-  /** As the manual says for Debian, which does not package aenum. */
-  private void useStandardEnums() throws IOException {
-    try (var models = Files.newDirectoryStream(folder.resolve("parley/models"), "*.py")) {
-      for (Path model : models) {
-        Files.writeString(
-            model, Files.readString(model).replaceAll("from aenum .*", "from enum import Enum"));
-      }
-    }
+  /** Runs the manual's command for the older generator. */
+  private void correctEnums() throws Exception {
+    String command =
+        Files.readAllLines(MANUAL).stream()
+            .filter(line -> line.startsWith("    sed "))
+            .findFirst()
+            .orElseThrow();
+    Program.output(folder, "sh", "-c", command);
   }
 
   private void generate(String generator, String output) throws Exception {
