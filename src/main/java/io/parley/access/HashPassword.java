@@ -1,9 +1,9 @@
 package io.parley.access;
 
-import java.io.BufferedReader;
+import io.parley.text.TextFile;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.security.SecureRandom;
 
 /**
@@ -14,15 +14,25 @@ public final class HashPassword {
   private HashPassword() {}
 
   /** Prints the reason and exits with status 1 if the password is invalid. */
-  public static void main(String[] arguments) throws IOException {
-    BufferedReader in =
-        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-    String line = in.readLine();
-    try {
-      System.out.println(PasswordHash.of(line == null ? "" : line, new SecureRandom()).encoded());
-    } catch (IllegalArgumentException e) {
-      System.err.println(e.getMessage());
+  public static void main(String[] arguments) {
+    if (!run(System.in, System.out, System.err)) {
       System.exit(1);
+    }
+  }
+
+  /** Returns whether a hash was printed. */
+  static boolean run(InputStream in, PrintStream out, PrintStream err) {
+    try {
+      String line = TextFile.firstLine(in);
+      String password = PasswordHash.passwordIn(line);
+      if (!password.equals(line)) {
+        err.println("The blanks around the password are not part of it.");
+      }
+      out.println(PasswordHash.of(password, new SecureRandom()).encoded());
+      return true;
+    } catch (IOException | IllegalArgumentException e) {
+      err.println(e.getMessage());
+      return false;
     }
   }
 }

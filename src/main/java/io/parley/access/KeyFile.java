@@ -5,6 +5,8 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.source.JWKSetCacheRefreshEvaluator;
 import com.nimbusds.jose.jwk.source.JWKSetSource;
 import com.nimbusds.jose.proc.SecurityContext;
+import io.parley.text.EncodingException;
+import io.parley.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.text.ParseException;
@@ -17,9 +19,20 @@ record KeyFile(Path path) implements JWKSetSource<SecurityContext> {
       JWKSetCacheRefreshEvaluator refresh, long currentTime, SecurityContext context)
       throws KeySourceException {
     try {
-      return JWKSet.load(path.toFile());
+      return JWKSet.parse(TextFile.read(path));
+    } catch (EncodingException e) {
+      return despite(e);
     } catch (IOException | ParseException e) {
       throw new KeySourceException("key set " + path + " cannot be read: " + e, e);
+    }
+  }
+
+  /** Keys are ASCII, so they are usable even if another field of the file is not UTF-8. */
+  private JWKSet despite(EncodingException fault) throws KeySourceException {
+    try {
+      return JWKSet.load(path.toFile());
+    } catch (IOException | ParseException e) {
+      throw new KeySourceException("key set " + fault.getMessage(), e);
     }
   }
 

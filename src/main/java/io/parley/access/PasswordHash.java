@@ -1,5 +1,7 @@
 package io.parley.access;
 
+import io.parley.text.TextFile;
+import io.parley.text.Utf8;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -109,8 +111,25 @@ public final class PasswordHash {
         + base64.encodeToString(hash);
   }
 
-  /** Whether this is the password; takes some tenths of a second. */
+  /**
+   * The password in a line of a file, without surrounding blanks and a byte order mark. A password
+   * that reaches the minimum length only with them keeps them, so that it stays valid.
+   */
+  public static String passwordIn(String line) {
+    String trimmed = TextFile.trim(line);
+    return trimmed.codePointCount(0, trimmed.length()) < MIN_CHARS ? line : trimmed;
+  }
+
+  /**
+   * Whether this is the password; takes some tenths of a second. A client that reads it from a file
+   * may send the file's byte order mark too, and an older hash may include that mark.
+   */
   public boolean matches(String password) {
+    return (password.startsWith(Utf8.BOM) && matchesExactly(TextFile.trim(password)))
+        || matchesExactly(password);
+  }
+
+  private boolean matchesExactly(String password) {
     return password.length() <= 2 * MAX_CHARS
         && hasCharactersAlone(password)
         && MessageDigest.isEqual(hash, derive(password, salt, iterations));

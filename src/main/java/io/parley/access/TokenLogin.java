@@ -1,7 +1,6 @@
 package io.parley.access;
 
 import com.nimbusds.jose.JOSEException;
-import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.JWSVerifier;
@@ -26,9 +25,7 @@ import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Arrays;
 import java.util.Date;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,8 +56,8 @@ final class TokenLogin {
   private static final Set<JWSAlgorithm> ALGORITHMS =
       Set.of(JWSAlgorithm.RS256, JWSAlgorithm.ES256, JWSAlgorithm.EdDSA, JWSAlgorithm.Ed25519);
 
-  private static final Set<JOSEObjectType> TYPES =
-      Set.of(JOSEObjectType.JWT, new JOSEObjectType("at+jwt"));
+  /** A type is a media type, whose "application/" may be left out (RFC 7515, section 4.1.9). */
+  private static final Pattern TYPES = Pattern.compile("(?i)(application/)?(at\\+)?jwt");
 
   private record Good(Caller caller, Instant until) {}
 
@@ -151,7 +148,7 @@ final class TokenLogin {
     Caller caller =
         new Caller(
             "token:" + claimed.getSubject(),
-            roles(claimed),
+            RolesClaim.roles(claimed.getClaims(), settings.rolesClaim()),
             () -> clock.instant().isBefore(expiry));
     Instant until = now.plus(REMEMBERED).isBefore(expiry) ? now.plus(REMEMBERED) : expiry;
     synchronized (good) {
@@ -164,7 +161,7 @@ final class TokenLogin {
     if (!ALGORITHMS.contains(header.getAlgorithm())) {
       return Optional.of("token: the algorithm is not RS256, ES256 or EdDSA");
     }
-    if (header.getType() != null && !TYPES.contains(header.getType())) {
+    if (header.getType() != null && !TYPES.matcher(header.getType().getType()).matches()) {
       return Optional.of("token: the type is neither JWT nor at+jwt");
     }
     return header.getCriticalParams() == null || header.getCriticalParams().isEmpty()
@@ -194,21 +191,5 @@ final class TokenLogin {
       return Ed25519.verifier(pair);
     }
     return Optional.empty();
-  }
-
-  private Set<Role> roles(JWTClaimsSet claimed) {
-    Object at = claimed.getClaims();
-    for (String name : settings.rolesClaim()) {
-      at = at instanceof Map<?, ?> map ? map.get(name) : null;
-    }
-    List<?> labels = List.of();
-    if (at instanceof List<?> list) {
-      labels = list;
-    } else if (at instanceof String text) {
-      labels = Arrays.asList(text.split(" ", -1));
-    }
-    Set<Role> roles = EnumSet.noneOf(Role.class);
-    labels.forEach(label -> Role.of(String.valueOf(label)).ifPresent(roles::add));
-    return roles;
   }
 }

@@ -105,7 +105,7 @@ public final class UsersFile implements Users {
   }
 
   private User user(int number, String line) {
-    String[] parts = line.split("\\s+", -1);
+    String[] parts = line.replaceAll(",\\s+", ",").split("\\s+", -1);
     if (parts.length != 3) {
       throw file.refused(
           "line " + number + ": has " + parts.length + " words, want name, roles, password hash");

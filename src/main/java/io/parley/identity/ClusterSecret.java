@@ -1,7 +1,10 @@
 package io.parley.identity;
 
+import io.parley.text.TextFile;
+import io.parley.text.Utf8;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.stream.Stream;
 import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
 import org.bouncycastle.crypto.params.HKDFParameters;
@@ -47,6 +50,19 @@ public final class ClusterSecret {
               + " -base64 32 makes them");
     }
     return new ClusterSecret(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * This secret as it was written, then without and with a byte order mark. Older nodes take the
+   * mark for part of the secret and trust only their own form. So a node signs with the first form
+   * and trusts them all.
+   */
+  Stream<ClusterSecret> forms() {
+    String written = new String(bytes, StandardCharsets.UTF_8);
+    String plain = TextFile.trim(written);
+    return Stream.of(written, plain, Utf8.BOM + plain)
+        .distinct()
+        .map(form -> new ClusterSecret(form.getBytes(StandardCharsets.UTF_8)));
   }
 
   /** Derives bytes from the secret for one purpose with HKDF-SHA256 (RFC 5869). */

@@ -1,9 +1,10 @@
 package io.parley.identity;
 
+import io.parley.text.EncodingException;
+import io.parley.text.TextFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -111,7 +112,9 @@ final class PemCredentials implements Credentials.Source {
       if (Files.size(path) > MAX_BYTES) {
         throw refused(path, "has " + Files.size(path) + " bytes, want PEM, up to " + MAX_BYTES);
       }
-      return Files.readString(path, StandardCharsets.US_ASCII);
+      return TextFile.read(path);
+    } catch (EncodingException e) {
+      throw new IllegalArgumentException("certificates: " + e.getMessage(), e);
     } catch (IOException e) {
       throw refused(path, "cannot be read, want a PEM file: " + e);
     }

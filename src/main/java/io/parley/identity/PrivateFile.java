@@ -1,5 +1,7 @@
 package io.parley.identity;
 
+import io.parley.text.EncodingException;
+import io.parley.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,7 +26,7 @@ public record PrivateFile(String what, Path path, long maxBytes) {
           PosixFilePermission.OTHERS_WRITE);
 
   /**
-   * Reads the non-empty lines, stripped of surrounding spaces.
+   * Reads the non-empty lines, without surrounding blanks and byte order marks.
    *
    * @throws IllegalArgumentException naming the file and what is wrong; its content is not shown
    */
@@ -34,12 +36,27 @@ public record PrivateFile(String what, Path path, long maxBytes) {
 
   /** As {@link #lines}, with the empty ones, so that a line has the number that an editor shows. */
   public List<String> allLines() {
+    return read(TextFile::lines);
+  }
+
+  /** As {@link #lines}, with byte order marks; see {@link TextFile#credentials}. */
+  public List<String> credentials() {
+    return read(TextFile::credentials);
+  }
+
+  private interface LineReader {
+    List<String> read(Path path) throws IOException;
+  }
+
+  private List<String> read(LineReader reader) {
     try {
       requireClosed();
       if (Files.size(path) > maxBytes) {
         throw refused("has " + Files.size(path) + " bytes, want at most " + maxBytes);
       }
-      return Files.readString(path, StandardCharsets.UTF_8).lines().map(String::strip).toList();
+      return reader.read(path);
+    } catch (EncodingException e) {
+      throw new IllegalArgumentException(what + ": " + e.getMessage(), e);
     } catch (IOException e) {
       throw new IllegalArgumentException(
           what + ": " + path + " cannot be read, want a file of this user's: " + e, e);

@@ -56,7 +56,8 @@ final class SecretCredentials implements Credentials.Source {
     if (present == null
         || !now.equals(known)
         || Duration.between(made, time).abs().compareTo(RENEWED) > 0) {
-      List<SecretAuthority> authorities = now.stream().map(SecretAuthority::new).toList();
+      List<SecretAuthority> authorities =
+          now.stream().flatMap(ClusterSecret::forms).map(SecretAuthority::new).toList();
       present =
           new Credentials(
               keys.getPrivate(),

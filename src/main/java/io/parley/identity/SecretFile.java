@@ -26,7 +26,16 @@ public final class SecretFile implements Supplier<List<ClusterSecret>> {
    */
   @Override
   public List<ClusterSecret> get() {
-    List<String> lines = file.lines();
+    try {
+      return secrets(file.credentials());
+    } catch (IllegalArgumentException e) {
+      // UTF-16 without a byte order mark is well-formed UTF-8. This throws if it is the cause.
+      file.lines();
+      throw e;
+    }
+  }
+
+  private List<ClusterSecret> secrets(List<String> lines) {
     if (lines.isEmpty() || lines.size() > MAX) {
       throw file.refused("has " + lines.size() + " lines, want one secret, or two lines");
     }

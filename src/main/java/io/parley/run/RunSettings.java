@@ -1,10 +1,12 @@
 package io.parley.run;
 
+import io.parley.text.Durations;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.SortedMap;
@@ -223,15 +225,14 @@ record RunSettings(
       return byDefault;
     }
     try {
-      return Duration.parse(text.strip());
+      return Durations.parse(text);
     } catch (DateTimeParseException e) {
-      throw new IllegalArgumentException(
-          name + ": got \"" + text + "\", want an ISO 8601 duration, such as " + byDefault, e);
+      throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
     }
   }
 
   private static boolean flag(Properties properties, String name) {
-    return switch (properties.getProperty(name, "false").strip()) {
+    return switch (properties.getProperty(name, "false").strip().toLowerCase(Locale.ROOT)) {
       case "true", "" -> true;
       case "false" -> false;
       default ->

@@ -1,5 +1,6 @@
 package io.parley.run;
 
+import io.parley.text.TextFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -35,10 +36,8 @@ public final class Secrets {
   static void curl(Path path, String user, Path password) throws IOException {
     Files.deleteIfExists(path);
     Files.createFile(path, closed());
-    Files.writeString(
-        path,
-        "user = \"" + user + ":" + Files.readString(password).strip() + "\"\n",
-        StandardCharsets.US_ASCII);
+    String quoted = TextFile.read(password).replace("\\", "\\\\").replace("\"", "\\\"");
+    Files.writeString(path, "user = \"" + user + ":" + quoted + "\"\n");
   }
 
   /** Writes settings in {@link Properties} format. They may include a password. */

@@ -1,5 +1,6 @@
 package io.parley.verify;
 
+import io.parley.text.Position;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -198,6 +199,6 @@ final class StrictJson {
             ? ProofReader.shown(text.substring(at, Math.min(at + 20, text.length())))
             : "the end";
     return new UnreadableException(
-        "JSON at character %d: got %s, want %s".formatted(at, got, want));
+        "JSON at %s: got %s, want %s".formatted(Position.of(text, at), got, want));
   }
 }

@@ -5,12 +5,11 @@ import io.parley.checkpoint.ChunkProof;
 import io.parley.checkpoint.StateHasher;
 import io.parley.checkpoint.StateHead;
 import io.parley.merkle.Hash;
+import io.parley.text.EncodingException;
+import io.parley.text.Utf8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -161,12 +160,8 @@ public final class Verify {
               .formatted(PROOF, options.get(PROOF), MAX_PROOF_BYTES));
     }
     try {
-      return ProofReader.read(
-          StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
-    } catch (CharacterCodingException e) {
-      throw new UnreadableException(
-          "%s %s: got bytes that are not UTF-8, want JSON".formatted(PROOF, options.get(PROOF)), e);
-    } catch (UnreadableException e) {
+      return ProofReader.read(Utf8.decode(bytes));
+    } catch (EncodingException | UnreadableException e) {
       throw new UnreadableException(
           "%s %s: %s".formatted(PROOF, options.get(PROOF), e.getMessage()), e);
     }

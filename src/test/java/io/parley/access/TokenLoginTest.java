@@ -1,5 +1,6 @@
 package io.parley.access;
 
+import static io.parley.text.Utf8.BOM;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -183,6 +184,60 @@ class TokenLoginTest {
     Files.writeString(file, LATER.publicSet());
     String token = LATER.sign(JWSAlgorithm.EdDSA, claims().build());
     assertInstanceOf(Login.Accepted.class, login(token));
+  }
+
+  @Test
+  void aTypeMayBeAFullMediaType() {
+    Map.of(
+            "application/at+jwt",
+            true,
+            "Application/JWT",
+            true,
+            "at+JWT",
+            true,
+            "application/logout+jwt",
+            false,
+            "text/jwt",
+            false)
+        .forEach(
+            (type, accepted) -> {
+              String token =
+                  KEYS.sign(
+                      JWSAlgorithm.RS256, h -> h.type(new JOSEObjectType(type)), claims().build());
+              assertEquals(accepted, login(token) instanceof Login.Accepted, type);
+            });
+  }
+
+  @Test
+  void aKeySetSavedOnWindowsIsRead() throws Exception {
+    Files.writeString(file, BOM + KEYS.publicSet() + "\r\n");
+    assertEquals(Set.of(Role.WRITER), rolesAt("roles", claims()));
+    Files.writeString(
+        file, "{\"by\":\"José\"," + KEYS.publicSet().substring(1), StandardCharsets.ISO_8859_1);
+    assertEquals(Set.of(Role.WRITER), rolesAt("roles", claims()));
+  }
+
+  @Test
+  void claimNamesMayContainDots() {
+    List<String> admin = List.of("parley-admin");
+    Map<String, ?> reader = Map.of("roles", List.of("parley-reader"));
+    String auth0 = "https://example.com/roles";
+    assertEquals(Set.of(Role.ADMIN), rolesAt(auth0, claims().claim(auth0, admin)));
+    Map<String, ?> clients = Map.of("shop", Map.of("roles", admin), "shop.example", reader);
+    assertEquals(
+        Set.of(Role.READER),
+        rolesAt("resource_access.shop.example.roles", claims().claim("resource_access", clients)));
+    assertEquals(
+        Set.of(Role.READER),
+        rolesAt("a.roles", claims().claim("a", reader).claim("a.roles", admin)));
+  }
+
+  private Set<Role> rolesAt(String path, JWTClaimsSet.Builder claims) {
+    authenticator = authenticator(path.split("\\.", -1));
+    return assertInstanceOf(
+            Login.Accepted.class, login(KEYS.sign(JWSAlgorithm.ES256, claims.build())))
+        .caller()
+        .roles();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.parley.access;
 
+import static io.parley.text.Utf8.BOM;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -79,6 +80,24 @@ class UsersFileTest {
 
   private static Caller accepted(Login login) {
     return assertInstanceOf(Login.Accepted.class, login).caller();
+  }
+
+  @Test
+  void aFileSavedOnWindowsIsReadOrItsEncodingIsNamed() throws IOException {
+    String text = ANN + " \r\n\r\n# José\r\n" + BOB.replace(",", ", ") + "\r\n";
+    Files.writeString(file, BOM + text);
+    assertEquals(List.of("ann", "bob"), names(new UsersFile(file, nanos::get)));
+    Files.writeString(file, BOM + text, StandardCharsets.UTF_16LE);
+    assertRejected("line 1: got UTF-16, not UTF-8");
+    Files.writeString(file, text, StandardCharsets.ISO_8859_1);
+    assertRejected("line 3, column 6: got bytes that are not UTF-8");
+  }
+
+  private void assertRejected(String reason) {
+    String message =
+        assertThrows(IllegalArgumentException.class, () -> new UsersFile(file, nanos::get))
+            .getMessage();
+    assertTrue(message.startsWith("users: " + file + " " + reason), message);
   }
 
   @Test

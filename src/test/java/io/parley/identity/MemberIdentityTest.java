@@ -1,5 +1,6 @@
 package io.parley.identity;
 
+import static io.parley.text.Utf8.BOM;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -151,5 +154,57 @@ class MemberIdentityTest {
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     Files.writeString(file, "");
     assertTrue(refused(() -> new SecretFile(file).get()).contains("has 0 lines"));
+  }
+
+  private SecretFile saved(String text, Charset charset) throws IOException {
+    return new SecretFile(
+        Files.writeString(Files.createTempFile(folder, "secret", ""), text, charset));
+  }
+
+  @Test
+  void aByteOrderMarkDoesNotMakeAnotherSecret() throws IOException {
+    SecretFile marked =
+        saved(BOM + "0123456789abcdefghijklmnopqrstuv \r\n\r\n", StandardCharsets.UTF_8);
+    MemberIdentity identity = MemberIdentity.ofSecrets("n1", marked, () -> NOW);
+    assertTrue(identity.trusts(shown("n2", SECRET)));
+    assertFalse(identity.trusts(shown("n2", NEXT)));
+    assertTrue(
+        MemberIdentity.ofSecrets("n2", () -> List.of(NEXT, SECRET), () -> NOW)
+            .trusts(shown("n1", marked.get().get(0))));
+  }
+
+  /** An older node knows one authority: that of the line with its mark. */
+  @Test
+  void olderNodesWithTheSameMarkedFileStillConnect() throws Exception {
+    String line = BOM + "0123456789abcdefghijklmnopqrstu";
+    SecretAuthority older = new SecretAuthority(ClusterSecret.of(line));
+    SecretFile file = saved(line + "\r\n", StandardCharsets.UTF_8);
+    shown("n1", file.get().get(0)).get(0).verify(older.anchor().getTrustedCert().getPublicKey());
+    assertTrue(
+        MemberIdentity.ofSecrets("n1", file, () -> NOW)
+            .trusts(List.of(older.certify("n2", CertificateFiles.keys(), BigInteger.TEN, NOW))));
+  }
+
+  @Test
+  void aSecretInUtf16IsNamedAsSuch() throws IOException {
+    for (String mark : List.of(BOM, "")) {
+      SecretFile file =
+          saved(mark + "0123456789abcdefghijklmnopqrstuv\r\n", StandardCharsets.UTF_16LE);
+      assertTrue(refused(file::get).contains("got UTF-16"));
+    }
+  }
+
+  @Test
+  void pemFilesSavedOnWindowsAreRead() throws Exception {
+    new CertificateFiles(folder, "0123456789abcdefghijklmnopqrstuv").identity("n1");
+    List<Path> files =
+        List.of(
+            folder.resolve("n1.pem"), folder.resolve("n1.key"), folder.resolve("authorities.pem"));
+    PemCredentials source = new PemCredentials("n1", files.get(0), files.get(1), files.get(2));
+    Credentials before = source.current();
+    for (Path file : files) {
+      Files.writeString(file, BOM + Files.readString(file).replace("\n", " \r\n"));
+    }
+    assertEquals(before, source.current());
   }
 }

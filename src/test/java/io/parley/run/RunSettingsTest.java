@@ -54,11 +54,18 @@ class RunSettingsTest {
         "parley.run.http.port: got 65536, want 1 to 65535", "parley.run.http.port", "65536");
     assertRefused("parley.run.port.step: got 0, want 1 to 65535", "parley.run.port.step", "0");
     assertRefused(
-        "parley.run.deadline: got \"5m\", want an ISO 8601 duration, such as PT10M",
+        "parley.run.deadline: got \"5\", want a duration such as 500ms, 30s, 10m, 1h30m or PT30S",
         "parley.run.deadline",
-        "5m");
+        "5");
     assertRefused(
         "parley.run.deadline: got PT1S, want PT10S to PT1H", "parley.run.deadline", "PT1S");
+  }
+
+  @Test
+  void theDeadlineTakesAUnit() {
+    assertEquals(
+        Duration.ofMinutes(5),
+        RunSettings.from(properties("parley.run.deadline", "5m")).deadline());
   }
 
   @Test

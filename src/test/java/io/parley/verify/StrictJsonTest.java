@@ -89,7 +89,7 @@ class StrictJsonTest {
     String message =
         assertThrows(UnreadableException.class, () -> StrictJson.parse(text)).getMessage();
 
-    assertTrue(message.matches("JSON at character \\d+: got [ -~]+, want .+"), message);
+    assertTrue(message.matches("JSON at line \\d+, column \\d+: got [ -~]+, want .+"), message);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.parley.verify;
 
+import static io.parley.text.Utf8.BOM;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -52,6 +53,12 @@ class VerifyTest {
             + " checkpoint real with combined root "
             + ROOT,
         out());
+  }
+
+  @Test
+  void aProofSavedOnWindowsIsRead() throws IOException {
+    String saved = file("saved", (BOM + JSON + "\r\n").getBytes(StandardCharsets.UTF_8));
+    assertEquals(0, run("--root", ROOT, "--proof", saved, "--chunk", chunk));
   }
 
   @Test
@@ -182,7 +189,8 @@ class VerifyTest {
         chunk);
     String latin = file("latin", new byte[] {'"', (byte) 0xE9, '"'});
     assertUnreadable(
-        "--proof %s: got bytes that are not UTF-8, want JSON".formatted(latin),
+        "--proof %s: line 1, column 2: got bytes that are not UTF-8, perhaps Windows-1252; save the file as UTF-8"
+            .formatted(latin),
         "--root",
         ROOT,
         "--proof",
@@ -191,7 +199,7 @@ class VerifyTest {
         chunk);
     String text = file("text", "proof".getBytes(StandardCharsets.UTF_8));
     assertUnreadable(
-        "--proof %s: JSON at character 0: got proof, want an object, array, string, number, true or false"
+        "--proof %s: JSON at line 1, column 1: got proof, want an object, array, string, number, true or false"
             .formatted(text),
         "--root",
         ROOT,

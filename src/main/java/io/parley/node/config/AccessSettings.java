@@ -58,7 +58,7 @@ public final class AccessSettings {
       new Setting<>(
           "parley.jwt.roles",
           "roles",
-          "a path of claim names, separated by dots",
+          "a path of claim names, separated by dots; a name may contain dots",
           "Where a token has its roles: a list of texts, or one text with spaces between.",
           value -> {
             Setting.require(!value.isEmpty(), "a name");

@@ -1,5 +1,6 @@
 package io.parley.node.config;
 
+import io.parley.text.Durations;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -93,14 +94,14 @@ public record Setting<T>(
 
   static Setting<Duration> duration(
       String name, Duration defaultValue, Duration min, Duration max, String purpose) {
-    String allowed = "an ISO 8601 duration, " + min + " to " + max;
+    String allowed = "a duration such as 30s or PT30S, from " + min + " to " + max;
     return new Setting<>(
         name,
         defaultValue.toString(),
         allowed,
         purpose,
         text -> {
-          Duration value = Duration.parse(text);
+          Duration value = Durations.parse(text);
           require(value.compareTo(min) >= 0 && value.compareTo(max) <= 0, allowed);
           return value;
         });
@@ -115,8 +116,8 @@ public record Setting<T>(
         allowed,
         purpose,
         text -> {
-          require(text.equals("true") || text.equals("false"), allowed);
-          return text.equals("true");
+          require(text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false"), allowed);
+          return text.equalsIgnoreCase("true");
         });
   }
 

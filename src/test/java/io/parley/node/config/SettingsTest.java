@@ -67,6 +67,13 @@ class SettingsTest {
   }
 
   @Test
+  void durationsTakeUnitsAndFlagsAnyLetterCase() {
+    Settings settings = read(Map.of("parley.gossip.interval", "30s", "parley.db.sync", "True"));
+    assertEquals(Duration.ofSeconds(30), settings.get(ProtocolSettings.INTERVAL));
+    assertTrue(settings.get(Settings.DB_SYNC));
+  }
+
+  @Test
   void membersAreSplit() {
     assertEquals(
         List.of("127.0.0.1:5701", "[::1]:5702", "host", "dns:parley", "dns:parley:1"),

@@ -1,0 +1,55 @@
+package io.parley.access;
+
+import static io.parley.text.Utf8.BOM;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.security.SecureRandom;
+import org.junit.jupiter.api.Test;
+
+class HashPasswordTest {
+  private static final String PASSWORD = "correct horsé";
+
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+  private boolean run(byte[] input) {
+    return HashPassword.run(
+        new ByteArrayInputStream(input),
+        new PrintStream(out, true, UTF_8),
+        new PrintStream(err, true, UTF_8));
+  }
+
+  @Test
+  void aPasswordSavedOnWindowsMatchesAsTypedAndAsReadFromItsFile() {
+    assertTrue(run((BOM + PASSWORD + " \r\n").getBytes(UTF_8)));
+    PasswordHash hash = PasswordHash.parse(out.toString(UTF_8).strip());
+    assertTrue(hash.matches(PASSWORD));
+    assertTrue(hash.matches(BOM + PASSWORD));
+    assertFalse(hash.matches(BOM + PASSWORD + "x"));
+    assertTrue(err.toString(UTF_8).contains("blanks"));
+  }
+
+  @Test
+  void aPasswordThatIncludesAByteOrderMarkStaysValid() {
+    String password = BOM + "eleven char";
+    assertEquals(password, PasswordHash.passwordIn(password));
+    assertTrue(PasswordHash.of(password, new SecureRandom()).matches(password));
+  }
+
+  @Test
+  void otherEncodingsAreNamedAndNotHashed() {
+    assertFalse(run((BOM + PASSWORD + "\r\n").getBytes(UTF_16LE)));
+    assertTrue(err.toString(UTF_8).contains("UTF-16"));
+    assertFalse(run(PASSWORD.getBytes(ISO_8859_1)));
+    assertTrue(err.toString(UTF_8).contains("Windows-1252"));
+    assertEquals(0, out.size());
+  }
+}
