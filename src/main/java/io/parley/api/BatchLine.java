@@ -3,6 +3,7 @@ package io.parley.api;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Names;
+import io.parley.api.http.TextBody;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
 import io.parley.api.session.IdempotencyKey;
@@ -178,8 +179,7 @@ record BatchLine<T>(
     if (mediaType.isEmpty()) {
       return value;
     }
-    LogResource.requireJson(mediaType.get(), value.bytes());
-    return new Value(mediaType.get(), value.bytes());
+    return new Value(mediaType.get(), TextBody.payload(mediaType.get(), value.bytes()));
   }
 
   /** Encodes the text in the charset of its media type. */

@@ -4,6 +4,7 @@ import io.parley.api.guard.BatchBudget;
 import io.parley.api.http.Lines;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.RequestBody;
+import io.parley.api.problem.LocatedException;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.session.IdempotencyKey;
@@ -15,6 +16,7 @@ import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.state.Appended;
 import io.parley.node.state.Part;
+import io.parley.node.state.PartRefusedException;
 import io.parley.node.state.Value;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -32,8 +34,8 @@ import jakarta.ws.rs.core.Response;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,8 +50,8 @@ public class BatchResource {
   @Inject private BatchBudget budget;
 
   /**
-   * Writes each line; with {@code atomic=true}, all lines or none. A batch with an idempotency key
-   * is written in one commit, and only once.
+   * Writes each line, or each item of an array; with {@code atomic=true}, all lines or none. A
+   * batch with an idempotency key is written in one commit, and only once.
    */
   @POST
   public void write(
@@ -57,10 +59,12 @@ public class BatchResource {
 
     boolean all = QueryFlag.of("atomic", atomic);
     String mediaType = MediaTypes.ofBody(request.getHeader(HttpHeaders.CONTENT_TYPE));
-    if (!MediaTypes.essence(mediaType).equals(MediaTypes.LINES)) {
+    boolean array = MediaTypes.essence(mediaType).equals(MediaTypes.JSON);
+    if (!array && !MediaTypes.isLines(mediaType)) {
       throw new RequestException(
           ProblemKind.UNSUPPORTED_MEDIA_TYPE,
-          "Content-Type: got %s, want %s".formatted(Quoted.of(mediaType), MediaTypes.LINES));
+          "Content-Type: got %s, want %s, or an array as %s"
+              .formatted(Quoted.of(mediaType), MediaTypes.LINES, MediaTypes.JSON));
     }
     String key = IdempotencyKey.of(request);
     byte[] bytes =
@@ -69,9 +73,12 @@ public class BatchResource {
             request,
             node.settings().get(LimitSettings.MAX_LINES_BYTES),
             "parley.max-lines-bytes");
-    budget.reserve(request, bytes, node.settings().get(LimitSettings.MAX_LINES));
+    int maxLines = node.settings().get(LimitSettings.MAX_LINES);
+    budget.reserve(request, bytes, maxLines);
+    List<Lines.Line> source =
+        array ? Lines.ofArray(bytes, maxLines) : split(node.settings(), bytes);
     responses.when(
-        write(node, bytes, key, all, request.getRequestURI()),
+        write(node, bytes, source, key, all, request.getRequestURI()),
         request,
         answer -> Responses.json(answer.get()));
   }
@@ -80,7 +87,38 @@ public class BatchResource {
   static CompletionStage<Supplier<JsonObjectBuilder>> write(
       Node node, byte[] body, @Nullable String key, boolean atomic, String instance) {
 
-    List<BatchLine<?>> lines = lines(node.settings(), body, line -> BatchLine.read(line, node));
+    return write(node, body, split(node.settings(), body), key, atomic, instance);
+  }
+
+  private static CompletionStage<Supplier<JsonObjectBuilder>> write(
+      Node node,
+      byte[] body,
+      List<Lines.Line> source,
+      @Nullable String key,
+      boolean atomic,
+      String instance) {
+    // Only the numbers are kept, so that the lines' bytes are freed while the batch waits.
+    String unit = source.get(0).unit();
+    int[] numbers = source.stream().mapToInt(Lines.Line::number).toArray();
+    return commit(node, body, parse(source, node), key, atomic, instance)
+        .exceptionally(
+            failure -> {
+              Throwable cause =
+                  failure instanceof CompletionException ? failure.getCause() : failure;
+              if (cause instanceof PartRefusedException part && part.getCause() != null) {
+                throw new LocatedException(unit + " " + numbers[part.index()], part.getCause());
+              }
+              throw new CompletionException(cause);
+            });
+  }
+
+  private static CompletionStage<Supplier<JsonObjectBuilder>> commit(
+      Node node,
+      byte[] body,
+      List<BatchLine<?>> lines,
+      @Nullable String key,
+      boolean atomic,
+      String instance) {
     if (key != null && lines.stream().allMatch(line -> line.payload().isPresent())) {
       // One range of entries is far smaller to remember than a response for each line.
       List<Value> payloads = lines.stream().map(line -> line.payload().orElseThrow()).toList();
@@ -99,16 +137,19 @@ public class BatchResource {
         .thenApply(done -> () -> answer(lines, instance));
   }
 
+  private static List<Lines.Line> split(Settings settings, byte[] body) {
+    return Lines.split(
+        body, settings.get(LimitSettings.MAX_LINES), settings.get(LimitSettings.MAX_LINES_BYTES));
+  }
+
   /** Parses all lines first, so nothing is written if one is invalid. */
-  private static <T> List<T> lines(Settings settings, byte[] bytes, Function<byte[], T> read) {
-    int max = settings.get(LimitSettings.MAX_LINES_BYTES);
-    List<T> lines = new ArrayList<>();
-    for (byte[] line : Lines.split(bytes, settings.get(LimitSettings.MAX_LINES), max)) {
+  private static List<BatchLine<?>> parse(List<Lines.Line> source, Node node) {
+    List<BatchLine<?>> lines = new ArrayList<>();
+    for (Lines.Line line : source) {
       try {
-        lines.add(read.apply(line));
+        lines.add(BatchLine.read(line.json(), node));
       } catch (RequestException e) {
-        throw new RequestException(
-            e.kind(), "line %d: %s".formatted(lines.size() + 1, e.getMessage()));
+        throw new RequestException(e.kind(), line.place() + ": " + e.getMessage());
       }
     }
     return lines;

@@ -6,13 +6,12 @@ import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Paging;
 import io.parley.api.http.Paths;
 import io.parley.api.http.RequestBody;
+import io.parley.api.http.TextBody;
 import io.parley.api.problem.RequestException;
 import io.parley.api.session.IdempotencyKey;
 import io.parley.api.stream.EntryJson;
 import io.parley.api.text.Json;
-import io.parley.api.text.JsonText;
 import io.parley.api.text.Quoted;
-import io.parley.api.text.StrictText;
 import io.parley.crdt.Origin;
 import io.parley.node.Node;
 import io.parley.node.config.LimitSettings;
@@ -70,7 +69,7 @@ public class LogResource {
     String entries = Paths.base(request) + "log/entries/";
     Settings settings = node.settings();
     EventLog log = node.log();
-    if (MediaTypes.essence(mediaType).equals(MediaTypes.LINES)) {
+    if (MediaTypes.isLines(mediaType)) {
       byte[] bytes =
           RequestBody.read(
               body, request, settings.get(LimitSettings.MAX_LINES_BYTES), "parley.max-lines-bytes");
@@ -80,7 +79,7 @@ public class LogResource {
                   settings.get(LimitSettings.MAX_LINES),
                   settings.get(LimitSettings.MAX_VALUE))
               .stream()
-              .map(line -> new Value(MediaTypes.JSON, line))
+              .map(line -> new Value(MediaTypes.JSON, line.json()))
               .toList();
       responses.when(
           log.append(lines, key),
@@ -90,9 +89,8 @@ public class LogResource {
       byte[] payload =
           RequestBody.read(
               body, request, settings.get(LimitSettings.MAX_VALUE), "parley.max-value");
-      requireJson(mediaType, payload);
       responses.when(
-          log.append(List.of(new Value(mediaType, payload)), key),
+          log.append(List.of(new Value(mediaType, TextBody.payload(mediaType, payload))), key),
           request,
           appended -> created(entries, appended, EntryJson.one(appended)));
     }
@@ -104,26 +102,6 @@ public class LogResource {
     return Responses.jsonBuilder(Response.Status.CREATED, body)
         .header(HttpHeaders.LOCATION, location)
         .build();
-  }
-
-  /** Checks that a payload with a JSON media type is valid JSON. */
-  static void requireJson(String mediaType, byte[] payload) {
-    if (!MediaTypes.isJson(mediaType)) {
-      return;
-    }
-    String text =
-        StrictText.decode(payload)
-            .orElseThrow(
-                () ->
-                    RequestException.serialisation(
-                        "body: got bytes that are not UTF-8, want JSON in UTF-8, whatever the"
-                            + " charset of "
-                            + mediaType));
-    JsonText.fault(text)
-        .ifPresent(
-            fault -> {
-              throw RequestException.serialisation("body: " + fault + ", as " + mediaType);
-            });
   }
 
   /** A page in log order. */

@@ -11,10 +11,10 @@ final class QueryFlag {
   private QueryFlag() {}
 
   static boolean of(String name, @Nullable String text) {
-    if (text != null && !text.equals("true") && !text.equals("false")) {
+    if (text != null && !text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
       throw RequestException.invalid(
           "%s: got %s, want true or false".formatted(name, Quoted.of(text)));
     }
-    return "true".equals(text);
+    return "true".equalsIgnoreCase(text);
   }
 }

@@ -62,8 +62,8 @@ class BatchLineFuzzTest {
     WriteBatch batch = Replicas.open("n1").begin(Replicas.NOW);
     readOrRefused(
         () -> {
-          for (byte[] line : Lines.split(body, 100, 10_000)) {
-            readOrRefused(() -> write(line, batch));
+          for (Lines.Line line : Lines.split(body, 100, 10_000)) {
+            readOrRefused(() -> write(line.json(), batch));
           }
         });
   }

@@ -53,10 +53,10 @@ final class BadCalls {
     List<Bad> calls = new ArrayList<>();
     for (String list :
         List.of("/log/entries", "/log/feed", "/counters", "/registers", "/peers", "/checkpoints")) {
-      for (String limit : List.of("0", "-1", "1001", "abc", "", "1.5", "99999999999999999999")) {
+      for (String limit : List.of("0", "-1", "1001", "abc", "1.5", "99999999999999999999")) {
         calls.add(bad("GET", list + "?limit=" + limit, 400, invalid));
       }
-      for (String after : List.of("", "x", "AA", "%00", "AQVyZXN0", "eHg", "a".repeat(5000))) {
+      for (String after : List.of("x", "AA", "%00", "AQVyZXN0", "eHg", "a".repeat(5000))) {
         calls.add(bad("GET", list + "?after=" + after, 400, invalid));
       }
       calls.add(bad("GET", list + "?limt=1", 400, invalid));
@@ -162,7 +162,7 @@ final class BadCalls {
       calls.add(new Bad("POST", entries, JSON, body, 400, "serialisation"));
     }
     for (String body :
-        List.of("", "\n", "1\n\n2", "1\n{", "{\"a\":1,\"a\":2}", "[".repeat(100_000))) {
+        List.of("", "\n", "1\n\n2,", "1\n{", "{\"a\":1,\"a\":2}", "[".repeat(100_000))) {
       calls.add(new Bad("POST", entries, LINES, body, 400, "serialisation"));
     }
     calls.add(new Bad("POST", entries, LINES, "1\n".repeat(10_001), 413, "too-large"));

@@ -33,7 +33,7 @@ final class BadCheckpointCalls {
   }
 
   private void looking() {
-    for (String path : List.of("?status=done", "?status=", "?status=COMPLETE", "?prefix=a")) {
+    for (String path : List.of("?status=done", "?status=COMPLETE", "?prefix=a")) {
       add("GET", "/checkpoints" + path, null, 400, INVALID);
     }
     for (String path : List.of("/latest", "/policy", "/" + run)) {

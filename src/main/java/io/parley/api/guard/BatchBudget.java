@@ -1,5 +1,6 @@
 package io.parley.api.guard;
 
+import io.parley.api.http.Lines;
 import io.parley.node.error.ReplicationException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.servlet.http.HttpServletRequest;
@@ -29,12 +30,7 @@ public class BatchBudget {
    * @throws ReplicationException if the caller has no room
    */
   public Runnable reserve(String caller, byte[] body, int maxLines) {
-    long lines = 1;
-    for (byte one : body) {
-      if (one == '\n') {
-        lines++;
-      }
-    }
+    long lines = Lines.maxObjects(body);
     FairShares.Lease lease = bytes.lease(caller);
     if (!lease.tryGrow(
         Math.min(total, 2L * body.length + LINE_BYTES * Math.min(lines, maxLines)))) {

@@ -2,6 +2,7 @@ package io.parley.api.guard;
 
 import io.parley.access.Caller;
 import io.parley.api.http.Framing;
+import io.parley.api.http.Queries;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import jakarta.servlet.AsyncContext;
@@ -34,6 +35,12 @@ final class CallerRequest extends HttpServletRequestWrapper {
     this.body = body;
     this.caller = caller;
     this.answered = answered;
+  }
+
+  /** JAX-RS reads the query from here, so no resource sees an empty parameter. */
+  @Override
+  public @Nullable String getQueryString() {
+    return Queries.withoutEmptyValues(super.getQueryString());
   }
 
   @Override

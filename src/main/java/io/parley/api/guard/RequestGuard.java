@@ -125,6 +125,11 @@ public class RequestGuard extends HttpFilter {
     // EventStreams closes a stream cleanly when its login is no longer valid.
     boolean isStream = STREAMS.stream().anyMatch(request.getRequestURI()::endsWith);
     BooleanSupplier welcome = isStream ? () -> true : caller::isCurrent;
+    if (isStream) {
+      // A proxy that caches, compresses or buffers a stream holds its events back.
+      response.setHeader("Cache-Control", "no-cache, no-transform");
+      response.setHeader("X-Accel-Buffering", "no");
+    }
     Optional<IntConsumer> audit = access.audited(request);
     HttpServletRequest admitted = new WithoutHeader(request, ACCEPT);
     HttpServletResponse watched = readers.watched(response, caller.name(), welcome);

@@ -15,6 +15,9 @@ import java.util.function.Function;
  * @param ranges empty if the client accepts anything
  */
 public record AcceptHeader(List<MediaRange> ranges) {
+  private static final List<MediaRange> ONLY_PROBLEMS =
+      parse(List.of("application/problem+json")).orElseThrow().ranges();
+
   private static final String ATTRIBUTE = AcceptHeader.class.getName();
 
   /**
@@ -49,7 +52,8 @@ public record AcceptHeader(List<MediaRange> ranges) {
 
   /** Whether an answer may be of this media type. */
   boolean allows(String mediaType) {
-    if (ranges.isEmpty()) {
+    // Generated clients accept only a route's first JSON type, which may be that of its errors.
+    if (ranges.isEmpty() || ranges.equals(ONLY_PROBLEMS)) {
       return true;
     }
     MediaRange offered = MediaTypes.parsed(mediaType);

@@ -5,7 +5,7 @@ import io.parley.api.text.Json;
 import io.parley.api.text.JsonMembers;
 import io.parley.api.text.JsonText;
 import io.parley.api.text.Quoted;
-import io.parley.api.text.StrictText;
+import io.parley.text.Durations;
 import jakarta.json.stream.JsonParser;
 import java.io.StringReader;
 import java.math.BigDecimal;
@@ -61,20 +61,13 @@ public final class JsonFields {
     this.values = values;
   }
 
-  /** Reads a body; an empty one is an object without fields. */
+  /** Reads a body; a blank one is an object without fields. */
   public static JsonFields parse(byte[] body, List<String> known) {
-    if (body.length == 0) {
+    String text = TextBody.text(body);
+    if (text.isBlank()) {
       return new JsonFields(Map.of());
     }
-    String text =
-        StrictText.decode(body)
-            .orElseThrow(
-                () -> RequestException.serialisation("body: got bytes that are not UTF-8"));
-    JsonText.fault(text)
-        .ifPresent(
-            fault -> {
-              throw RequestException.serialisation("body: " + fault);
-            });
+    TextBody.reject(JsonText.fault(text));
     JsonFields fields = read(text, "", "body: got no JSON object, want one with " + known);
     fields.requireOnly(known);
     return fields;
@@ -274,14 +267,14 @@ public final class JsonFields {
     return Optional.of(value.items().stream().map(FieldValue::text).toList());
   }
 
-  /** An ISO 8601 duration in whole microseconds, the finest unit that is stored. */
+  /** A duration in whole microseconds, the finest unit that is stored. */
   public Optional<Duration> duration(String name) {
-    return text(name, "an ISO 8601 duration in a string").map(text -> duration(name, text));
+    return text(name, Durations.FORMS + ", in a string").map(text -> duration(name, text));
   }
 
   private static Duration duration(String name, String text) {
     try {
-      Duration duration = Duration.parse(text);
+      Duration duration = Durations.parse(text);
       if (duration.equals(duration.truncatedTo(ChronoUnit.MICROS))) {
         return duration;
       }
@@ -293,8 +286,8 @@ public final class JsonFields {
 
   private static RequestException notADuration(String name, String text) {
     return RequestException.invalid(
-        "%s: got %s, want an ISO 8601 duration of whole microseconds, such as PT0.5S"
-            .formatted(name, Quoted.of(text)));
+        "%s: got %s, want %s, in whole microseconds"
+            .formatted(name, Quoted.of(text), Durations.FORMS));
   }
 
   /** Whether the field is there and null. */

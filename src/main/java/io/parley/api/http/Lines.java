@@ -1,42 +1,61 @@
 package io.parley.api.http;
 
+import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
+import io.parley.api.text.JsonFault;
+import io.parley.api.text.JsonMembers;
 import io.parley.api.text.JsonText;
 import io.parley.api.text.StrictText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
-/**
- * Splits newline-delimited JSON, with one JSON text per line. Lines end with LF or CR LF; the last
- * ending is optional. Empty lines and invalid JSON are errors. Messages number lines from 1.
- */
+/** Splits a body into JSON values, each validated and kept as it was written. */
 public final class Lines {
+  /** Begins each value of a JSON text sequence (RFC 7464), which may span several lines. */
+  private static final byte RECORD_SEPARATOR = 0x1e;
+
   private Lines() {}
 
   /**
-   * The lines without their endings.
+   * One value of a body.
    *
-   * @param maxLines the maximum number of lines
-   * @param maxBytes the maximum length of a line
+   * @param unit what {@code number} counts from 1: the body's lines, or an array's items
    */
-  public static List<byte[]> split(byte[] body, int maxLines, int maxBytes) {
-    List<byte[]> lines = new ArrayList<>();
-    int from = 0;
-    while (from < body.length) {
+  public record Line(String unit, int number, byte[] json) {
+    /** Where the value is, for a message. */
+    public String place() {
+      return unit + " " + number;
+    }
+  }
+
+  /**
+   * The values of JSON Lines or a JSON text sequence, without line endings and byte order marks.
+   * Blank lines are skipped.
+   *
+   * @param maxLines the maximum number of values
+   * @param maxBytes the maximum length of a value
+   */
+  public static List<Line> split(byte[] body, int maxLines, int maxBytes) {
+    byte separator = firstByte(body) == RECORD_SEPARATOR ? RECORD_SEPARATOR : (byte) '\n';
+    List<Line> lines = new ArrayList<>();
+    int number = 1;
+    for (int next = 0; next < body.length; ) {
+      int from = TextBody.afterBom(body, next);
       int end = from;
-      while (end < body.length && body[end] != '\n') {
+      while (end < body.length && body[end] != separator) {
         end++;
       }
-      int to = end > from && body[end - 1] == '\r' ? end - 1 : end;
-      if (lines.size() == maxLines) {
-        throw RequestException.tooLarge(
-            "body: got more than %d lines, want at most that (parley.max-lines)"
-                .formatted(maxLines));
+      if (afterBlanks(body, from, end) < end) {
+        if (lines.size() == maxLines) {
+          throw tooMany(maxLines, "lines");
+        }
+        lines.add(line(body, from, end, number, maxBytes));
       }
-      lines.add(line(body, from, to, lines.size() + 1, maxBytes));
-      from = end + 1;
+      number += separator == '\n' ? 1 : count(body, from, end, '\n');
+      next = end + 1;
     }
     if (lines.isEmpty()) {
       throw RequestException.serialisation("body: got no line, want one JSON text a line");
@@ -44,26 +63,80 @@ public final class Lines {
     return lines;
   }
 
-  private static byte[] line(byte[] body, int from, int to, int number, int maxBytes) {
-    if (to == from) {
-      throw RequestException.serialisation("line %d: empty, want a JSON value".formatted(number));
+  /** The items of a JSON array. */
+  public static List<Line> ofArray(byte[] body, int maxItems) {
+    String text = TextBody.text(body);
+    TextBody.reject(JsonText.faultOfArray(text));
+    if (firstByte(body) != '[') {
+      throw new RequestException(
+          ProblemKind.UNSUPPORTED_MEDIA_TYPE,
+          "body: got %s that is not an array, want an array, or lines as %s"
+              .formatted(MediaTypes.JSON, MediaTypes.LINES));
     }
+    List<Line> items = new ArrayList<>();
+    JsonMembers.forEach(
+        text,
+        item -> {
+          if (items.size() == maxItems) {
+            throw tooMany(maxItems, "items");
+          }
+          items.add(new Line("item", items.size() + 1, item.getBytes(StandardCharsets.UTF_8)));
+        });
+    if (items.isEmpty()) {
+      throw RequestException.invalid("body: got an empty array, want at least one item");
+    }
+    return items;
+  }
+
+  /** An upper limit on the objects that either method finds in a body, without parsing it. */
+  public static int maxObjects(byte[] body) {
+    int first = firstByte(body);
+    return 1 + count(body, 0, body.length, first == '[' || first == RECORD_SEPARATOR ? '{' : '\n');
+  }
+
+  private static Line line(byte[] body, int from, int end, int number, int maxBytes) {
+    int to = body[end - 1] == '\n' ? end - 1 : end;
+    to -= body[to - 1] == '\r' ? 1 : 0;
     if (to - from > maxBytes) {
       throw RequestException.tooLarge(
           "line %d: got %d bytes, want at most %d (parley.max-value)"
               .formatted(number, to - from, maxBytes));
     }
-    String text =
-        StrictText.decode(body, from, to - from, StandardCharsets.UTF_8)
-            .orElseThrow(
-                () ->
-                    RequestException.serialisation(
-                        "line %d: got bytes that are not UTF-8".formatted(number)));
-    JsonText.fault(text)
-        .ifPresent(
-            fault -> {
-              throw RequestException.serialisation("line %d: %s".formatted(number, fault));
-            });
-    return Arrays.copyOfRange(body, from, to);
+    Optional<String> text = StrictText.decode(body, from, to - from, StandardCharsets.UTF_8);
+    Optional<JsonFault> fault = text.flatMap(JsonText::fault);
+    if (text.isEmpty() || fault.isPresent()) {
+      // This throws if the cause is the encoding, which only the whole body shows.
+      TextBody.text(body);
+      throw RequestException.serialisation(fault.orElseThrow().fromLine(number));
+    }
+    return new Line("line", number, Arrays.copyOfRange(body, from, to));
+  }
+
+  private static RequestException tooMany(int max, String units) {
+    return RequestException.tooLarge(
+        "body: got more than %d %s, want at most that (parley.max-lines)".formatted(max, units));
+  }
+
+  /** The first byte of content; -1 if there is none. */
+  private static int firstByte(byte[] body) {
+    int at = afterBlanks(body, TextBody.afterBom(body, 0), body.length);
+    return at < body.length ? body[at] & 0xff : -1;
+  }
+
+  private static int afterBlanks(byte[] body, int from, int to) {
+    int at = from;
+    while (at < to
+        && (body[at] == ' ' || body[at] == '\t' || body[at] == '\r' || body[at] == '\n')) {
+      at++;
+    }
+    return at;
+  }
+
+  private static int count(byte[] body, int from, int to, char wanted) {
+    int count = 0;
+    for (int i = from; i < to; i++) {
+      count += body[i] == wanted ? 1 : 0;
+    }
+    return count;
   }
 }

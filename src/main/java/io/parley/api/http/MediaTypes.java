@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,6 +19,18 @@ public final class MediaTypes {
   public static final String LINES = "application/x-ndjson";
   static final String MERGE_PATCH = "application/merge-patch+json";
   public static final String BYTES = "application/octet-stream";
+
+  /** JSON Lines has no registered media type, so tools use many. */
+  private static final Set<String> LINES_ALIASES =
+      Set.of(
+          LINES,
+          "application/ndjson",
+          "application/jsonl",
+          "application/x-jsonl",
+          "application/jsonlines",
+          "application/x-jsonlines",
+          "application/json-lines",
+          "application/json-seq");
 
   // Every quantifier is possessive, so that client input cannot cause backtracking.
   private static final String TOKEN = "[!#$%&'*+.^_`|~0-9A-Za-z-]++";
@@ -75,6 +88,11 @@ public final class MediaTypes {
   /** Type and subtype in lower case, without parameters. */
   public static String essence(String mediaType) {
     return analysis(mediaType).essence();
+  }
+
+  /** Whether a body of this type holds several JSON values, which {@link Lines} splits. */
+  public static boolean isLines(String mediaType) {
+    return LINES_ALIASES.contains(essence(mediaType));
   }
 
   public static boolean isJson(String mediaType) {

@@ -11,7 +11,6 @@ import io.parley.node.error.SerialisationException;
 import io.parley.node.error.StaleStateException;
 import io.parley.node.error.UnconfirmedException;
 import io.parley.node.error.UnknownNameException;
-import io.parley.node.state.PartRefusedException;
 import io.parley.replica.DamagedException;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
@@ -47,8 +46,8 @@ public final class Problems {
     if (cause instanceof RequestException refused) {
       return Problem.of(refused.kind(), refused.getMessage());
     }
-    if (cause instanceof PartRefusedException part && part.getCause() != null) {
-      return of(part.getCause()).of("line " + (part.index() + 1));
+    if (cause instanceof LocatedException located && located.getCause() != null) {
+      return of(located.getCause()).of(String.valueOf(located.getMessage()));
     }
     if (cause instanceof ParleyException known) {
       return Problem.of(kind(known), known.getMessage());
@@ -140,7 +139,8 @@ public final class Problems {
               "request: it cannot be read; look at its path, query and headers");
       case 404 ->
           Problem.of(
-              ProblemKind.NO_SUCH_PATH, "path: unknown, want one of those of /parley/api/v1");
+              ProblemKind.NO_SUCH_PATH,
+              "path: unknown, want one of those of /parley/api/v1; write a slash in a name as %2F");
       case 406 ->
           Problem.of(
               ProblemKind.NOT_ACCEPTABLE,

@@ -23,7 +23,7 @@ public record ReplicationLevel(IntUnaryOperator count, Duration patience) {
 
   /** The wait preference of RFC 7240, section 4.3. */
   private static final Pattern WAIT =
-      Pattern.compile("(?:^|[,;\\s])wait=([0-9]{1,5})(?=$|[,;\\s])");
+      Pattern.compile("(?:^|[,;\\s])wait=([0-9]{1,5})(?=$|[,;\\s])", Pattern.CASE_INSENSITIVE);
 
   private static final int DEFAULT_SECONDS = 10;
 
@@ -48,9 +48,9 @@ public record ReplicationLevel(IntUnaryOperator count, Duration patience) {
       return Optional.empty();
     }
     IntUnaryOperator count;
-    if (text.equals("all")) {
+    if (text.equalsIgnoreCase("all")) {
       count = nodes -> nodes;
-    } else if (text.equals("majority")) {
+    } else if (text.equalsIgnoreCase("majority")) {
       count = nodes -> nodes / 2 + 1;
     } else if (text.matches("[1-9][0-9]{0,3}")) {
       int fixed = Integer.parseInt(text);

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A feed position as text. It is a version vector, so it is valid on every node. The encoding is
@@ -59,7 +60,7 @@ public final class FeedCursor {
    * @param text null: the beginning
    * @throws RequestException if the text is not a cursor
    */
-  public static VersionVector decode(String text) {
+  public static VersionVector decode(@Nullable String text) {
     if (text == null) {
       return VersionVector.EMPTY;
     }

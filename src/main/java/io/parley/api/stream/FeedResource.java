@@ -3,6 +3,7 @@ package io.parley.api.stream;
 import io.parley.api.guard.PageBudget;
 import io.parley.api.http.Paging;
 import io.parley.api.http.RequestBody;
+import io.parley.api.http.TextBody;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.crdt.VersionVector;
@@ -10,7 +11,6 @@ import io.parley.node.Node;
 import io.parley.node.config.LimitSettings;
 import io.parley.replica.Entry;
 import io.parley.replica.Feed;
-import io.parley.replica.ReplicaState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -28,7 +28,6 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.sse.Sse;
 import jakarta.ws.rs.sse.SseEventSink;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +49,7 @@ public class FeedResource {
   @Produces(MediaType.APPLICATION_JSON)
   public Response feed(
       @QueryParam("limit") String limit,
-      @QueryParam("after") String after,
+      @QueryParam("after") @Nullable String after,
       @Context HttpServletRequest request) {
 
     int max = Paging.limit(limit);
@@ -69,7 +68,8 @@ public class FeedResource {
   @GET
   @Path("lag")
   @Produces(MediaType.APPLICATION_JSON)
-  public Response lag(@QueryParam("after") String after, @Context HttpServletRequest request) {
+  public Response lag(
+      @QueryParam("after") @Nullable String after, @Context HttpServletRequest request) {
 
     return page(
         request,
@@ -115,12 +115,12 @@ public class FeedResource {
     return budget.page(request, PageBudget.PAGE_BYTES, origins, page);
   }
 
-  private String cursor(InputStream body, HttpHeaders headers) {
+  private @Nullable String cursor(InputStream body, HttpHeaders headers) {
     int max = node.settings().get(LimitSettings.MAX_LINES_BYTES);
-    return new String(
-            RequestBody.read(body, headers, max, LimitSettings.MAX_LINES_BYTES.name()),
-            StandardCharsets.US_ASCII)
-        .strip();
+    String cursor =
+        TextBody.text(RequestBody.read(body, headers, max, LimitSettings.MAX_LINES_BYTES.name()))
+            .strip();
+    return cursor.isEmpty() ? null : cursor;
   }
 
   /** The feed as server-sent events, until the client disconnects. */
@@ -152,17 +152,12 @@ public class FeedResource {
   @GET
   @Path("latest")
   @Produces(MediaType.APPLICATION_JSON)
-  public Response latest(@QueryParam("limit") String limit, @Context HttpServletRequest request) {
+  public Response latest(
+      @QueryParam("limit") String limit,
+      @QueryParam("before") String before,
+      @Context HttpServletRequest request) {
     int max = Paging.limit(limit);
-    return page(
-        request,
-        null,
-        () -> {
-          ReplicaState state = node.state();
-          return EntryJson.page(
-              node.logReader().latest(state, max, PageBudget.PAGE_BYTES),
-              Json.object().add("feed", FeedCursor.encode(state.version())));
-        });
+    return page(request, null, () -> LatestEntries.page(node, before, max));
   }
 
   /**

@@ -2,8 +2,12 @@ package io.parley.api.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
-/** The members of a JSON object as they were written, so that a value can be kept byte for byte. */
+/**
+ * The values in a JSON object or array as they were written, so that a value can be kept byte for
+ * byte.
+ */
 public final class JsonMembers {
   private JsonMembers() {}
 
@@ -14,25 +18,34 @@ public final class JsonMembers {
    */
   public static List<String> values(String object) {
     List<String> values = new ArrayList<>();
+    forEach(object, values::add);
+    return values;
+  }
+
+  /** Passes on the text of each value in a validated object or array, in their order. */
+  public static void forEach(String json, Consumer<String> action) {
     int depth = 0;
-    int start = -1;
-    for (int i = 0; i < object.length(); i++) {
-      char c = object.charAt(i);
+    int start = 0;
+    for (int i = 0; i < json.length(); i++) {
+      char c = json.charAt(i);
       if (c == '"') {
-        i = endOfString(object, i);
-      } else if (c == ':' && depth == 1) {
-        start = i + 1;
-      } else if (c == '{' || c == '[') {
-        depth++;
+        i = endOfString(json, i);
+      } else if (c == ':' || c == '{' || c == '[') {
+        depth += c == ':' ? 0 : 1;
+        if (depth == 1) {
+          start = i + 1;
+        }
       } else if (c == '}' || c == ']' || c == ',') {
-        if (depth == 1 && start >= 0) {
-          values.add(object.substring(start, i).strip());
-          start = -1;
+        if (depth == 1) {
+          String value = json.substring(start, i).strip();
+          if (!value.isEmpty()) {
+            action.accept(value);
+          }
+          start = i + 1;
         }
         depth -= c == ',' ? 0 : 1;
       }
     }
-    return values;
   }
 
   /** The index of the quote that ends a string. */

@@ -2,7 +2,6 @@ package io.parley.api.text;
 
 import jakarta.json.JsonException;
 import jakarta.json.stream.JsonParser;
-import jakarta.json.stream.JsonParsingException;
 import java.io.StringReader;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -23,38 +22,48 @@ public final class JsonText {
   private JsonText() {}
 
   /** What is wrong with {@code text} and where; empty if nothing is. */
-  public static Optional<String> fault(String text) {
+  public static Optional<JsonFault> fault(String text) {
+    return fault(text, MAX_DEPTH);
+  }
+
+  private static Optional<JsonFault> fault(String text, int maxDepth) {
+    return isValid(text, maxDepth)
+        ? Optional.empty()
+        : Optional.of(JsonDiagnosis.of(text, maxDepth));
+  }
+
+  /** As {@link #fault(String)}, for an array whose items may each nest to the full depth. */
+  public static Optional<JsonFault> faultOfArray(String text) {
+    return fault(text, MAX_DEPTH + 1);
+  }
+
+  private static boolean isValid(String text, int maxDepth) {
     Deque<Set<String>> names = new ArrayDeque<>();
     try (JsonParser parser = Json.PROVIDER.createParser(new StringReader(text))) {
       if (!parser.hasNext()) {
-        return Optional.of("got nothing, want a JSON value");
+        return false;
       }
       while (parser.hasNext()) {
         switch (parser.next()) {
           case START_OBJECT, START_ARRAY -> {
             names.push(new HashSet<>());
-            if (names.size() > MAX_DEPTH) {
-              return Optional.of(
-                  "got values nested deeper than %d, want at most that".formatted(MAX_DEPTH));
+            if (names.size() > maxDepth) {
+              return false;
             }
           }
           case END_OBJECT, END_ARRAY -> names.pop();
           case KEY_NAME -> {
             String name = parser.getString();
             if (!names.getFirst().add(name)) {
-              return Optional.of("got the name %s twice in one object".formatted(Quoted.of(name)));
+              return false;
             }
           }
           default -> {}
         }
       }
-      return Optional.empty();
-    } catch (JsonParsingException e) {
-      return Optional.of(
-          "got something else near offset %d, want a JSON value"
-              .formatted(Math.max(0, Math.min(text.length(), e.getLocation().getStreamOffset()))));
+      return true;
     } catch (JsonException | java.util.NoSuchElementException e) {
-      return Optional.of("got something else, want a JSON value");
+      return false;
     }
   }
 }

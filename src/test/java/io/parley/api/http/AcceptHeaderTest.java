@@ -1,6 +1,7 @@
 package io.parley.api.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -101,5 +102,15 @@ class AcceptHeaderTest {
             AcceptHeader.parse(List.of("a/b" + part.repeat(100_000) + "\u0001"));
           }
         });
+  }
+
+  @Test
+  void theTypeOfErrorsAloneExcludesNothing() {
+    assertTrue(
+        AcceptHeader.parse(List.of("application/problem+json")).orElseThrow().allows("text/plain"));
+    assertFalse(
+        AcceptHeader.parse(List.of("application/problem+json, text/html"))
+            .orElseThrow()
+            .allows("text/plain"));
   }
 }

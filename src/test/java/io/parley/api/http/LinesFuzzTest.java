@@ -1,6 +1,8 @@
 package io.parley.api.http;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.parley.api.problem.RequestException;
@@ -14,25 +16,26 @@ import java.util.List;
 class LinesFuzzTest {
   @FuzzTest
   void linesAreAllThereOrRefused(byte[] body) {
-    List<byte[]> lines;
+    List<Lines.Line> lines;
     try {
       lines = Lines.split(body, 100, 1000);
     } catch (RequestException e) {
       assertFalse(e.getMessage().isEmpty());
       return;
     }
-    int kept = 0;
-    for (byte[] line : lines) {
-      kept += line.length;
-      String text = new String(line, StandardCharsets.UTF_8);
+    StringBuilder kept = new StringBuilder();
+    for (Lines.Line line : lines) {
+      String text = new String(line.json(), StandardCharsets.UTF_8);
+      kept.append(text);
       try (JsonReader reader = Json.PROVIDER.createReader(new StringReader(text))) {
         reader.readValue();
       }
     }
-    int ends = 0;
-    for (byte b : body) {
-      ends += b == '\n' ? 1 : 0;
-    }
-    assertFalse(kept > body.length || kept + 2 * (ends + 1) < body.length, "bytes lost");
+    String whole = new String(body, StandardCharsets.UTF_8);
+    lines.forEach(
+        line ->
+            assertTrue(whole.contains(new String(line.json(), StandardCharsets.UTF_8)), "changed"));
+    String separators = "[ \t\r\n\036\uFEFF]";
+    assertEquals(whole.replaceAll(separators, ""), kept.toString().replaceAll(separators, ""));
   }
 }

@@ -3,9 +3,12 @@ package io.parley.api.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.text.Position;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonTextTest {
@@ -78,13 +81,53 @@ class JsonTextTest {
     assertTrue(JsonText.fault("{\"a\":".repeat(1_000_000)).isPresent());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          ``                   | 1 | 1  | nothing
+          {"a":1,~}            | 1 | 7  | a trailing comma
+          [1,~ NaN]            | 2 | 2  | NaN
+          ["😀",-Infinity]     | 1 | 6  | -Infinity
+          {"a":True}           | 1 | 6  | True
+          {~~/* c */}          | 3 | 1  | a comment
+          {}~{}                | 2 | 1  | a second value
+          {'a':1}              | 1 | 2  | a single quote
+          {“a”:1}              | 1 | 2  | a curly quote
+          {"password":hunter2} | 1 | 13 | unquoted text starting with 'h'
+          [007]                | 1 | 2  | a malformed number
+          {"a":1 "b":2}        | 1 | 8  | a string
+          "C:\\dir"            | 1 | 4  | an invalid escape
+          "a~b"                | 1 | 3  | a line break in a string
+          ["a                  | 1 | 2  | an unclosed string
+          [1                   | 1 | 3  | the end of the text
+          {"a":1, "a":2}       | 1 | 9  | the name "a" twice in one object
+          """)
+  void namesWhatWasFoundAndWhere(String text, int line, int column, String found) {
+    JsonFault fault = JsonText.fault(text.replace("~", "\r\n")).orElseThrow();
+    assertEquals(found, fault.got());
+    assertEquals(new Position(line, column), fault.position());
+  }
+
   @Test
-  void namesWhereItIs() {
-    assertEquals(
-        "got something else near offset 7, want a JSON value",
-        JsonText.fault("{\"a\":1,}").orElseThrow());
-    assertEquals(
-        "got the name \"a\" twice in one object",
-        JsonText.fault("{\"a\":1,\"a\":2}").orElseThrow());
+  void theDiagnosisAgreesWithTheParser() {
+    String valid = "{\"a\":[1,-0.5e3,true,null,{}],\"b\":{\"c\":\"\\n\\u00e9\"}}";
+    String alphabet = valid + " \n\t'/+";
+    JsonFault none = JsonDiagnosis.of(valid, JsonText.MAX_DEPTH);
+    Random random = new Random(1);
+    for (int i = 0; i < 20_000; i++) {
+      int at = random.nextInt(valid.length());
+      String text =
+          new StringBuilder(valid)
+              .delete(at, at + random.nextInt(4))
+              .insert(at, alphabet.charAt(random.nextInt(alphabet.length())))
+              .toString();
+      assertEquals(
+          JsonText.fault(text).isEmpty(),
+          JsonDiagnosis.of(text, JsonText.MAX_DEPTH).equals(none),
+          text);
+    }
   }
 }

@@ -1,0 +1,29 @@
+package io.parley.api.http;
+
+import java.util.Arrays;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Treats an empty query parameter as absent, as a script sends it on its first call. */
+public final class Queries {
+  /** The prefixes of a watch. An empty one selects every name. */
+  private static final Set<String> MEANINGFUL = Set.of("counters=", "registers=");
+
+  private Queries() {}
+
+  /**
+   * The raw query without its empty parameters; null if none is left. A name without {@code =}
+   * stays, because {@code ?atomic} must not silently mean false.
+   */
+  public static @Nullable String withoutEmptyValues(@Nullable String query) {
+    if (query == null) {
+      return null;
+    }
+    String kept =
+        Arrays.stream(query.split("&"))
+            .filter(part -> part.indexOf('=') != part.length() - 1 || MEANINGFUL.contains(part))
+            .collect(Collectors.joining("&"));
+    return kept.isEmpty() ? null : kept;
+  }
+}
