@@ -29,7 +29,7 @@ export class Changes {
     return el(
       'div',
       {class: 'changes', 'data-key': '/changes'},
-      el('p', {class: 'hint'}, 'Seen while this page was open (nodes keep only the present value):'),
+      el('h3', {}, 'Changes since you opened this view'),
       el('ol', {}, this.#byName.get(name).map(({at, text}) => el('li', {}, el('time', {datetime: at}, time(at)), ` ${text}`))),
     );
   }

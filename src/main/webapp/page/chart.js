@@ -1,95 +1,124 @@
+// @ts-expect-error The build copies uPlot here.
 import uPlot from './uplot/uPlot.esm.js';
-import {el} from './dom.js';
+import {el, show} from './dom.js';
 
-const HEIGHT = 150;
-const COLOURS = ['--first', '--second', '--third', '--fourth'];
+const HEIGHT = 140;
+const TICK_SECONDS = [5, 15, 30, 60, 120, 300, 600, 900, 1800, 3600];
 
-const labels = lines => lines.map(line => line.label).join();
+/** @typedef {{label: string, values: (number | null)[]}} Series */
+
+/** @type {(at: number, seconds: boolean) => string} */
 const clock = (at, seconds) => new Date(at * 1000).toTimeString().slice(0, seconds ? 8 : 5);
 
-/**
- * A chart over time that draws itself; its element is to be shown as it is.
- *
- * @param title what it is of
- * @param lines {label, key, dashed}: the names of figures in the node's history; or a function that
- *     finds them in a history, with {label, values}
- * @param format how a value is written
- * @param signal ends it
- */
+/** A time series panel. Its legend shows the latest values, or those under the pointer. */
 export class Chart {
-  element;
-  #linesOf;
-  #lines = [];
-  #plot;
+  #canvas = el('div', {class: 'plot'});
+  #legend = el('ul', {class: 'legend'});
   #format;
-  #data;
 
-  constructor(title, lines, format, signal) {
-    this.#linesOf = Array.isArray(lines) ? () => lines : lines;
+  /** @type {number[]} */
+  #times = [];
+
+  /** @type {Series[]} */
+  #series = [];
+
+  /** @type {uPlot | undefined} */
+  #plot;
+
+  /**
+   * @param {{title: string, description: string, format: (value: number) => string}} about
+   * @param {AbortSignal} signal ends it
+   */
+  constructor({title, description, format}, signal) {
     this.#format = format;
-    this.element = el('figure', {}, el('figcaption', {}, title));
-    const size = new ResizeObserver(() => this.#plot?.setSize({width: this.element.clientWidth, height: HEIGHT}));
-    size.observe(this.element);
-    const colours = () => {
-      this.#end();
-      this.draw(this.#data);
+    const caption = el('figcaption', {}, el('h3', {}, title), el('p', {class: 'hint'}, description));
+    this.element = el('figure', {class: 'panel'}, caption, this.#canvas, this.#legend);
+    const size = new ResizeObserver(() => this.#plot?.setSize({width: this.#canvas.clientWidth, height: HEIGHT}));
+    size.observe(this.#canvas);
+    const recolour = () => {
+      this.#destroy();
+      this.draw(this.#times, this.#series);
     };
-    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', colours, {signal});
+    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', recolour, {signal});
     signal.addEventListener('abort', () => {
       size.disconnect();
-      this.#end();
+      this.#destroy();
     });
   }
 
-  #end() {
+  #destroy() {
     this.#plot?.destroy();
     this.#plot = undefined;
   }
 
-  /** Shows a history: one array for each figure, and that of the times. */
-  draw(history) {
-    this.#data = history;
-    if (!this.element.isConnected || !history) {
+  /**
+   * @param {number[]} times in seconds since the epoch
+   * @param {Series[]} series at most four
+   */
+  draw(times, series) {
+    if (!this.element.isConnected) {
       return;
     }
-    const lines = this.#linesOf(history);
-    if (labels(lines) !== labels(this.#lines)) {
-      this.#end();
+    if (series.length !== this.#series.length) {
+      this.#destroy();
     }
-    this.#lines = lines;
-    const data = [history.time.map(time => new Date(time) / 1000), ...lines.map(line => line.values ?? history[line.key])];
+    this.#times = times;
+    this.#series = series;
+    const data = [times, ...series.map(one => one.values)];
     if (this.#plot) {
       this.#plot.setData(data);
     } else {
-      this.#plot = new uPlot(this.#options(), data, this.element);
+      this.#plot = new uPlot(this.#options(), data, this.#canvas);
     }
+    this.#canvas.classList.toggle('no-data', series.every(one => one.values.every(value => value === null)));
+    this.#drawLegend();
+  }
+
+  #drawLegend() {
+    const index = this.#plot?.cursor.idx ?? null;
+    show(
+      this.#legend,
+      this.#series.map(({label, values}) => {
+        const value = index === null ? values.filter(one => one !== null).at(-1) : values[index];
+        return el('li', {}, label, ' ', el('strong', {}, typeof value === 'number' ? this.#format(value) : '–'));
+      }),
+      index !== null && el('li', {class: 'at'}, clock(this.#times[index], true)),
+    );
   }
 
   #options() {
     const style = getComputedStyle(document.body);
-    const colour = name => style.getPropertyValue(name);
-    const axis = {stroke: colour('--quiet'), grid: {stroke: colour('--line'), width: 1}, ticks: {show: false}};
+    const colour = (/** @type {string} */ name) => style.getPropertyValue(name).trim();
+    const axis = {stroke: colour('--muted'), font: `11px ${style.fontFamily}`, grid: {stroke: colour('--line'), width: 1}, ticks: {show: false}};
+    /** @type {(plot: unknown, ticks: number[]) => string[]} */
+    const times = (plot, ticks) => ticks.map(at => clock(at, ticks[1] - ticks[0] < 60));
+    /** @type {(plot: unknown, ticks: number[]) => string[]} */
+    const values = (plot, ticks) => ticks.map(this.#format);
+    /** @type {(plot: unknown, low: number, high: number) => number[]} */
+    const range = (plot, low, high) => [0, Math.max(high * 1.1, 1)];
+    /** @type {(plot: unknown, first: number, last: number) => number[]} uPlot would spread a single sample over years */
+    const period = (plot, first, last) => {
+      const end = this.#times.at(-1) ?? last;
+      return [Math.min(first, end - 60), end];
+    };
     return {
-      width: this.element.clientWidth,
+      width: this.#canvas.clientWidth,
       height: HEIGHT,
-      legend: {markers: {dash: (plot, i) => (plot.series[i].dash ? 'dashed' : 'solid')}},
-      cursor: {drag: {x: false, y: false}},
-      scales: {y: {range: (plot, low, high) => [0, Math.max(high * 1.1, 1)]}},
+      padding: [10, 16, 0, 0],
+      legend: {show: false},
+      cursor: {y: false, drag: {x: false, y: false}},
+      hooks: {setCursor: [() => this.#drawLegend()]},
+      scales: {x: {range: period}, y: {range}},
       axes: [
-        {...axis, size: 28, space: 75, values: (plot, ticks) => ticks.map(at => clock(at, ticks[1] - ticks[0] < 60))},
-        {...axis, size: 60, values: (plot, ticks) => ticks.map(this.#format)},
+        {...axis, size: 24, space: 54, incrs: TICK_SECONDS, grid: {show: false}, values: times},
+        {...axis, size: 60, space: 24, values},
       ],
       series: [
-        {value: (plot, at) => (at ? clock(at, true) : '')},
-        ...this.#lines.map((line, i) => ({
-          label: line.label,
-          stroke: colour(COLOURS[line.colour ?? i]),
-          width: 1.5,
-          dash: line.dashed ? [4, 4] : undefined,
-          spanGaps: true,
-          points: {show: false},
-          value: (plot, value) => (value === null || value === undefined ? '–' : this.#format(value)),
-        })),
+        {},
+        ...this.#series.map((one, i) => {
+          const stroke = colour(`--series-${i + 1}`);
+          return {stroke, fill: i === 0 ? `${stroke}1a` : undefined, width: 1.5, spanGaps: true, points: {show: false}};
+        }),
       ],
     };
   }

@@ -2,7 +2,7 @@
 
 const BASE = new URL('api/v1/', document.baseURI);
 const KEY = 'parley.authorization';
-const PATIENCE = 30_000;
+const TIMEOUT = 30_000;
 
 /** An answer that is an error; the message is the API's own sentence. */
 export class Refusal extends Error {
@@ -29,6 +29,13 @@ export function logIn(name, secret) {
   sessionStorage.setItem(KEY, name ? basic() : `Bearer ${secret}`);
 }
 
+/** Keeps the session after the user has changed their own password. A token is unaffected. */
+export function renewPassword(name, password) {
+  if (sessionStorage.getItem(KEY)?.startsWith('Basic ')) {
+    logIn(name, password);
+  }
+}
+
 export function logOut() {
   sessionStorage.removeItem(KEY);
 }
@@ -42,9 +49,14 @@ export function path(...parts) {
   return parts.map(encodeURIComponent).join('/');
 }
 
-/** The answer to a call; fails with a Refusal or with Silence. */
-export async function call(method, where, {body, headers = {}, signal, patience = PATIENCE} = {}) {
-  const late = AbortSignal.timeout(patience);
+/**
+ * The response to a call; fails with a Refusal or with Silence.
+ * @param {string} method
+ * @param {string} where
+ * @param {{body?: string, headers?: Record<string, string>, signal?: AbortSignal, timeout?: number}} [options]
+ */
+export async function call(method, where, {body, headers = {}, signal, timeout = TIMEOUT} = {}) {
+  const late = AbortSignal.timeout(timeout);
   let answer;
   try {
     answer = await fetch(new URL(where, BASE), {
@@ -60,7 +72,7 @@ export async function call(method, where, {body, headers = {}, signal, patience 
     if (signal?.aborted) {
       throw failure;
     }
-    throw new Silence(late.aborted ? 'The node did not answer in time.' : 'The node does not answer.');
+    throw new Silence(late.aborted ? 'The request timed out.' : 'The node is unreachable.');
   }
   if (answer.ok) {
     return answer;
@@ -70,7 +82,7 @@ export async function call(method, where, {body, headers = {}, signal, patience 
     logOut();
     left(problem.detail);
   }
-  throw new Refusal(answer.status, problem.detail ?? problem.title ?? `The node answered ${answer.status}.`);
+  throw new Refusal(answer.status, problem.detail ?? problem.title ?? `The request failed with status ${answer.status}.`);
 }
 
 /** What a GET answers, as JSON. */
@@ -81,7 +93,7 @@ export async function get(where, options) {
 /** Sends JSON; the answer as JSON, if there is one. */
 export async function send(method, where, value, type = 'application/json') {
   const options = value === undefined ? {} : {body: JSON.stringify(value), headers: {'Content-Type': type}};
-  const text = await (await call(method, where, {...options, patience: 600_000})).text();
+  const text = await (await call(method, where, {...options, timeout: 600_000})).text();
   return text ? JSON.parse(text) : undefined;
 }
 
@@ -99,13 +111,13 @@ const QUIET = 40_000;
 
 /** The data of server-sent events, for as long as the connection lasts. */
 export async function* events(where, signal) {
-  const answer = await call('GET', where, {signal, headers: {Accept: 'text/event-stream'}, patience: 2 ** 31 - 1});
+  const answer = await call('GET', where, {signal, headers: {Accept: 'text/event-stream'}, timeout: 2 ** 31 - 1});
   const reader = answer.body.pipeThrough(new TextDecoderStream()).getReader();
   let text = '';
   for (;;) {
     let timer;
     const late = new Promise((resolve, reject) => {
-      timer = setTimeout(() => reject(new Silence('The node sends nothing.')), QUIET);
+      timer = setTimeout(() => reject(new Silence('The event stream timed out.')), QUIET);
     });
     const {done, value} = await Promise.race([reader.read(), late]).finally(() => clearTimeout(timer));
     if (done) {

@@ -4,7 +4,7 @@
  */
 
 const SVG = 'http://www.w3.org/2000/svg';
-const SVG_NAMES = new Set(['svg', 'rect', 'title']);
+const SVG_NAMES = new Set(['svg', 'path']);
 
 /** An element. Text is never taken for markup; names that begin with "on" are listeners. */
 export function el(name, attributes = {}, ...children) {
@@ -40,6 +40,9 @@ const keyOf = node => node.getAttribute?.('data-key') ?? null;
 /** Elements with a key are found wherever they were, others in their order. */
 function sync(old, wanted) {
   const keyed = new Map([...old.children].filter(keyOf).map(child => [keyOf(child), child]));
+  // Removed first, or their successors would be moved and lose the focus.
+  const keys = new Set([...wanted.children].map(keyOf));
+  keyed.forEach((child, key) => keys.has(key) || child.remove());
   let at = old.firstChild;
   for (const next of [...wanted.childNodes]) {
     const present = keyOf(next) === null ? at : keyed.get(keyOf(next));
@@ -75,8 +78,8 @@ function update(old, wanted) {
     return;
   }
   for (const {name} of [...old.attributes]) {
-    // What somebody has opened stays open, and a button that works on something stays off.
-    if (!wanted.hasAttribute(name) && !['DETAILS open', 'BUTTON disabled'].includes(`${old.nodeName} ${name}`)) {
+    // A running action owns this attribute.
+    if (!wanted.hasAttribute(name) && name !== 'aria-busy') {
       old.removeAttribute(name);
     }
   }
@@ -85,7 +88,7 @@ function update(old, wanted) {
       old.setAttribute(name, value);
     }
   }
-  for (const listener of ['onclick', 'oninput', 'onchange', 'onsubmit', 'ontoggle']) {
+  for (const listener of ['onclick', 'oninput', 'onchange', 'onsubmit']) {
     old[listener] = wanted[listener];
   }
   sync(old, wanted);

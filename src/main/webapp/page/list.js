@@ -1,31 +1,37 @@
 import {get} from './client.js';
-import {el} from './dom.js';
 import {number} from './text.js';
+import {button, empty, filter, footer, hint, loading, toolbar} from './ui.js';
 
-const STEP = 50;
+/** @import {View} from './view.js' */
 
-/** As many as the API gives at once; nobody reads more, one searches. */
-const MAX = 1000;
+const PAGE_SIZE = 50;
 
-/** Short pages that are read one after the other. */
-const MAX_SHORT = 5;
+/** The API's pages may be short, for example after many deletions. */
+const MAX_REQUESTS = 6;
 
-/** A list that is read again and again from its beginning, as far as it is shown. */
+/**
+ * One page of a list of the API.
+ * @template T
+ */
 export class List {
   #view;
   #path;
   #draw;
-  #prefix = '';
-  #shown = STEP;
-  #more = false;
+  #loaded = false;
 
-  /** Whether the list ends before as many as were asked for, and others follow. */
-  #cut = false;
+  /** @type {{prefix: string, cursors: string[]}} with the cursors of the pages up to this one */
+  #position = {prefix: '', cursors: []};
+
+  /** @type {string | undefined} */
+  #next;
+
+  /** @type {T[]} */
   items = [];
 
   /**
-   * @param path of the API, such as "counters"
-   * @param draw is called when there is something new to show
+   * @param {View} view
+   * @param {string} path such as "counters"
+   * @param {() => void} draw is called after each load
    */
   constructor(view, path, draw) {
     this.#view = view;
@@ -33,74 +39,72 @@ export class List {
     this.#draw = draw;
   }
 
-  /** Reads it again. */
-  async look() {
-    const wanted = this.#shown;
-    const prefix = this.#prefix;
-    const isOutdated = () => wanted !== this.#shown || prefix !== this.#prefix;
-    const query = new URLSearchParams({limit: wanted});
-    if (prefix) {
-      query.set('prefix', prefix);
-    }
+  get isFirstPage() {
+    return this.#position.cursors.length === 0;
+  }
+
+  async load() {
+    const position = this.#position;
+    const {prefix, cursors} = position;
     const items = [];
-    let page;
-    // A page may be short: many were deleted, or counters have many shares.
-    for (let i = 0; i <= MAX_SHORT && !isOutdated(); i++) {
-      page = await get(`${this.#path}?${query}`, {signal: this.#view.signal});
+    let after = cursors.at(-1);
+    for (let i = 0; i < MAX_REQUESTS; i++) {
+      const query = new URLSearchParams({limit: String(PAGE_SIZE - items.length), ...(prefix && {prefix}), ...(after && {after})});
+      const page = await get(`${this.#path}?${query}`, {signal: this.#view.signal});
+      if (position !== this.#position) {
+        return;
+      }
       items.push(...page.items);
-      if (page.next === undefined || items.length >= wanted) {
+      after = page.next;
+      if (after === undefined || items.length >= PAGE_SIZE) {
         break;
       }
-      query.set('limit', wanted - items.length);
-      query.set('after', page.next);
     }
-    if (!isOutdated()) {
-      this.items = items;
-      this.#more = page.next !== undefined;
-      this.#cut = this.#more && items.length < wanted;
-      this.#draw();
-    }
+    this.items = items;
+    this.#next = after;
+    this.#loaded = true;
+    this.#draw();
   }
 
-  /** The same after a write, which has succeeded whether or not this does. */
+  /** Loads ahead of the next poll, which reports any failure. */
   refresh() {
-    this.look().catch(() => {});
+    this.load().catch(() => {});
   }
 
-  /** The field that one searches with. */
-  search() {
-    return el(
-      'label',
-      {},
-      'Names that begin with ',
-      el('input', {
-        type: 'search',
-        oninput: event => {
-          this.#prefix = event.target.value;
-          this.#shown = STEP;
-          this.refresh();
-        },
-      }),
-    );
+  /** @type {(prefix: string, cursors: string[]) => void} */
+  #go = (prefix, cursors) => {
+    this.#position = {prefix, cursors};
+    this.refresh();
+  };
+
+  filter() {
+    return filter('Name prefix', prefix => this.#go(prefix, []));
   }
 
-  /** The button for more, if there are more. */
-  more() {
-    if (!this.#more) {
-      return undefined;
+  /**
+   * The table and its pager, or what stands in for them.
+   * @param {HTMLElement} table
+   * @param {HTMLElement} none is shown if the whole list is empty
+   */
+  content(table, none) {
+    if (!this.#loaded) {
+      return loading();
     }
-    if (this.#cut) {
-      const hint = 'Very many were deleted here. Others follow: search by the beginning of their names.';
-      return el('p', {class: 'hint', 'data-key': `${this.#path} rest`}, hint);
+    const {prefix, cursors} = this.#position;
+    const next = this.#next;
+    if (this.isFirstPage && !next) {
+      const nothing = prefix ? empty('No matches', `No name starts with “${prefix}”.`) : none;
+      return this.items.length > 0 ? table : nothing;
     }
-    if (this.#shown === MAX) {
-      return el('p', {class: 'hint', 'data-key': `${this.#path} rest`}, `These are the first ${number(MAX)}.`);
-    }
-    const read = async () => {
-      this.#shown = Math.min(2 * this.#shown, MAX);
-      await this.look();
-      return '';
-    };
-    return el('p', {class: 'actions', 'data-key': `${this.#path} more`}, el('button', {type: 'button', onclick: this.#view.action(read)}, 'More'));
+    return [
+      this.items.length > 0 ? table : empty('Nothing on this page', 'The items in this range were deleted.'),
+      footer(
+        hint(`Page ${number(cursors.length + 1)}`),
+        toolbar(
+          button('Previous', () => this.#go(prefix, cursors.slice(0, -1)), {disabled: this.isFirstPage}),
+          button('Next', () => next && this.#go(prefix, [...cursors, next]), {disabled: !next}),
+        ),
+      ),
+    ];
   }
 }

@@ -1,130 +1,135 @@
-import {get, isLoggedIn, logIn, logOut, whenLoggedOut} from './client.js';
+import {Refusal, get, isLoggedIn, logIn, logOut, whenLoggedOut} from './client.js';
 import {el, show} from './dom.js';
-import {View} from './view.js';
+import {button, field, hint, icon, input, submit} from './ui.js';
+import {View, messageOf} from './view.js';
 import {administration} from './views/administration.js';
 import {checkpoints} from './views/checkpoints.js';
 import {cluster} from './views/cluster.js';
 import {counters} from './views/counters.js';
-import {events} from './views/events.js';
+import {audit, events} from './views/events.js';
 import {log} from './views/log.js';
 import {registers} from './views/registers.js';
 import {split} from './views/split.js';
+import {ROLES} from './views/users.js';
 
-const ROLES = ['parley-monitor', 'parley-reader', 'parley-writer', 'parley-admin'];
+/** @import {User} from './view.js' */
 
-/** By the part of the address behind the #. */
-const VIEWS = {
-  cluster: ['Cluster', cluster],
-  events: ['What happened', events],
-  log: ['Log', log],
-  counters: ['Counters', counters],
-  registers: ['Registers', registers],
-  checkpoints: ['Checkpoints', checkpoints],
-  administration: ['Administration', administration, 'parley-admin'],
-  split: ['Split', split, 'parley-admin'],
-};
+/** @param {User} user */
+const isAdmin = user => user.may('parley-admin');
 
-const header = el('header');
-const silence = el('p', {class: 'silence', role: 'alert', hidden: true});
+/** @type {{id: string, title: string, open(view: View): void, outline: string, allowed?(user: User): boolean}[]} */
+const VIEWS = [
+  {id: 'cluster', title: 'Overview', open: cluster, outline: 'M3 3h5.5v7H3zM11.5 3H17v4h-5.5zM3 13h5.5v4H3zM11.5 10H17v7h-5.5z'},
+  {id: 'log', title: 'Log', open: log, outline: 'M3 5h1M7 5h10M3 10h1M7 10h10M3 15h1M7 15h10'},
+  {id: 'counters', title: 'Counters', open: counters, outline: 'M8 3 6 17M14 3l-2 14M3.5 7.5h14M2.5 12.5h14'},
+  {id: 'registers', title: 'Registers', open: registers, outline: 'M3 4h14v12H3zM8 4v12M3 10h14'},
+  {id: 'checkpoints', title: 'Checkpoints', open: checkpoints, outline: 'M4 17V3h12l-3 4 3 4H4'},
+  {id: 'events', title: 'Events', open: events, outline: 'M2 10h4l2-6 4 12 2-6h4'},
+  {id: 'audit', title: 'Audit log', open: audit, outline: 'M10 2l7 3c0 7-2 10-7 13-5-3-7-6-7-13zM7 10l2 2 4-4', allowed: isAdmin},
+  {id: 'administration', title: 'Administration', open: administration, outline: 'M3 6h14M3 14h14M7 3v6M13 11v6', allowed: isAdmin},
+  {
+    id: 'split',
+    title: 'Partition demo',
+    open: split,
+    outline: 'M2 8h4v4H2zM14 8h4v4h-4zM11 3 9 17',
+    allowed: user => isAdmin(user) && user.playground.length > 1,
+  },
+];
+
+const header = el('header', {hidden: true});
+const banner = el('p', {class: 'banner', role: 'alert', hidden: true});
 const main = el('main');
-let user;
-let view;
+const brand = () => el('strong', {class: 'brand'}, el('img', {src: 'page/parley.svg', alt: ''}), 'Parley');
 
-function userOf(index) {
-  const highest = Math.max(...index.caller.roles.map(role => ROLES.indexOf(role)));
-  return {name: index.caller.name, node: index.node, playground: index.playground, may: role => highest >= ROLES.indexOf(role)};
-}
+/** @type {User | undefined} */
+let user;
+
+/** @type {View | undefined} */
+let view;
 
 async function start() {
   try {
-    user = userOf(await get('.'));
-    document.title = `Parley · ${user.node}`;
-    open();
+    const {caller, node, playground} = await get('.');
+    const ranked = Object.keys(ROLES);
+    user = {name: caller.name, node, playground, may: role => ranked.slice(ranked.indexOf(role)).some(one => caller.roles.includes(one))};
+    document.title = `Parley · ${node}`;
+    navigate();
   } catch (failure) {
-    if (failure.status === 403) {
-      logOut();
-      ask(failure.message);
+    if (failure instanceof Refusal && failure.status === 403) {
+      showLogin(failure.message);
     } else if (isLoggedIn()) {
-      silent(failure.message);
+      report(messageOf(failure));
       setTimeout(start, 2000);
     }
   }
 }
 
-function open() {
-  if (!user) {
+function navigate() {
+  const current = user;
+  if (!current) {
     return;
   }
-  const wanted = location.hash.slice(1);
-  const name = Object.hasOwn(VIEWS, wanted) ? wanted : 'cluster';
+  const views = VIEWS.filter(one => one.allowed?.(current) ?? true);
+  const chosen = views.find(one => `#${one.id}` === location.hash) ?? views[0];
+  const links = views.map(one => el('a', {href: `#${one.id}`, 'aria-current': one === chosen && 'page'}, icon(one.outline), one.title));
   view?.close();
+  header.hidden = false;
   show(
     header,
-    el('strong', {}, 'Parley ', el('span', {class: 'node'}, user.node)),
-    el(
-      'nav',
-      {'aria-label': 'Pages'},
-      Object.entries(VIEWS)
-        .filter(([key, [, , role]]) => (!role || user.may(role)) && (key !== 'split' || user.playground.length > 1))
-        .map(([key, [title]]) => el('a', {href: `#${key}`, 'aria-current': key === name ? 'page' : null}, title)),
-    ),
-    el('span', {class: 'user'}, user.name, ' ', el('button', {type: 'button', onclick: leave}, 'Log out')),
+    el('div', {class: 'identity'}, brand(), el('span', {class: 'node', title: `Connected to node ${current.node}`}, current.node)),
+    el('nav', {'aria-label': 'Views'}, links),
+    el('div', {class: 'user'}, el('span', {}, current.name), button('Log out', () => showLogin())),
   );
-  main.replaceChildren();
-  view = new View(main, user, silent);
-  VIEWS[name][1](view);
+  view = new View(main, current, report);
+  chosen.open(view);
+  scrollTo(0, 0);
 }
 
-/** Old figures stay where they are, in grey, until the node answers again. */
-function silent(text) {
-  silence.hidden = text === null;
-  silence.textContent = text === null ? '' : `${text} What you see is from before; it is tried again.`;
-  document.body.classList.toggle('silent', text !== null);
+/**
+ * The last data stays, in grey, until the node responds again.
+ * @param {string | null} problem
+ */
+function report(problem) {
+  banner.hidden = problem === null;
+  show(banner, problem && `${problem.replace(/\.?$/, '.')} ${view ? 'The data below may be out of date. ' : ''}Retrying…`);
+  main.classList.toggle('outdated', problem !== null);
 }
 
-function leave() {
+function showLogin(problem = '') {
+  const name = main.querySelector('.login input')?.value;
   logOut();
-  ask();
-}
-
-/** The form to log in with. */
-function ask(why = '') {
   view?.close();
   view = undefined;
   user = undefined;
-  silent(null);
-  show(header, el('strong', {}, 'Parley'));
-  const submit = async event => {
+  report(null);
+  header.hidden = true;
+  const onsubmit = (/** @type {Event} */ event) => {
     event.preventDefault();
-    const form = new FormData(event.currentTarget);
-    logIn(form.get('name').trim(), form.get('secret'));
-    await start();
+    const form = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
+    logIn(String(form.get('name')).trim(), form.get('secret'));
+    start();
   };
   main.replaceChildren(
     el(
       'form',
-      {class: 'login', onsubmit: submit},
+      {class: 'login panel form', onsubmit},
+      brand(),
       el('h1', {}, 'Log in'),
-      why && el('p', {class: 'bad', role: 'alert'}, why),
-      el('label', {}, 'Name', el('input', {name: 'name', autocomplete: 'username', autofocus: true})),
-      el(
-        'label',
-        {},
-        'Password',
-        el('input', {name: 'secret', type: 'password', autocomplete: 'current-password', required: true}),
-      ),
-      el('button', {}, 'Log in'),
-      el('p', {class: 'hint'}, 'With a token: leave the name empty, and paste the token as the password.'),
+      problem && el('div', {class: 'notice bad', role: 'alert'}, el('strong', {}, 'Login failed'), el('p', {}, problem)),
+      field('Username', input('name', {autocomplete: 'username', required: false, value: name})),
+      field('Password', input('secret', {type: 'password', autocomplete: 'current-password'})),
+      submit('Log in'),
+      hint('To use a token, leave the username empty and paste the token as the password.'),
     ),
   );
-  main.querySelector('input').focus();
+  main.querySelector(name ? '[name=secret]' : 'input').focus();
 }
 
-document.body.replaceChildren(header, silence, main);
-whenLoggedOut(ask);
-addEventListener('hashchange', open);
+document.body.replaceChildren(header, el('div', {class: 'workspace'}, banner, main));
+whenLoggedOut(showLogin);
+addEventListener('hashchange', navigate);
 if (isLoggedIn()) {
   start();
 } else {
-  ask();
+  showLogin();
 }

@@ -46,6 +46,14 @@ export function size(bytes) {
   return `${value < 10 && unit > 0 ? value.toFixed(1) : number(Math.round(value))} ${units[unit]}`;
 }
 
+/** An integer of any size, which the API gives as a string. */
+export const integer = text => NUMBER.format(BigInt(text));
+
+/** The time with milliseconds, from RFC 3339. */
+export const preciseTime = text => `${time(text)}.${String(new Date(text).getMilliseconds()).padStart(3, '0')}`;
+
+export const capitalised = text => text.charAt(0).toUpperCase() + text.slice(1);
+
 /** An origin in short: the node, and enough of the incarnation to tell it from another. */
 export const origin = text => text.replace(/~(.{4}).*/, '~$1');
 

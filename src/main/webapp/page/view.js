@@ -1,35 +1,55 @@
-import {Refusal, Silence} from './client.js';
 import {el, show} from './dom.js';
+import {button, toolbar} from './ui.js';
 
-/** One page of the page: shows itself, looks again and again, and ends when another one is opened. */
+const TOAST_MILLIS = 8000;
+
+/** @typedef {{name: string, node: string, playground: string[], may(role: string): boolean}} User */
+
+/** @typedef {(form: FormData) => unknown} Task may resolve to a message for the user */
+
+/** @param {unknown} failure */
+export const messageOf = failure => (failure instanceof Error ? failure.message : String(failure));
+
+/** The open view: draws, polls and runs the user's actions until another one is opened. */
 export class View {
   #ending = new AbortController();
-  #timers = [];
+  #content = el('div', {class: 'content'});
+  #toasts = el('div', {class: 'toasts', role: 'status'});
+  #root;
+  #report;
+
+  /** @type {Map<unknown, string>} */
   #failures = new Map();
 
   /**
-   * @param root the element that it fills
-   * @param user who has logged in: {name, may(role)}
-   * @param silent is told whether the node answers
+   * @param {HTMLElement} root the element that it fills
+   * @param {User} user
+   * @param {(problem: string | null) => void} report is told why the data is out of date, if it is
    */
-  constructor(root, user, silent) {
-    this.root = root;
+  constructor(root, user, report) {
     this.user = user;
-    this.silent = silent;
+    this.#root = root;
+    this.#report = report;
+    root.replaceChildren(this.#content, this.#toasts);
   }
 
-  /** Ends calls that wait. */
+  /** Aborted when the view closes. */
   get signal() {
     return this.#ending.signal;
   }
 
+  /** @param {unknown[]} children */
   show(...children) {
     if (!this.signal.aborted) {
-      show(this.root, ...children);
+      show(this.#content, ...children);
     }
   }
 
-  /** Tells how one of the things went that are done again and again; null: well. */
+  /**
+   * Records the outcome of a background task.
+   * @param {unknown} task
+   * @param {unknown} failure null after a success
+   */
   tell(task, failure) {
     if (this.signal.aborted) {
       return;
@@ -37,12 +57,17 @@ export class View {
     if (failure === null) {
       this.#failures.delete(task);
     } else {
-      this.#failures.set(task, failure instanceof Refusal || failure instanceof Silence ? failure.message : String(failure));
+      this.#failures.set(task, messageOf(failure));
     }
-    this.silent([...this.#failures.values()][0] ?? null);
+    this.#report([...this.#failures.values()][0] ?? null);
   }
 
-  /** Does something now and again and again, never twice at once, and not while nobody looks. */
+  /**
+   * Polls from now on, never twice at once, and not in a hidden tab.
+   * @param {number} millis
+   * @param {() => Promise<unknown>} task
+   * @returns {() => Promise<void>} polls ahead of time
+   */
   every(millis, task) {
     let running = false;
     const run = async () => {
@@ -59,41 +84,76 @@ export class View {
         running = false;
       }
     };
-    this.#timers.push(setInterval(run, millis));
-    return run();
+    const timer = setInterval(run, millis);
+    this.signal.addEventListener('abort', () => clearInterval(timer));
+    run();
+    return run;
   }
 
-  /** What to do on a click or a form: says below it how it ended, in the words that the task gives back. */
-  action(task, done = 'Done.') {
-    return async event => {
+  /**
+   * A listener for a button or a form. A form shows its error in place; other outcomes are toasts.
+   * @param {Task} task
+   */
+  action(task) {
+    return async (/** @type {Event} */ event) => {
       event.preventDefault();
-      const place = event.currentTarget.closest('form, .actions') ?? event.currentTarget.parentElement;
-      const buttons = place.querySelectorAll('button');
-      buttons.forEach(button => (button.disabled = true));
-      tell(place, 'working', '…');
+      const source = /** @type {HTMLElement} */ (event.currentTarget);
+      if (source.hasAttribute('aria-busy')) {
+        return;
+      }
+      const form = source instanceof HTMLFormElement ? source : undefined;
+      source.setAttribute('aria-busy', 'true');
+      form?.querySelector('output')?.remove();
       try {
-        const said = await task(event);
-        tell(place, 'good', typeof said === 'string' ? said : done);
+        const message = await task(new FormData(form));
+        if (typeof message === 'string') {
+          this.toast('good', message);
+        }
       } catch (failure) {
-        tell(place, 'bad', failure.message);
+        if (form?.isConnected) {
+          form.append(el('output', {class: 'notice bad', role: 'alert'}, messageOf(failure)));
+        } else {
+          this.toast('bad', messageOf(failure));
+        }
       } finally {
-        buttons.forEach(button => (button.disabled = false));
+        source.removeAttribute('aria-busy');
       }
     };
   }
 
+  /**
+   * Opens a modal form, which closes once its task succeeds.
+   * @param {{title: string, verb: string, danger?: boolean, content: unknown}} form
+   * @param {Task} task
+   */
+  dialog({title, verb, danger, content}, task) {
+    const dialog = el('dialog', {'aria-label': title, onclose: () => dialog.remove()});
+    const onsubmit = this.action(async form => {
+      const message = await task(form);
+      dialog.close();
+      return message;
+    });
+    const buttons = toolbar(button('Cancel', () => dialog.close()), el('button', {class: danger ? 'primary danger' : 'primary'}, verb));
+    dialog.append(el('form', {class: 'form', onsubmit}, el('h2', {}, title), content, buttons));
+    this.#root.append(dialog);
+    dialog.showModal();
+  }
+
+  /**
+   * Warnings and errors stay until they are dismissed.
+   * @param {'good' | 'warning' | 'bad'} tone
+   * @param {string} message
+   */
+  toast(tone, message) {
+    const toast = el('div', {class: `notice ${tone}`}, el('span', {}, message));
+    toast.append(button('×', () => toast.remove(), {'aria-label': 'Dismiss'}));
+    this.#toasts.replaceChildren(toast);
+    if (tone === 'good') {
+      setTimeout(() => toast.remove(), TOAST_MILLIS);
+    }
+  }
+
   close() {
-    this.#timers.forEach(clearInterval);
     this.#ending.abort();
   }
-}
-
-function tell(place, kind, text) {
-  let said = place.querySelector(':scope > output');
-  if (!said) {
-    said = el('output', {'data-own': true, role: 'status'});
-    place.append(said);
-  }
-  said.className = kind;
-  said.textContent = text;
 }

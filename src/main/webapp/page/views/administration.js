@@ -1,212 +1,173 @@
-import {call, get, path, send} from '../client.js';
+import {get, path, send} from '../client.js';
 import {el} from '../dom.js';
-import {count, number, time} from '../text.js';
+import {table} from '../table.js';
+import {count, number, seconds} from '../text.js';
+import {badge, button, empty, field, footer, heading, input, loading, panel, submit, toolbar} from '../ui.js';
+import {reachability} from './health.js';
+import {users} from './users.js';
 
-const ROLES = ['parley-monitor', 'parley-reader', 'parley-writer', 'parley-admin'];
+/** @import {View} from '../view.js' */
+/** @import {Change} from './users.js' */
+/** @typedef {{node: string, state: string, address?: string, protocol?: number}} Peer */
 
-/** What an administrator changes, each with what will happen. */
+const SOURCES = ['users?limit=1000', 'peers?limit=1000', 'gossip', 'checkpoints/policy', 'replica/verification'];
+
+/** @param {View} view */
 export function administration(view) {
-  let now;
+  const title = () => heading('Administration', 'Users, peers and runtime settings');
+  let changing = 0;
 
-  const draw = () =>
+  /** @type {Change} */
+  async function change(request) {
+    changing++;
+    try {
+      return await request();
+    } finally {
+      changing--;
+      refresh();
+    }
+  }
+
+  view.show(title(), loading());
+  const refresh = view.every(2000, async () => {
+    // A poll with a password that has just been replaced would end the session.
+    if (changing > 0) {
+      return;
+    }
+    const [accounts, nodes, settings, rules, progress] = await Promise.all(SOURCES.map(where => get(where, {signal: view.signal})));
     view.show(
-      el('h1', {}, 'Administration'),
-      el('p', {class: 'hint'}, `Of ${view.user.node} alone, but for the policy of checkpoints, which is one for all nodes.`),
-      now && [gossip(view, now.gossip), peers(view, now.peers.items), policy(view, now.policy), verification(view, now.progress), users(view, now.users.items), audit(now.audit.items)],
+      title(),
+      users(view, accounts.items, change),
+      peers(view, nodes.items, change),
+      el('div', {class: 'columns'}, gossip(view, settings, change), policy(view, rules, change)),
+      verification(view, progress),
     );
-
-  draw();
-  view.every(2000, async () => {
-    const {signal} = view;
-    const [settings, nodes, rules, accounts, done, progress] = await Promise.all([
-      get('gossip', {signal}),
-      get('peers?limit=1000', {signal}),
-      get('checkpoints/policy', {signal}),
-      get('users?limit=1000', {signal}),
-      get('audit?limit=20', {signal}),
-      get('replica/verification', {signal}),
-    ]);
-    now = {gossip: settings, peers: nodes, policy: rules, users: accounts, audit: done, progress};
-    draw();
   });
 }
 
-const section = (title, ...children) => el('section', {'data-key': title}, el('h2', {}, title), ...children);
-const merge = (where, change) => send('PATCH', where, change, 'application/merge-patch+json');
+/** @type {(where: string, patch: object) => Promise<unknown>} */
+const merge = (where, patch) => send('PATCH', where, patch, 'application/merge-patch+json');
 
-function gossip(view, settings) {
-  const change = async event => {
-    const form = new FormData(event.currentTarget);
-    await merge('gossip', {interval: form.get('interval'), fanout: Number(form.get('fanout'))});
-    return 'In force now, and after a restart.';
+/** @type {(name: string, duration?: string, attributes?: object) => HTMLElement} */
+const secondsInput = (name, duration, attributes) =>
+  input(name, {type: 'number', step: 0.001, value: duration && seconds(duration), ...attributes});
+
+/** @type {(form: FormData, name: string) => string | null} */
+const durationOf = (form, name) => (form.get(name) ? `PT${Number(form.get(name))}S` : null);
+
+/** @type {(view: View, settings: {interval: string, fanout: number, paused: boolean, statistics: {rounds: number}}, change: Change) => HTMLElement} */
+function gossip(view, settings, change) {
+  const onsubmit = view.action(async form => {
+    await change(() => merge('gossip', {interval: durationOf(form, 'interval'), fanout: Number(form.get('fanout'))}));
+    return 'Gossip settings saved.';
+  });
+  const setPaused = async (/** @type {boolean} */ paused) => {
+    await change(() => merge('gossip', {paused}));
+    return paused ? 'Gossip paused.' : 'Gossip resumed.';
   };
-  const pause = async () => {
-    if (!settings.paused && !confirm(`${view.user.node} will send nothing by itself, and learn nothing from others, until it goes on. It still takes writes. Pause it?`)) {
-      return 'Nothing was changed.';
-    }
-    await merge('gossip', {paused: !settings.paused});
-    return settings.paused ? 'It goes on.' : 'Paused.';
+  const pause = () => {
+    const content = el('p', {}, `${view.user.node} will stop replicating until you resume. It still accepts writes.`);
+    view.dialog({title: 'Pause gossip', verb: 'Pause', danger: true, content}, () => setPaused(true));
   };
-  return section(
-    'Gossip',
+  return panel(
+    {
+      title: 'Gossip',
+      description: `Applies to ${view.user.node} · ${count(settings.statistics.rounds, 'round')} since startup`,
+      tools: settings.paused ? badge('warning', 'Paused') : badge('good', 'Running'),
+    },
     el(
       'form',
-      {class: 'line', onsubmit: view.action(change)},
-      el('label', {}, 'A round every ', el('input', {name: 'interval', value: settings.interval, size: 8, title: 'An ISO 8601 duration, such as PT0.5S'})),
-      el('label', {}, 'to ', el('input', {name: 'fanout', type: 'number', min: 1, max: 64, value: settings.fanout}), ' nodes'),
-      el('button', {}, 'Change'),
-    ),
-    el(
-      'p',
-      {class: 'actions'},
-      el('button', {type: 'button', onclick: view.action(() => send('POST', 'gossip/rounds'), 'A round was made.')}, 'A round now'),
-      ' ',
-      el('button', {type: 'button', onclick: view.action(pause)}, settings.paused ? 'Go on' : 'Pause …'),
-      el('span', {class: 'hint'}, ` ${count(settings.statistics.rounds, 'round')} since the start`),
-    ),
-  );
-}
-
-function peers(view, nodes) {
-  const remove = node => async () => {
-    if (!confirm(`${view.user.node} will refuse everything from ${node} until you register it again. Remove it?`)) {
-      return 'Nothing was changed.';
-    }
-    const {warning} = await send('DELETE', path('peers', node));
-    return warning ? `Removed. Warning: ${warning}.` : 'Removed.';
-  };
-  return section(
-    'Peers',
-    nodes.length === 0 && el('p', {}, 'This node knows no other one.'),
-    el(
-      'ul',
-      {},
-      nodes.map(one =>
-        el(
-          'li',
-          {class: 'actions', 'data-key': one.node},
-          el('strong', {}, one.node),
-          ` ${one.state}${one.address ? `, ${one.address}` : ''}${one.protocol ? `, protocol ${one.protocol}` : ''} `,
-          one.state === 'removed'
-            ? el('button', {type: 'button', onclick: view.action(() => send('PUT', path('peers', one.node)), 'Registered.')}, 'Register again')
-            : el('button', {type: 'button', class: 'danger', onclick: view.action(remove(one.node))}, 'Remove …'),
-        ),
+      {class: 'form', onsubmit},
+      el(
+        'div',
+        {class: 'fields'},
+        field('Interval (seconds)', secondsInput('interval', settings.interval, {min: 0.05, max: 3600}), 'Time between rounds.'),
+        field('Fanout', input('fanout', {type: 'number', min: 1, max: 64, value: settings.fanout}), 'Peers contacted per round.'),
+      ),
+      toolbar(
+        submit('Save'),
+        button('Run a round', view.action(() => send('POST', 'gossip/rounds').then(() => 'Gossip round started.'))),
+        settings.paused ? button('Resume', view.action(() => setPaused(false))) : button('Pause', pause),
       ),
     ),
   );
 }
 
-function policy(view, rules) {
-  const change = async event => {
-    const form = new FormData(event.currentTarget);
-    await merge('checkpoints/policy', {interval: form.get('interval') || null, timeout: form.get('timeout'), retain: Number(form.get('retain'))});
-    return 'Changed on all nodes.';
-  };
-  return section(
-    'Policy of checkpoints',
+/** @type {(view: View, rules: {interval?: string, timeout: string, retain: number}, change: Change) => HTMLElement} */
+function policy(view, rules, change) {
+  const onsubmit = view.action(async form => {
+    const patch = {interval: durationOf(form, 'interval'), timeout: durationOf(form, 'timeout'), retain: Number(form.get('retain'))};
+    await change(() => merge('checkpoints/policy', patch));
+    return 'Checkpoint policy saved.';
+  });
+  return panel(
+    {title: 'Checkpoint policy', description: 'Applies to all nodes'},
     el(
       'form',
-      {class: 'line', onsubmit: view.action(change)},
-      el('label', {}, 'One every ', el('input', {name: 'interval', value: rules.interval ?? '', placeholder: 'never', size: 8, title: 'An ISO 8601 duration; empty: only when asked'})),
-      el('label', {}, 'open for ', el('input', {name: 'timeout', value: rules.timeout, size: 8})),
-      el('label', {}, 'keep ', el('input', {name: 'retain', type: 'number', min: 1, value: rules.retain})),
-      el('button', {}, 'Change'),
+      {class: 'form', onsubmit},
+      el(
+        'div',
+        {class: 'fields'},
+        field('Interval (seconds)', secondsInput('interval', rules.interval, {min: 1, required: false, placeholder: 'Off'}), 'Leave empty to turn off.'),
+        field('Timeout (seconds)', secondsInput('timeout', rules.timeout, {min: 0.1}), 'Time to wait for all nodes.'),
+        field('Retention', input('retain', {type: 'number', min: 1, max: 100, value: rules.retain}), 'Checkpoints to keep.'),
+      ),
+      toolbar(submit('Save')),
     ),
   );
 }
 
-function verification(view, progress) {
-  const verify = async () => {
+/** @type {(view: View, nodes: Peer[], change: Change) => HTMLElement} */
+function peers(view, nodes, change) {
+  /** @param {Peer} peer */
+  function action({node, state}) {
+    const where = path('peers', node);
+    if (state === 'removed') {
+      return button('Register', view.action(() => change(() => send('PUT', where)).then(() => `Registered ${node}.`)));
+    }
+    const content = el('p', {}, `${view.user.node} will reject all messages from ${node} until you register it again.`);
+    const remove = async () => {
+      const {warning} = await change(() => send('DELETE', where));
+      if (warning) {
+        view.toast('warning', `Removed ${node}. Warning: ${warning}.`);
+      } else {
+        view.toast('good', `Removed ${node}.`);
+      }
+    };
+    return button('Remove', () => view.dialog({title: 'Remove peer', verb: 'Remove', danger: true, content}, remove), {class: 'danger'});
+  }
+
+  const rows = table(nodes, {
+    label: 'Peers',
+    key: one => one.node,
+    stacked: true,
+    columns: [
+      ['Node', one => el('strong', {}, one.node)],
+      ['Status', reachability],
+      ['Address', one => one.address ?? '–'],
+      ['Protocol', one => one.protocol ?? '–'],
+      ['Actions', one => toolbar(action(one)), 'actions'],
+    ],
+  });
+  return panel(
+    {title: 'Peers', description: `Nodes that ${view.user.node} replicates with`},
+    nodes.length > 0 ? rows : empty('No peers', 'This node runs on its own.'),
+  );
+}
+
+/** @type {(view: View, progress: {running: boolean, read: number, entries: number}) => HTMLElement} */
+function verification(view, {running, read, entries: total}) {
+  const verify = view.action(async () => {
+    /** @type {{entries: number, cells: number, mismatches: {part: string, origin: string}[]}} */
     const {entries, cells, mismatches} = await send('POST', 'replica/verification');
     if (mismatches.length > 0) {
-      throw new Error(`The database does not have what was written: ${mismatches.map(one => `${one.part} of ${one.origin}`).join(', ')}.`);
+      throw new Error(`Verification failed: ${mismatches.map(one => `${one.part} of ${one.origin}`).join(', ')}.`);
     }
-    return `${count(entries, 'entry', 'entries')} and ${count(cells, 'cell')} were read, and are what was written.`;
-  };
-  return section(
-    'What the database holds',
-    el('p', {class: 'actions'}, el('button', {type: 'button', onclick: view.action(verify)}, 'Verify all of it'), el('span', {class: 'hint'}, ' reads everything; a million entries take some seconds')),
-    progress.running &&
-      el(
-        'p',
-        {},
-        el('progress', {value: progress.read, max: progress.entries, 'aria-label': 'Verification'}),
-        ` ${number(progress.read)} of ${count(progress.entries, 'entry', 'entries')} read`,
-      ),
-  );
-}
-
-function users(view, accounts) {
-  const add = async event => {
-    const form = event.currentTarget;
-    const fields = new FormData(form);
-    if (accounts.some(one => one.name === fields.get('name'))) {
-      throw new Error(`${fields.get('name')} is there already; remove the user first.`);
-    }
-    await send('PUT', path('users', fields.get('name')), {password: fields.get('password'), roles: [fields.get('role')]});
-    form.reset();
-    return `${fields.get('name')} can log in at ${view.user.node} now.`;
-  };
-  const remove = name => async () => {
-    if (!confirm(`${name} is out at once, streams included. Remove the user?`)) {
-      return 'Nothing was changed.';
-    }
-    await call('DELETE', path('users', name));
-    return 'Removed.';
-  };
-  return section(
-    'Users',
-    el('p', {class: 'hint'}, 'Each node has its own.'),
-    el(
-      'ul',
-      {},
-      accounts.map(one =>
-        el(
-          'li',
-          {class: 'actions', 'data-key': one.name},
-          el('strong', {}, one.name),
-          ` ${one.roles.join(', ')} `,
-          one.name !== view.user.name && el('button', {type: 'button', class: 'danger', onclick: view.action(remove(one.name))}, 'Remove …'),
-        ),
-      ),
-    ),
-    el(
-      'form',
-      {class: 'line', onsubmit: view.action(add)},
-      el('label', {}, 'Name ', el('input', {name: 'name', required: true, autocomplete: 'off'})),
-      el('label', {}, 'password ', el('input', {name: 'password', type: 'password', minlength: 12, required: true, autocomplete: 'new-password'})),
-      el('label', {}, 'as ', el('select', {name: 'role'}, ROLES.map(role => el('option', {selected: role === 'parley-reader'}, role)))),
-      el('button', {}, 'Add'),
-    ),
-  );
-}
-
-function audit(items) {
-  return section(
-    'Who changed what, and who was refused',
-    el(
-      'div',
-      {class: 'scroll', tabindex: 0},
-      el(
-        'table',
-        {},
-        el('thead', {}, el('tr', {}, ['When', 'Who', 'From', 'What', 'Answer'].map(head => el('th', {scope: 'col'}, head)))),
-        el(
-          'tbody',
-          {},
-          items.map(one =>
-            el(
-              'tr',
-              {},
-              el('td', {}, time(one.time)),
-              el('td', {}, one.caller ?? 'nobody knows'),
-              el('td', {}, one.from),
-              el('td', {}, el('code', {}, `${one.method} ${one.path}`)),
-              el('td', {}, one.status, one.times > 1 && `, ${number(one.times)} times`),
-            ),
-          ),
-        ),
-      ),
-    ),
+    return `Verified ${count(entries, 'entry', 'entries')} and ${count(cells, 'cell')}. No damage found.`;
+  });
+  const bar = el('progress', {value: read, max: total, 'aria-label': 'Verification'});
+  return panel(
+    {title: 'Data integrity', description: `Checks all data on ${view.user.node} against its hashes`, tools: button('Verify database', verify)},
+    running && footer(el('div', {class: 'gauge'}, bar, `${number(read)} of ${count(total, 'entry', 'entries')}`)),
   );
 }

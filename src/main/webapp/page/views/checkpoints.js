@@ -1,112 +1,146 @@
 import {call, get, path, send} from '../client.js';
 import {el} from '../dom.js';
 import {List} from '../list.js';
+import {download} from '../payload.js';
 import {CHUNK, bounds, verify} from '../proof.js';
-import {count, number, seconds, size, span, time} from '../text.js';
-import {save} from './log.js';
+import {table} from '../table.js';
+import {capitalised, number, seconds, size, span} from '../text.js';
+import {badge, button, empty, facts, heading, notice, panel, timestamp, toolbar} from '../ui.js';
 
-/** Checkpoints while they happen and when they are done, and their proofs. */
+/** @import {View} from '../view.js' */
+
+/**
+ * @typedef {{id: string, status: string, opened: string, completed?: string, expectedNodes: string[], missingNodes: string[],
+ *     nodes: Record<string, {size: number, logicalTime: string}>, combinedRoot?: string, conflicts?: string[]}} Checkpoint
+ */
+
+/**
+ * Checkpoints, their states and their proofs.
+ * @param {View} view
+ */
 export function checkpoints(view) {
+  /** @type {List<Checkpoint>} */
   const list = new List(view, 'checkpoints', draw);
-  let policy;
+  let schedule = '';
 
-  /** For each checkpoint that is unfolded: what its states add to the ones before, by node. */
-  const increments = new Map();
+  /** @type {Map<string, Map<string, number>>} for each expanded checkpoint, the new bytes by node */
+  const open = new Map();
 
-  async function compare() {
-    for (const one of list.items.filter(({id, status}) => increments.has(id) && status === 'complete')) {
-      const known = increments.get(one.id) ?? new Map();
+  async function loadIncrements() {
+    for (const one of list.items.filter(({id, status}) => open.has(id) && status === 'complete')) {
+      const known = open.get(one.id) ?? new Map();
       for (const node of Object.keys(one.nodes).filter(name => !known.has(name))) {
-        // A state that has not arrived yet is asked for again.
-        await get(path('checkpoints', one.id, 'nodes', node, 'increment'), {signal: view.signal}).then(found => known.set(node, found), () => {});
+        // The next poll asks again for a state that has not arrived yet.
+        const where = path('checkpoints', one.id, 'nodes', node, 'increment');
+        await get(where, {signal: view.signal}).then(found => known.set(node, found.newBytes), () => {});
         draw();
       }
     }
   }
 
+  /** @param {Checkpoint} checkpoint */
+  function toggle({id}) {
+    if (!open.delete(id)) {
+      open.set(id, new Map());
+    }
+    draw();
+  }
+
+  const trigger = view.action(async () => `Checkpoint ${(await send('POST', 'checkpoints', {})).id} triggered.`);
+
   function draw() {
+    const rows = table(list.items, {
+      label: 'Checkpoints',
+      key: one => one.id,
+      details: {open, toggle, content: one => details(view, one, open.get(one.id))},
+      columns: [
+        ['ID', one => one.id, 'fill'],
+        ['Status', ({status}) => badge(status === 'complete' ? 'good' : status === 'collecting' ? 'info' : 'bad', capitalised(status))],
+        ['Acknowledged', progress, 'optional'],
+        ['Triggered', one => timestamp(one.opened), 'optional'],
+        ['Duration', duration, 'number optional'],
+        ['Size', one => size(Object.values(one.nodes).reduce((sum, node) => sum + node.size, 0)), 'number'],
+      ],
+    });
     view.show(
-      el('h1', {}, 'Checkpoints'),
-      policy &&
-        el(
-          'p',
-          {class: 'hint'},
-          policy.interval ? `One is opened every ${span(seconds(policy.interval))}` : 'They are opened when somebody asks',
-          `, and ${count(policy.retain, 'complete one is', 'complete ones are')} kept.`,
-        ),
-      view.user.may('parley-admin') &&
-        el('p', {class: 'actions', 'data-key': 'open'}, el('button', {type: 'button', onclick: view.action(open)}, 'Open one now')),
-      list.items.length === 0 && el('p', {}, 'None yet.'),
-      list.items.map(one => checkpoint(view, one, increments)),
-      list.more(),
+      heading(
+        'Checkpoints',
+        'Snapshots of each node’s state under one verifiable root',
+        view.user.may('parley-admin') && button('Trigger checkpoint', trigger, {class: 'primary'}),
+      ),
+      panel(
+        {title: 'History', description: schedule},
+        list.content(rows, empty('No checkpoints yet', 'An administrator can trigger one, or set an interval under Administration.')),
+      ),
     );
   }
 
-  const open = async () => `Checkpoint ${(await send('POST', 'checkpoints', {})).id} is open.`;
   draw();
-  view.every(1000, () => list.look());
-  view.every(500, compare);
+  view.every(1000, () => list.load());
+  view.every(500, loadIncrements);
   view.every(10_000, async () => {
-    policy = await get('checkpoints/policy', {signal: view.signal});
+    const {interval, retain} = await get('checkpoints/policy', {signal: view.signal});
+    schedule = `Triggered ${interval ? `every ${span(seconds(interval))}` : 'on request'} · Retains the latest ${number(retain)}`;
   });
 }
 
-function checkpoint(view, one, increments) {
-  const here = Object.keys(one.nodes).length;
-  const all = one.expectedNodes.length;
-  const bytes = Object.values(one.nodes).reduce((sum, node) => sum + node.size, 0);
-  const took = one.completed && (new Date(one.completed) - new Date(one.opened)) / 1000;
+/** @param {Checkpoint} checkpoint */
+function progress({nodes, expectedNodes}) {
+  const [value, max] = [Object.keys(nodes).length, expectedNodes.length];
+  return el('div', {class: 'gauge'}, el('progress', {value, max, 'aria-label': 'Nodes acknowledged'}), `${value} of ${max}`);
+}
+
+/** @param {Checkpoint} checkpoint */
+function duration({opened, completed}) {
+  if (!completed) {
+    return '–';
+  }
+  const took = (Date.parse(completed) - Date.parse(opened)) / 1000;
+  return took < 10 ? `${took.toFixed(1)} s` : span(took);
+}
+
+/** @type {(view: View, one: Checkpoint, newBytes?: Map<string, number>) => HTMLElement} */
+function details(view, one, newBytes) {
+  /** @param {string} node */
+  function actions(node) {
+    const where = path('checkpoints', one.id, 'nodes', node);
+    return toolbar(
+      one.combinedRoot && button('Verify', view.action(() => verifyRandomChunk(one, node))),
+      download(view, 'Download state', `${where}/state`, `${one.id}-${node}.state`),
+      one.combinedRoot && download(view, 'Download proof', `${where}/proofs/0`, `${one.id}-${node}.proof.json`),
+    );
+  }
+
+  const nodes = Object.keys(one.nodes);
   return el(
-    'details',
-    {
-      class: `checkpoint ${one.status}`,
-      'data-key': one.id,
-      ontoggle: event => (event.target.open ? increments.set(one.id, new Map()) : increments.delete(one.id)),
-    },
-    el(
-      'summary',
-      {},
-      el('strong', {}, one.id),
-      ' ',
-      el('span', {class: `status ${one.status}`}, one.status),
-      ' ',
-      el('progress', {value: here, max: all, 'aria-label': `${here} of ${all} nodes`}),
-      el(
-        'span',
-        {class: 'hint'},
-        ` ${here} of ${all} nodes, ${size(bytes)}, opened ${time(one.opened)}`,
-        took !== undefined && `, took ${took < 10 ? `${took.toFixed(1)} s` : span(took)}`,
-        one.missingNodes.length > 0 && `, ${one.status === 'collecting' ? 'waits for' : 'without'} ${one.missingNodes.join(', ')}`,
-      ),
-    ),
-    (one.conflicts ?? []).map(text => el('p', {class: 'bad'}, text)),
-    one.combinedRoot && el('p', {}, 'Combined root ', el('code', {class: 'long'}, one.combinedRoot)),
-    el('ul', {}, Object.entries(one.nodes).map(([node, state]) => submission(view, one, node, state, increments.get(one.id)?.get(node)))),
+    'div',
+    {class: 'stack'},
+    one.conflicts?.length ? notice('bad', one.conflicts.map(text => el('p', {}, text))) : null,
+    one.combinedRoot && facts({'Combined root': el('code', {}, one.combinedRoot)}),
+    one.missingNodes.length > 0 && facts({[one.status === 'collecting' ? 'Waiting for' : 'Missing nodes']: one.missingNodes.join(', ')}),
+    nodes.length > 0 &&
+      table(nodes, {
+        label: `States of ${one.id}`,
+        key: node => node,
+        stacked: true,
+        columns: [
+          ['Node', node => el('strong', {}, node)],
+          ['Full size', node => size(one.nodes[node].size), 'number'],
+          ['New data', node => (newBytes?.has(node) ? size(newBytes.get(node)) : '–'), 'number'],
+          ['Logical time', node => one.nodes[node].logicalTime, 'number'],
+          ['Actions', actions, 'actions'],
+        ],
+      }),
   );
 }
 
-function submission(view, one, node, state, increment) {
-  const address = path('checkpoints', one.id, 'nodes', node, 'state');
-  const proofOf = chunk => path('checkpoints', one.id, 'nodes', node, 'proofs', String(chunk));
-  const check = async () => {
-    const chunk = Math.floor(Math.random() * Math.ceil(state.size / Number(CHUNK)));
-    const [from, to] = bounds(chunk, state.size);
-    const proof = await get(proofOf(chunk));
-    const answer = await call('GET', address, {headers: {Range: `bytes=${from}-${to - 1}`}});
-    const bytes = new Uint8Array(await answer.arrayBuffer());
-    await verify(proof, bytes, {id: one.id, node, index: chunk, combinedRoot: one.combinedRoot});
-    return `Proved in this browser: bytes ${number(from)} to ${number(to - 1)} of ${node}’s state are under the combined root.`;
-  };
-  return el(
-    'li',
-    {class: 'actions', 'data-key': node},
-    el('strong', {}, node),
-    ` ${size(state.size)}${increment ? `, ${size(increment.newBytes)} of it new,` : ''} at logical time ${state.logicalTime} `,
-    one.combinedRoot && [el('button', {type: 'button', onclick: view.action(check)}, 'Verify here'), ' '],
-    el('button', {type: 'button', onclick: view.action(() => save(address, `${one.id}-${node}.state`), 'Saved.')}, 'Save the state'),
-    one.combinedRoot && [
-      ' ',
-      el('button', {type: 'button', onclick: view.action(() => save(proofOf(0), `${one.id}-${node}.proof.json`), 'Saved.')}, 'Save a proof'),
-    ],
-  );
+/** @type {(checkpoint: Checkpoint, node: string) => Promise<string>} */
+async function verifyRandomChunk({id, nodes, combinedRoot}, node) {
+  const where = path('checkpoints', id, 'nodes', node);
+  const index = Math.floor(Math.random() * Math.ceil(nodes[node].size / Number(CHUNK)));
+  const [from, to] = bounds(index, nodes[node].size);
+  const proof = await get(`${where}/proofs/${index}`);
+  const response = await call('GET', `${where}/state`, {headers: {Range: `bytes=${from}-${to - 1}`}});
+  await verify(proof, new Uint8Array(await response.arrayBuffer()), {id, node, index, combinedRoot});
+  return `Verified in this browser: bytes ${number(from)} to ${number(to - 1)} of ${node}’s state match the combined root.`;
 }

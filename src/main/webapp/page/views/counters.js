@@ -2,111 +2,117 @@ import {Changes} from '../changes.js';
 import {get, path, send} from '../client.js';
 import {el} from '../dom.js';
 import {List} from '../list.js';
+import {table} from '../table.js';
+import {integer} from '../text.js';
+import {button, empty, field, heading, input, panel} from '../ui.js';
 
-const grouped = value => value.replace(/\B(?=(\d{3})+$)/g, ' ');
+/** @import {Column} from '../table.js' */
+/** @import {View} from '../view.js' */
+/** @typedef {{name: string, value: string, byNode?: Record<string, {increments: string, decrements: string}>}} Counter */
 
-/** Counters and maxima: names and numbers, and how to change them. */
+/** @type {Column<Counter>[]} */
+const COLUMNS = [
+  ['Name', one => one.name, 'fill'],
+  ['Value', one => el('strong', {}, integer(one.value)), 'number'],
+];
+
+const WHOLE_NUMBER = {pattern: String.raw`\s*-?\d+\s*`, title: 'A whole number'};
+
+/**
+ * Counters and maxima.
+ * @param {View} view
+ */
 export function counters(view) {
-  const counted = new List(view, 'counters', draw);
-  const greatest = new List(view, 'maxima', draw);
-  const changes = new Changes(one => ({id: one.value, at: new Date().toISOString(), text: grouped(one.value)}));
+  /** @type {List<Counter>} */
+  const list = new List(view, 'counters', draw);
+  /** @type {List<Counter>} */
+  const maxima = new List(view, 'maxima', draw);
+  const changes = new Changes((/** @type {Counter} */ one) => ({id: one.value, at: new Date().toISOString(), text: integer(one.value)}));
 
-  /** For each counter that is unfolded: what each node has added and taken away. */
-  const shares = new Map();
+  /** @type {Map<string, Counter>} the expanded counters, with each node's share */
+  const open = new Map();
 
-  async function look(name) {
+  /** @param {string} name */
+  async function load(name) {
     const counter = await get(path('counters', name), {signal: view.signal});
-    if (shares.has(name)) {
-      shares.set(name, counter);
+    if (open.has(name)) {
+      open.set(name, counter);
       draw();
     }
   }
 
-  function toggle(name, open) {
-    shares.delete(name);
-    if (open) {
-      shares.set(name, {byNode: {}});
-      // The next look reports a failure.
-      look(name).catch(() => {});
+  /** @param {Counter} one */
+  function toggle(one) {
+    if (!open.delete(one.name)) {
+      open.set(one.name, one);
+      // The next poll reports a failure.
+      load(one.name).catch(() => {});
     }
+    draw();
   }
 
-  const share = ([node, {increments, decrements}]) => el('li', {}, `${node}: +${grouped(increments)}, −${grouped(decrements)}`);
-  const details = name =>
-    el(
-      'details',
-      {ontoggle: event => toggle(name, event.target.open)},
-      el('summary', {}, name),
-      shares.has(name) && [el('ul', {class: 'changes'}, Object.entries(shares.get(name).byNode ?? {}).map(share)), changes.of(name)],
-    );
-
   function draw() {
-    // A value and its shares come from one answer, so that they add up.
-    const items = counted.items.map(one => ({...one, ...shares.get(one.name)}));
+    // A value and its shares come from one response, so that they add up.
+    const items = list.items.map(one => open.get(one.name) ?? one);
     changes.see(items);
+    const rows = table(items, {
+      label: 'Counters',
+      columns: COLUMNS,
+      key: one => one.name,
+      details: {open, toggle, content: one => el('div', {class: 'stack'}, shares(one), changes.of(one.name))},
+    });
     view.show(
-      el('h1', {}, 'Counters'),
-      el('p', {class: 'tools'}, counted.search()),
-      view.user.may('parley-writer') && change(view, counted, 'Count', 'increments', name => ['counters', name, 'increments'], 'by', '1'),
-      table(items, 'Counter', details),
-      counted.more(),
-      el('h2', {}, 'Maxima'),
-      el('p', {class: 'hint'}, 'The greatest number that any node was given.'),
-      view.user.may('parley-writer') && change(view, greatest, 'Raise', 'maxima', name => ['maxima', name], 'value', ''),
-      table(greatest.items, 'Maximum'),
-      greatest.more(),
+      heading(
+        'Counters',
+        'Numbers that any node can change without coordination',
+        view.user.may('parley-writer') && [button('Raise maximum', raise), button('Add to counter', add, {class: 'primary'})],
+      ),
+      el(
+        'div',
+        {class: 'columns ragged'},
+        panel(
+          {title: 'Counters', description: 'The sum over all nodes', tools: list.filter()},
+          list.content(rows, empty('No counters yet', 'A counter is created by its first change.')),
+        ),
+        panel(
+          {title: 'Maxima', description: 'The highest value written on any node', tools: maxima.filter()},
+          maxima.content(table(maxima.items, {label: 'Maxima', columns: COLUMNS}), empty('No maxima yet', 'A maximum is created by its first value.')),
+        ),
+      ),
     );
+  }
+
+  function add() {
+    const content = [field('Name', input('name')), field('Amount', input('amount', {...WHOLE_NUMBER, value: 1}), 'A negative amount subtracts.')];
+    view.dialog({title: 'Add to counter', verb: 'Add', content}, async form => {
+      const amount = String(form.get('amount')).trim();
+      const where = path('counters', form.get('name'), amount.startsWith('-') ? 'decrements' : 'increments');
+      const {value} = await send('POST', where, {by: amount.replace('-', '')});
+      list.refresh();
+      return `${form.get('name')} is now ${integer(value)}.`;
+    });
+  }
+
+  function raise() {
+    const content = [field('Name', input('name')), field('Value', input('value', WHOLE_NUMBER), 'A value below the current one changes nothing.')];
+    view.dialog({title: 'Raise maximum', verb: 'Raise', content}, async form => {
+      const {value} = await send('POST', path('maxima', form.get('name')), {value: String(form.get('value')).trim()});
+      maxima.refresh();
+      return `${form.get('name')} is now ${integer(value)}.`;
+    });
   }
 
   draw();
-  view.every(2000, () => Promise.all([counted.look(), greatest.look(), ...[...shares.keys()].map(look)]));
+  view.every(2000, () => Promise.all([list.load(), maxima.load(), ...[...open.keys()].map(load)]));
 }
 
-function table(items, kind, head = name => name) {
-  if (items.length === 0) {
-    return el('p', {}, 'None yet.');
-  }
-  return el(
-    'div',
-    {class: 'scroll'},
-    el(
-      'table',
-      {},
-      el('thead', {}, el('tr', {}, el('th', {scope: 'col'}, kind), el('th', {scope: 'col'}, 'Value'))),
-      el(
-        'tbody',
-        {},
-        items.map(one =>
-          el('tr', {'data-key': one.name}, el('th', {scope: 'row'}, head(one.name)), el('td', {class: 'number'}, grouped(one.value))),
-        ),
-      ),
-    ),
-  );
-}
-
-/** A form with a name and a number; a counter goes down by a negative one. */
-function change(view, list, verb, key, address, field, initial) {
-  const write = async event => {
-    const form = new FormData(event.currentTarget);
-    const name = form.get('name');
-    let parts = address(name);
-    let amount = form.get('amount').trim();
-    if (parts[2] === 'increments' && amount.startsWith('-')) {
-      parts = ['counters', name, 'decrements'];
-      amount = amount.slice(1);
-    }
-    if (!/^-?\d+$/.test(amount)) {
-      throw new Error(`"${amount}" is not a whole number.`);
-    }
-    const answer = await send('POST', path(...parts), {[field]: amount});
-    list.refresh();
-    return `${name} is ${grouped(answer.value)} now.`;
-  };
-  return el(
-    'form',
-    {class: 'line', 'data-key': key, onsubmit: view.action(write)},
-    el('label', {}, 'Name ', el('input', {name: 'name', required: true})),
-    el('label', {}, field === 'by' ? 'by ' : 'to ', el('input', {name: 'amount', value: initial, inputmode: 'numeric', required: true, size: 8})),
-    el('button', {}, verb),
-  );
-}
+/** @param {Counter} counter */
+const shares = counter =>
+  table(Object.entries(counter.byNode ?? {}), {
+    label: `${counter.name} by node`,
+    columns: [
+      ['Node', ([node]) => node],
+      ['Increments', ([, share]) => integer(share.increments), 'number'],
+      ['Decrements', ([, share]) => integer(share.decrements), 'number'],
+    ],
+  });

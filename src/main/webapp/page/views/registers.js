@@ -1,133 +1,185 @@
 import {Changes} from '../changes.js';
-import {call, path} from '../client.js';
+import {Refusal, call, path} from '../client.js';
 import {el} from '../dom.js';
 import {List} from '../list.js';
-import {origin, size, time} from '../text.js';
-import {save} from './log.js';
+import {download} from '../payload.js';
+import {table} from '../table.js';
+import {origin, size} from '../text.js';
+import {button, empty, field, heading, hint, input, originName, panel, submit, timestamp, toolbar} from '../ui.js';
 
-/** More than that is saved, not shown. */
-const SHOWN = 64 * 1024;
+/** @import {View} from '../view.js' */
+/** @typedef {{name: string, stamp: string, origin: string, timestamp: string, mediaType: string, size: number}} Register */
+/** @typedef {{tag: string, type: string, text?: string, note?: string}} Value with a note in place of text that cannot be shown */
 
-/** Named values: found, looked at, and written in place. */
+const MAX_SHOWN_BYTES = 64 * 1024;
+const PARALLEL_READS = 4;
+const CONFLICT = 'This register has changed since you started editing. Copy your text, then discard your changes to see the new value.';
+
+/**
+ * Registers and their values, which can be edited in place.
+ * @param {View} view
+ */
 export function registers(view) {
-  const list = new List(view, 'registers', draw);
-  const open = new Map();
-  const changes = new Changes(one => ({
+  /** @type {List<Register>} */
+  const list = new List(view, 'registers', () => {
+    draw();
+    refreshValues();
+  });
+  const mayWrite = view.user.may('parley-writer');
+  const open = new Set();
+  const changes = new Changes((/** @type {Register} */ one) => ({
     id: one.stamp,
     at: one.timestamp,
-    text: `${one.mediaType ? `${size(one.size)} written` : 'deleted'} by ${origin(one.origin)}`,
+    text: `${size(one.size)} written by ${origin(one.origin)}`,
   }));
+
+  /** @type {Map<string, Value & {stamp: string}>} with the listed stamp for which each was read */
+  const values = new Map();
+
+  /** @type {Map<string, Value>} the value on which each edit is based, so that saving cannot hide a newer one */
+  const edits = new Map();
+
+  async function loadValues() {
+    const listed = new Set(list.items.map(one => one.name));
+    [values, edits].forEach(map => map.forEach((value, name) => listed.has(name) || map.delete(name)));
+    const outdated = list.items.filter(one => values.get(one.name)?.stamp !== one.stamp);
+    while (outdated.length > 0) {
+      const some = outdated.splice(0, PARALLEL_READS);
+      await Promise.all(some.map(async one => values.set(one.name, {...(await read(one, view.signal)), stamp: one.stamp})));
+      draw();
+    }
+  }
 
   function draw() {
     changes.see(list.items);
+    const rows = table(list.items, {
+      label: 'Registers',
+      key: one => one.name,
+      details: {open, toggle, content: one => el('div', {class: 'stack'}, editor(one.name), changes.of(one.name))},
+      columns: [
+        ['Name', one => one.name, 'name'],
+        ['Value', one => preview(values.get(one.name)), 'fill clip'],
+        ['Type', one => one.mediaType.split(';')[0], 'muted optional'],
+        ['Size', one => size(one.size), 'number optional'],
+        ['Updated', one => timestamp(one.timestamp), 'optional'],
+        ['Origin', one => originName(one.origin), 'optional'],
+      ],
+    });
     view.show(
-      el('h1', {}, 'Registers'),
-      el('p', {class: 'tools'}, list.search()),
-      view.user.may('parley-writer') && writing(view, list),
-      list.items.length === 0 && el('p', {}, 'None yet.'),
-      el('ul', {class: 'registers'}, list.items.map(line)),
-      list.more(),
+      heading('Registers', 'Named values; the last write wins', mayWrite && button('New register', create, {class: 'primary'})),
+      panel({title: 'Values', tools: list.filter()}, list.content(rows, empty('No registers yet', 'Use them for settings, flags and other small values.'))),
     );
   }
 
-  function line(one) {
-    const about = one.mediaType ? `${one.mediaType}, ${size(one.size)}, written` : 'deleted';
-    return el(
-      'li',
-      {'data-key': one.name},
-      el(
-        'details',
-        {ontoggle: event => (event.target.open ? look(one.name) : forget(one.name))},
-        el('summary', {}, el('strong', {}, one.name), el('span', {class: 'hint'}, ` ${about} ${time(one.timestamp)} by ${origin(one.origin)}`)),
-        open.has(one.name) && [value(open.get(one.name)), changes.of(one.name)],
-      ),
-    );
-  }
-
-  function forget(name) {
-    open.delete(name);
+  /** @param {Register} register */
+  function toggle({name}) {
+    if (!open.delete(name)) {
+      open.add(name);
+    }
+    edits.delete(name);
     draw();
   }
 
-  function isBeingEdited(name) {
-    const focused = document.activeElement;
-    return open.get(name)?.edited || (focused?.nodeName === 'TEXTAREA' && focused.form.dataset.key === name);
-  }
-
-  async function look(name) {
-    let shown;
-    try {
-      const answer = await call('GET', path('registers', name), {signal: view.signal});
-      const bytes = new Uint8Array(await answer.arrayBuffer());
-      const type = answer.headers.get('Content-Type') ?? '';
-      const tag = answer.headers.get('ETag');
-      shown = {name, type, tag, read: tag, text: textOf(type, bytes)};
-    } catch (failure) {
-      shown = {name, failure: failure.message};
+  /** @param {string} name */
+  function editor(name) {
+    const value = edits.get(name) ?? values.get(name);
+    if (!value) {
+      return hint('Loading…');
     }
-    if (!isBeingEdited(name)) {
-      open.set(name, shown);
+    const where = path('registers', name);
+    const tools = [download(view, 'Download', where, name), mayWrite && button('Delete', () => remove(name, value), {class: 'danger'})];
+    // A text area would change line ends.
+    if (value.text === undefined || value.text.includes('\r')) {
+      return [value.text && el('pre', {tabindex: 0}, value.text), hint('This value cannot be edited here.'), toolbar(tools)];
     }
-    draw();
-  }
-
-  function value(one) {
-    if (one.failure) {
-      return el('p', {class: 'bad'}, one.failure);
-    }
-    const saving = el(
-      'button',
-      {type: 'button', onclick: view.action(() => save(path('registers', one.name), one.name), 'Saved.')},
-      'Save the bytes',
-    );
-    if (one.text === undefined) {
-      return el('p', {class: 'actions'}, 'It is no short text, and not shown here. ', saving);
-    }
-    const write = async event => {
-      const field = event.currentTarget.elements.text;
-      const text = field.value;
-      // Only over what is shown: what somebody else wrote meanwhile is not lost.
-      const answer = await call('PUT', path('registers', one.name), {body: text, headers: {'Content-Type': one.type, 'If-Match': one.tag}});
-      Object.assign(one, {edited: field.value !== text, text, tag: answer.headers.get('ETag') ?? one.tag});
+    const onsubmit = view.action(async form => {
+      const headers = {'Content-Type': value.type, 'If-Match': value.tag};
+      const text = String(form.get('text'));
+      const response = await call('PUT', where, {body: text, headers}).catch(onConflict(CONFLICT));
+      values.set(name, {type: value.type, text, tag: response.headers.get('ETag') ?? '', stamp: ''});
+      edits.delete(name);
+      draw();
       list.refresh();
-      return 'Written.';
+      return `Saved ${name}.`;
+    });
+    const discard = (/** @type {Event} */ event) => {
+      /** @type {HTMLButtonElement} */ (event.target).form?.reset();
+      edits.delete(name);
+      draw();
     };
-    const remove = async () => {
-      if (!confirm(`Delete the register "${one.name}" on all nodes?`)) {
-        return 'Nothing was deleted.';
-      }
-      await call('DELETE', path('registers', one.name), {headers: {'If-Match': one.tag}});
-      open.delete(one.name);
-      list.refresh();
-      return '';
-    };
+    // The form is replaced with each new value, so it is pinned from the first focus until a blur without changes.
+    const onfocus = () => edits.set(name, value);
+    const onblur = (/** @type {{target: HTMLTextAreaElement}} */ event) => event.target.value === value.text && edits.delete(name);
+    // Text typed during a save would be lost with the form.
+    const onbeforeinput = (/** @type {{target: HTMLElement}} */ event) => !event.target.closest('[aria-busy]');
     return el(
       'form',
-      {'data-key': one.name, onsubmit: view.action(write), oninput: () => (one.edited = true)},
-      el('textarea', {'data-key': one.read, name: 'text', rows: 6, 'aria-label': `Value of ${one.name}`, readonly: !view.user.may('parley-writer')}, one.text),
-      view.user.may('parley-writer') && [
-        el('button', {}, 'Write'),
-        ' ',
-        el('button', {type: 'button', class: 'danger', onclick: view.action(remove)}, 'Delete …'),
-        ' ',
-      ],
-      saving,
+      {class: 'stack', 'data-key': value.tag, onsubmit, onbeforeinput},
+      el('textarea', {name: 'text', rows: 5, 'aria-label': `Value of ${name}`, readonly: !mayWrite, onfocus, onblur, oninput: onfocus}, value.text),
+      toolbar(mayWrite && [submit('Save'), button('Discard', discard)], tools),
     );
+  }
+
+  /** @type {(name: string, value: Value) => void} */
+  function remove(name, value) {
+    const content = el('p', {}, `“${name}” will be deleted on all nodes.`);
+    view.dialog({title: 'Delete register', verb: 'Delete', danger: true, content}, async () => {
+      await call('DELETE', path('registers', name), {headers: {'If-Match': value.tag}}).catch(
+        onConflict('This register has changed in the meantime. Check its new value first.'),
+      );
+      open.delete(name);
+      list.refresh();
+      return `Deleted ${name}.`;
+    });
+  }
+
+  function create() {
+    const content = [field('Name', input('name')), field('Value', el('textarea', {name: 'text', rows: 5}), 'Stored as plain text.')];
+    view.dialog({title: 'New register', verb: 'Create', content}, async form => {
+      const name = form.get('name');
+      const headers = {'Content-Type': 'text/plain; charset=utf-8', 'If-None-Match': '*'};
+      await call('PUT', path('registers', name), {body: String(form.get('text')), headers}).catch(onConflict(`“${name}” already exists.`));
+      list.refresh();
+      return `Created ${name}.`;
+    });
   }
 
   draw();
-  view.every(2000, async () => {
-    await list.look();
-    // A value that is being edited keeps its old tag, so that writing it cannot hide a newer one.
-    const outdated = one => open.has(one.name) && !isBeingEdited(one.name) && open.get(one.name).tag !== `"${one.stamp}"`;
-    await Promise.all(list.items.filter(outdated).map(one => look(one.name)));
-  });
+  const refreshValues = view.every(2000, loadValues);
+  view.every(2000, () => list.load());
 }
 
-/** Text that comes out of a text field as it went in: short, in UTF-8, with plain line ends; else undefined. */
+/** @type {(message: string) => (failure: unknown) => never} */
+const onConflict = message => failure => {
+  throw failure instanceof Refusal && failure.status === 412 ? new Error(message) : failure;
+};
+
+/** @param {Value} [value] */
+const preview = value => (value?.text ? el('code', {}, value.text.slice(0, 200)) : hint(value ? (value.note ?? 'Empty') : '…'));
+
+/** @type {(register: Register, signal: AbortSignal) => Promise<Value>} */
+async function read(register, signal) {
+  const listed = {tag: `"${register.stamp}"`, type: register.mediaType};
+  if (register.size > MAX_SHOWN_BYTES) {
+    return {...listed, note: 'Too large to show'};
+  }
+  try {
+    const response = await call('GET', path('registers', register.name), {signal});
+    const type = response.headers.get('Content-Type') ?? listed.type;
+    const text = textOf(type, new Uint8Array(await response.arrayBuffer()));
+    return {tag: response.headers.get('ETag') ?? listed.tag, type, text, note: text === undefined ? 'Binary data' : undefined};
+  } catch (failure) {
+    // Deleted since it was listed, or a name that the server rejects in a path.
+    if (failure instanceof Refusal && [400, 404].includes(failure.status)) {
+      return {...listed, note: failure.message};
+    }
+    throw failure;
+  }
+}
+
+/** @type {(type: string, bytes: Uint8Array) => string | undefined} */
 function textOf(type, bytes) {
-  const foreign = /charset=(?!"?utf-8)/i.test(type);
-  if (foreign || bytes.length > SHOWN || bytes.includes(13) || bytes.includes(0)) {
+  if (/charset=(?!"?utf-8)/i.test(type) || bytes.includes(0)) {
     return undefined;
   }
   try {
@@ -135,25 +187,4 @@ function textOf(type, bytes) {
   } catch {
     return undefined;
   }
-}
-
-function writing(view, list) {
-  const write = async event => {
-    const form = event.currentTarget;
-    const fields = new FormData(form);
-    await call('PUT', path('registers', fields.get('name')), {
-      body: fields.get('text'),
-      headers: {'Content-Type': 'text/plain; charset=utf-8', 'If-None-Match': '*'},
-    });
-    form.reset();
-    list.refresh();
-    return 'Written.';
-  };
-  return el(
-    'form',
-    {class: 'line', 'data-key': 'new', onsubmit: view.action(write)},
-    el('label', {}, 'New register ', el('input', {name: 'name', required: true})),
-    el('label', {}, 'with ', el('input', {name: 'text'})),
-    el('button', {}, 'Write'),
-  );
 }

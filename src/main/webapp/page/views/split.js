@@ -1,89 +1,107 @@
 import {call, exact, get, send} from '../client.js';
 import {el} from '../dom.js';
-import {mark} from './cluster.js';
+import {count, preciseTime} from '../text.js';
+import {badge, button, footer, heading, hint, loading, notice, panel, toolbar} from '../ui.js';
 
-/** The counter and the register that this is shown with; entries have it as their field. */
+/** @import {View} from '../view.js' */
+
+/**
+ * The demo's data on one node.
+ * @typedef {object} Replica
+ * @property {string} base the address of its API
+ * @property {string} name
+ * @property {string[]} splitFrom
+ * @property {string[]} entries the node that wrote each
+ * @property {{value: string, byNode: Record<string, {increments: string}>}} counter
+ * @property {{text: string, at: string | null} | null} register
+ * @property {boolean} [unreachable]
+ */
+
+/** The name of the demo's counter and register, and the field of its entries. */
 const NAME = 'split';
 
-/** The end of the log in which entries are looked for: others write too. */
+/** How many of the latest entries are searched, because others write too. */
 const LATEST = 500;
 
 const SHOWN = 12;
-const clock = text => `${new Date(text).toTimeString().slice(0, 8)}.${text.slice(20, 23)}`;
+
+/** @param {number} millis */
 const wait = millis => new Promise(resolve => setTimeout(resolve, millis));
 
-/** Cuts nodes off from the others, and lets them meet again, before one's eyes. */
+/**
+ * Partitions a local cluster and heals it.
+ * @param {View} view
+ */
 export function split(view) {
-  const api = view.user.playground.map(address => `${address}/parley/api/v1/`);
-  let nodes = api.map(() => null);
+  /** @type {Map<string, Replica>} */
+  const replicas = new Map();
 
-  /** The names on one side, as this page wants it; null: as the nodes have it. */
-  let side = null;
-  let caption = 'Write at some nodes, cut one off, write at both sides, and let them meet again. Or have it played.';
+  /** @type {string[] | undefined} the nodes that this page has disconnected */
+  let chosen;
+  let caption = 'Disconnect a node, write on both sides, then reconnect it. Run demo plays these steps for you.';
 
-  const live = () => nodes.filter(node => node).sort((one, other) => (one.name < other.name ? -1 : 1));
-  const together = () => live().every(node => node.splitFrom.length === 0);
+  const nodes = () => [...replicas.values()].sort((one, other) => (one.name < other.name ? -1 : 1));
+  const isWhole = () => nodes().every(node => node.splitFrom.length === 0);
 
-  async function look() {
-    nodes = await Promise.all(api.map((base, i) => lookAt(base, view.signal).catch(() => ({...nodes[i], silent: true}))));
-    nodes = nodes.map(node => (node.name ? node : null));
+  async function poll() {
+    await Promise.all(
+      view.user.playground.map(async address => {
+        const last = replicas.get(address);
+        const replica = await read(`${address}/parley/api/v1/`, view.signal).catch(() => last && {...last, unreachable: true});
+        if (replica) {
+          replicas.set(address, replica);
+        }
+      }),
+    );
     draw();
   }
 
-  /** Makes these nodes one side, and all others the other one. */
-  async function cutOff(names) {
-    side = names;
-    const asked = live();
-    const done = await Promise.allSettled(
-      asked.map(node => {
-        const here = names.includes(node.name);
-        const others = asked.filter(one => names.includes(one.name) !== here);
-        return send('PATCH', `${node.base}gossip`, {splitFrom: others.map(one => one.name)}, 'application/merge-patch+json');
+  /** @param {string[]} names one side of the partition; none heals it */
+  async function partition(names) {
+    chosen = names;
+    const all = nodes();
+    const results = await Promise.allSettled(
+      all.map(node => {
+        const splitFrom = all.map(one => one.name).filter(name => names.includes(name) !== names.includes(node.name));
+        return send('PATCH', `${node.base}gossip`, {splitFrom}, 'application/merge-patch+json');
       }),
     );
-    await look();
-    const failed = asked.filter((node, i) => done[i].status === 'rejected').map(node => node.name);
+    await poll();
+    const failed = all.filter((node, i) => results[i].status === 'rejected').map(node => node.name);
     if (failed.length > 0) {
-      throw new Error(`${failed.join(', ')} did not answer, the others did it.`);
+      throw new Error(`The change failed on ${failed.join(', ')}.`);
     }
   }
 
-  /** The smaller side. */
-  function away() {
-    if (side) {
-      return side;
-    }
-    const others = live()[0].splitFrom;
-    const beside = live().map(node => node.name).filter(name => !others.includes(name));
-    return others.length <= beside.length ? others : beside;
+  /** The side that this page chose, or else the smaller one. */
+  function disconnected() {
+    const far = nodes()[0].splitFrom;
+    const near = nodes().map(node => node.name).filter(name => !far.includes(name));
+    return chosen ?? (far.length <= near.length ? far : near);
   }
 
+  /** @param {Replica} node */
   async function write(node) {
-    const time = new Date().toTimeString().slice(0, 8);
     const lines = [
       {op: 'append', json: {[NAME]: node.name}},
       {op: 'increment', name: NAME},
-      {op: 'put', name: NAME, text: `${node.name} at ${time}`},
+      {op: 'put', name: NAME, text: `Hello from ${node.name}`},
     ];
-    await call('POST', `${node.base}batch`, {
-      body: lines.map(line => `${JSON.stringify(line)}\n`).join(''),
-      headers: {'Content-Type': 'application/x-ndjson'},
-    });
-    await look();
-    return '';
+    const body = lines.map(line => `${JSON.stringify(line)}\n`).join('');
+    await call('POST', `${node.base}batch`, {body, headers: {'Content-Type': 'application/x-ndjson'}});
+    await poll();
   }
 
+  /** @param {string} text */
   function say(text) {
     caption = text;
     draw();
   }
 
-  /** Until all show the same, or it takes too long to wait for. */
-  async function same() {
-    const shown = node => JSON.stringify([node.entries, node.counter, node.register]);
+  async function converge() {
     for (let i = 0; i < 40; i++) {
-      await look();
-      if (new Set(live().map(shown)).size === 1) {
+      await poll();
+      if (new Set(nodes().map(node => JSON.stringify([node.entries, node.counter, node.register]))).size === 1) {
         return true;
       }
       await wait(250);
@@ -92,120 +110,119 @@ export function split(view) {
   }
 
   async function play() {
-    try {
-      await steps();
-    } finally {
-      await cutOff([]);
-    }
-    return '';
-  }
-
-  async function steps() {
-    const lonely = live().at(-1);
-    const others = live().slice(0, -1);
-    await cutOff([]);
-    for (const node of live()) {
+    const others = nodes();
+    const [isolated] = others.splice(-1);
+    await partition([]);
+    for (const node of nodes()) {
       await write(node);
     }
-    await same();
-    say('Each node has taken a write, and the others have it too.');
+    await converge();
+    say('Step 1 of 4: Each node accepts a write and replicates it to the others.');
     await wait(4000);
-    await cutOff([lonely.name]);
-    say(`${lonely.name} is cut off: nothing goes to it, and nothing comes from it.`);
+    await partition([isolated.name]);
+    say(`Step 2 of 4: ${isolated.name} is disconnected from the other nodes.`);
     await wait(4000);
-    say('Both sides go on taking writes. Their states part.');
-    for (const node of [others[0], lonely, lonely, lonely, others.at(-1)]) {
+    say('Step 3 of 4: Both sides keep accepting writes, so their data diverges.');
+    for (const node of [others[0], isolated, isolated, isolated, ...others.slice(-1)]) {
       await write(node);
       await wait(1500);
     }
     await wait(4000);
-    await cutOff([]);
-    say(`${lonely.name} is back, and they exchange what is new …`);
+    await partition([]);
+    say(`Step 4 of 4: ${isolated.name} is reconnected and catching up.`);
     say(
-      (await same())
-        ? `${lonely.name} is back. Nothing was lost from the log or the counter: all entries are in one order, and the counter is the sum. The register kept the later write and discarded the other.`
-        : 'They are not equal yet. What they lack is under Cluster.',
+      (await converge())
+        ? 'All nodes have converged. The log and the counter kept the writes of both sides; the register kept only the last one.'
+        : 'The nodes have not converged yet. Overview shows their lag.',
     );
   }
 
   function draw() {
     view.show(
-      el('h1', {}, 'A split, and how it heals'),
-      el('p', {class: 'summary', role: 'status'}, caption),
-      el(
-        'p',
-        {class: 'actions'},
-        el('button', {type: 'button', onclick: view.action(play, '')}, 'Play it'),
-        ' ',
-        !together() && el('button', {type: 'button', 'data-key': 'heal', onclick: view.action(() => cutOff([]), '')}, 'Let them meet'),
+      heading(
+        'Partition demo',
+        'See how data diverges during a network partition and converges afterwards',
+        button('Reconnect all', view.action(() => partition([])), {disabled: isWhole()}),
+        button('Run demo', view.action(() => play().finally(() => partition([]))), {class: 'primary', disabled: replicas.size < 2}),
       ),
-      el('section', {class: 'tiles'}, live().map(tile)),
+      notice('info', caption),
+      replicas.size > 0 ? el('div', {class: 'replicas'}, nodes().map(card)) : loading(),
     );
   }
 
-  function tile(node) {
-    const gone = away().includes(node.name);
-    const toggle = () => cutOff(gone ? away().filter(name => name !== node.name) : [...away(), node.name]);
-    return el(
-      'article',
-      {class: `tile ${node.silent ? 'gone' : gone ? 'waiting' : 'good'}`, 'data-key': node.name},
-      el('h2', {}, node.name),
-      mark(node.digest),
-      el('p', {class: 'status'}, node.silent ? 'does not answer' : gone ? 'cut off' : together() ? 'with all others' : 'with the rest'),
-      el('h3', {}, 'Log'),
-      el('p', {class: 'entries'}, node.entries.length === 0 ? 'nothing' : node.entries.map(by => el('code', {}, by))),
-      el('h3', {}, 'Counter'),
-      el('p', {}, node.counter),
-      el('h3', {}, 'Register'),
-      el('p', {}, node.register),
+  /**
+   * Each write of the demo adds one to its node's share of the counter.
+   * @param {Replica} node
+   */
+  function lag(node) {
+    /** @type {(at: Replica, writer: string) => number} */
+    const share = (at, writer) => Number(at.counter.byNode[writer]?.increments ?? 0);
+    const behind = nodes().reduce((sum, {name}) => sum + Math.max(...nodes().map(at => share(at, name))) - share(node, name), 0);
+    return behind > 0 ? badge('warning', `Lag: ${count(behind, 'write')}`) : isWhole() && badge('good', 'In sync');
+  }
+
+  /** @param {Replica} node */
+  function card(node) {
+    const {name, entries, counter, register} = node;
+    const isCut = disconnected().includes(name);
+    const toggle = () => partition(isCut ? disconnected().filter(other => other !== name) : [...disconnected(), name]);
+    const chips = entries.map(by => el('code', {class: `writer-${(nodes().findIndex(one => one.name === by) % 4) + 1}`}, by));
+    const shares = Object.entries(counter.byNode).map(([by, {increments}]) => `${increments} from ${by}`);
+    const link = isCut ? badge('bad', 'Disconnected') : badge('good', 'Connected');
+    return panel(
+      {title: name, tools: node.unreachable ? badge('bad', 'Unreachable') : [lag(node), link]},
       el(
-        'p',
-        {class: 'actions'},
-        el('button', {type: 'button', onclick: view.action(() => write(node), '')}, `Write at ${node.name}`),
-        ' ',
-        el('button', {type: 'button', onclick: view.action(toggle, '')}, gone ? 'Let it back' : 'Cut it off'),
+        'div',
+        {class: 'form'},
+        el('div', {}, el('h3', {}, 'Log'), chips.length > 0 ? el('p', {class: 'chips'}, chips) : hint('No recent entries')),
+        el('div', {}, el('h3', {}, 'Counter'), el('p', {class: 'figure'}, counter.value), hint(shares.join(' + '))),
+        el(
+          'div',
+          {},
+          el('h3', {}, 'Register'),
+          register ? [el('code', {}, register.text), hint(`Written at ${preciseTime(register.at)}`)] : hint('Not set'),
+        ),
       ),
+      footer(toolbar(button(`Write on ${name}`, view.action(() => write(node))), button(isCut ? 'Reconnect' : 'Disconnect', view.action(toggle)))),
     );
   }
 
   if (view.user.playground.includes(location.origin)) {
     draw();
-    view.every(1000, look);
+    view.every(1000, poll);
   } else {
-    const there = `${view.user.playground[0]}/parley/#split`;
-    view.show(el('p', {}, 'The nodes know this page by another address: ', el('a', {href: there}, there)));
+    const address = `${view.user.playground[0]}/parley/#split`;
+    view.show(
+      heading('Partition demo', 'Not available at this address'),
+      notice('info', 'The demo calls all nodes, which only accept it from ', el('a', {href: address}, address)),
+    );
   }
 }
 
-async function lookAt(base, signal) {
-  const options = {signal, patience: 3000};
-  // Asked for by name alone, what is not there yet would be an error in the browser's console.
-  const named = async kind => {
+/** @type {(base: string, signal: AbortSignal) => Promise<Replica>} */
+async function read(base, signal) {
+  const options = {signal, timeout: 3000};
+  // Listed first, because a 404 would be an error in the browser's console.
+  const named = async (/** @type {string} */ kind) => {
     const {items} = await get(`${base}${kind}?prefix=${NAME}&limit=1`, options);
-    return items.some(one => one.name === NAME) ? call('GET', `${base}${kind}/${NAME}`, options) : null;
+    return items[0]?.name === NAME ? call('GET', `${base}${kind}/${NAME}`, options) : null;
   };
   const [replica, gossip, log, counter, register] = await Promise.all([
     get(`${base}replica`, options),
     get(`${base}gossip`, options),
-    call('GET', `${base}log/latest?limit=${LATEST}`, options).then(answer => answer.text()),
+    call('GET', `${base}log/latest?limit=${LATEST}`, options).then(response => response.text()),
     named('counters'),
     named('registers'),
   ]);
+  /** @type {{json?: Record<string, string>}[]} */
+  const entries = exact(log).items;
+  const {value = '0', byNode = {}} = (await counter?.json()) ?? {};
   return {
     base,
     name: replica.node,
-    digest: replica.stateDigest,
     splitFrom: gossip.splitFrom,
-    entries: exact(log)
-      .items.flatMap(entry => entry.json?.[NAME] ?? [])
-      .slice(0, SHOWN)
-      .reverse(),
-    counter: counter ? sum(await counter.json()) : 'nothing',
-    register: register ? `“${await register.text()}”, written at ${clock(register.headers.get('Parley-Timestamp'))}` : 'nothing',
+    entries: entries.flatMap(entry => entry.json?.[NAME] ?? []).slice(0, SHOWN).reverse(),
+    counter: {value, byNode},
+    register: register && {text: await register.text(), at: register.headers.get('Parley-Timestamp')},
   };
-}
-
-function sum({value, byNode = {}}) {
-  const parts = Object.entries(byNode).map(([node, {increments}]) => `${increments} by ${node}`);
-  return `${value} = ${parts.join(' + ')}`;
 }

@@ -1,7 +1,9 @@
 package io.parley.it;
 
 import static io.parley.it.Eventually.eventually;
+import static io.parley.it.WebPage.keyed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.json.JsonObject;
@@ -11,16 +13,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.openqa.selenium.By;
-import org.openqa.selenium.WebElement;
-import org.openqa.selenium.chrome.ChromeDriver;
 
 /** Tests the web page in a browser. */
 @Tag(Tier.DEFAULT)
@@ -31,14 +30,15 @@ class PageIT extends ClusterTest {
   /** Each part of the page, and what it shows once loaded. */
   private static final Map<String, String> VIEWS =
       Map.of(
-          "cluster", "Up for",
-          "events", "n2 is there",
+          "cluster", "In sync",
+          "events", "n2 joined",
           "log", "for the page",
           "counters", "activity",
           "registers", "0-of-the-page",
           "checkpoints", "of-the-page",
           "administration", "parley-admin",
-          "split", "with all others");
+          "audit", "POST /checkpoints",
+          "split", "Connected");
 
   /** Finds obstacles for screen readers and keyboards, with an example element for each. */
   private static final String LOOK =
@@ -68,115 +68,136 @@ class PageIT extends ClusterTest {
       bent().then(done, failure => done(failure.message));\
       """;
 
-  private NameProxy names;
-  private ChromeDriver browser;
+  @RegisterExtension final WebPage page = new WebPage();
 
-  @BeforeEach
-  void open() throws IOException {
-    names = new NameProxy();
-    browser = Browser.start(names);
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    if (browser != null) {
-      browser.quit();
-    }
-    names.close();
-  }
-
-  private void logIn(Server server, String password) {
-    browser.get(server.url() + "/parley/");
-    WebElement name = eventually("the form", () -> browser.findElement(By.name("name")), e -> true);
-    name.clear();
-    name.sendKeys(Admin.NAME);
-    browser.findElement(By.name("secret")).sendKeys(password);
-    browser.findElement(By.cssSelector(".login button")).click();
-  }
-
-  private void see(String view, String text) {
-    browser.executeScript("location.hash = arguments[0]", view);
-    see(text);
-  }
-
-  private void see(String text) {
-    eventually(text, this::text, shown -> shown.contains(text));
-  }
-
-  private String text() {
-    return browser.findElement(By.tagName("main")).getText();
-  }
-
-  private void awaitTile(String node, String text) {
-    eventually(node, () -> tile(node), shown -> shown.contains(text));
-  }
-
-  private String tile(String node) {
-    return browser.findElement(By.cssSelector(".tile[data-key=" + node + "]")).getText();
+  private void awaitNode(String node, String text) {
+    page.see(keyed(node), text);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"wildfly", "payara"})
   void whatIsWrittenElsewhereAppearsAsItWasWritten(String product) {
     Server shown = cluster.on(product);
-    logIn(shown, "wrong-password-12");
-    see("user name or password: wrong");
-    logIn(shown, Admin.password());
+    page.logIn(shown, Admin.NAME, "wrong-password-12");
+    page.see("user name or password: wrong");
+    page.logIn(shown);
     for (Server server : cluster.servers()) {
-      awaitTile(server.name(), "ready");
+      awaitNode(server.name(), "Ready");
     }
 
-    see("log", "New entry");
+    page.open("log", "Append entry");
     String markup = "{\"page\":\"<img src=x onerror=document.title='ran'> " + product + "\"}";
     cluster.without(shown).get(0).client().append(markup);
-    see("onerror=document.title='ran'> " + product);
-    assertEquals("Parley · " + shown.name(), browser.getTitle());
+    page.see("onerror=document.title='ran'> " + product);
+    assertEquals("Parley · " + shown.name(), page.browser().getTitle());
 
-    see("counters", "Counters");
-    browser.findElement(By.name("name")).sendKeys("page." + product);
-    browser.findElement(By.cssSelector("form button")).click();
-    see("page." + product + " is 1 now.");
-    String counter = "tr[data-key='page." + product + "'] summary";
-    eventually("its row", () -> browser.findElement(By.cssSelector(counter)), e -> true).click();
-    see(shown.name() + ": +1, −0");
-    see("events", "claims to be admin at 127.0.0.1 was refused (401)");
+    page.open("counters", "Counters");
+    page.press("Add to counter");
+    page.fill("dialog", "Name", "page." + product);
+    page.press("dialog", "Add");
+    page.seeMatch(keyed("page." + product) + " .number", "1");
+    page.click(keyed("page." + product));
+    page.seeMatch(
+        ".details" + keyed("page." + product + " by node"), ".*" + shown.name() + "\\s+1\\s+0\\s*");
+    page.open("events", "by admin (unauthenticated) from 127.0.0.1 was rejected (401)");
+    page.open("audit", "admin (unauthenticated)");
+  }
+
+  @Test
+  void theOverviewShowsLagUsageAndTheLatestValues() {
+    cluster.client(0).append("{}");
+    page.logIn(cluster.server(0));
+    cluster.servers().forEach(server -> awaitNode(server.name(), "In sync"));
+    page.seeMatch(keyed("Log entries") + " strong", "[1-9][0-9,]*");
+    page.seeMatch(keyed("Storage on n1"), ".*B of [0-9.,]+ .iB.*");
+    page.seeMatch(keyed("Heap on n1"), ".*iB of [0-9.,]+ .iB.*");
+    page.seeMatch("figure:nth-child(2) .legend", "p50 [0-9.]+ m?s\\s+p99 [0-9.]+ m?s.*");
+  }
+
+  @Test
+  void theLogPausesPagesAndIndentsJson() {
+    NodeClient node = cluster.client(0);
+    cluster.awaitEqual();
+    page.logIn(cluster.server(0));
+    page.open("log", "Live");
+    node.appendLines(IntStream.rangeClosed(1, 150).mapToObj("{\"row\":%d}"::formatted).toList());
+    page.see("tbody tr", "{\"row\":150}");
+    page.seeMatch("thead", "Time\\s+Origin\\s+Sequence\\s+Payload.*");
+    page.press("Pause");
+    node.append("{\"exact\":12345678901234567890}");
+    page.see("tbody tr:last-child", "{\"row\":51}");
+    page.press("Older");
+    page.see("tbody tr", "{\"row\":50}");
+    page.press("Newer");
+    page.see("tbody tr", "{\"row\":150}");
+
+    page.press("Resume");
+    page.see("tbody tr", "exact");
+    page.fill("main", "Filter", "EXACT");
+    page.see("1 of 100 entries");
+    page.click("tbody tr");
+    assertEquals("{\n  \"exact\": 12345678901234567890\n}", page.text("pre"));
+  }
+
+  @Test
+  void aReaderPagesThroughRegistersAndTheirValues() {
+    for (int i = 100; i <= 150; i++) {
+      cluster.client(0).put("paged-" + i, "value " + i);
+    }
+    page.logIn(cluster.server(0), Admin.READER, Admin.password());
+    page.open("registers", "Page 1");
+    page.fill("main", "Filter", "paged-");
+    page.see("tbody tr:last-child", "value 149");
+    page.press("Next");
+    page.see("tbody tr", "value 150");
+    page.press("Previous");
+    page.see("tbody tr", "value 100");
+    page.fill("main", "Filter", "no such name");
+    page.see("No matches");
+    assertFalse(page.text("main").contains("New register"));
+    assertFalse(page.text("nav").contains("Administration"));
   }
 
   @Test
   void anOpenRegisterFollowsItsValueButKeepsWhatIsTyped() {
     NodeClient other = cluster.client(1);
     other.put("0-edited", "first");
-    logIn(cluster.server(0), Admin.password());
-    see("registers", "0-edited");
-    browser.findElement(By.cssSelector("li[data-key='0-edited'] summary")).click();
-    By field = By.tagName("textarea");
-    eventually(
-        "its value", () -> browser.findElement(field).getDomProperty("value"), "first"::equals);
+    page.logIn(cluster.server(0));
+    page.open("registers", "0-edited");
+    page.click(keyed("0-edited"));
+    eventually("its value", () -> page.find("textarea").getDomProperty("value"), "first"::equals);
     other.put("0-edited", "second");
-    eventually(
-        "the next", () -> browser.findElement(field).getDomProperty("value"), "second"::equals);
+    eventually("the next", () -> page.find("textarea").getDomProperty("value"), "second"::equals);
 
-    browser.findElement(field).sendKeys(" thoughts");
+    page.find("textarea").sendKeys(" thoughts");
     other.put("0-edited", "the third");
-    see("9 B written by n2");
-    see("5 B written by n2");
-    browser.findElement(By.cssSelector("form[data-key='0-edited'] button")).click();
-    see("exists at this node with stamp");
-    assertEquals("second thoughts", browser.findElement(field).getDomProperty("value"));
+    page.see("9 B written by n2");
+    page.see("5 B written by n2");
+    page.press("Save");
+    page.see("has changed since you started editing");
+    assertEquals("second thoughts", page.find("textarea").getDomProperty("value"));
+
+    page.press("Discard");
+    page.find("textarea").sendKeys(" try");
+    page.press("Save");
+    page.see(keyed("0-edited"), "the third try");
   }
 
   @Test
   @Tag(Tier.FULL)
   void aNodeThatIsKilledIsNamedAndComesBackByItself() {
     Server victim = cluster.server(2);
-    logIn(cluster.server(0), Admin.password());
-    awaitTile("n3", "ready");
+    page.logIn(cluster.server(0));
+    awaitNode("n3", "Ready");
     victim.kill();
-    see("n3 is gone, last heard of");
-    awaitTile("n3", "gone since");
+    page.see("n3 is unreachable, last seen");
+    awaitNode("n3", "Unreachable");
+    page.open("administration", "Unreachable");
+    page.open("events", "n3 is unreachable");
+    page.open("cluster", "Degraded");
     awaitEvents("left");
     victim.start();
-    awaitTile("n3", "Up for");
+    awaitNode("n3", "Ready");
     awaitEvents("back", "left");
   }
 
@@ -185,17 +206,17 @@ class PageIT extends ClusterTest {
   @Tag(Tier.FULL)
   void whoeverLagsHasAWrongClockOrCannotWriteIsNamedWithTheReason(String product) {
     Server wrong = cluster.on(product);
-    logIn(cluster.server(0), Admin.password());
-    awaitTile(wrong.name(), "ready");
+    page.logIn(cluster.server(0));
+    awaitNode(wrong.name(), "Ready");
 
     wrong
         .clock()
         .ifPresent(
             clock -> {
               clock.by(Duration.ofHours(2));
-              see(wrong.name() + " is not ready: clock: this node's is PT");
+              page.see(wrong.name() + " is not ready: clock: this node's is PT");
               clock.by(Duration.ZERO);
-              awaitTile(wrong.name(), "ready");
+              awaitNode(wrong.name(), "Ready");
             });
 
     wrong.client().append("{\"so\":\"that there is something to lock\"}");
@@ -204,11 +225,12 @@ class PageIT extends ClusterTest {
         "lock",
         () -> {
           wrong.client().call("POST", "/log/entries", NodeClient.JSON, "{}").expect(503);
-          see(wrong.name() + " is not ready: the store: ");
+          page.see(wrong.name() + " is not ready: the store: ");
           cluster.client(0).append("{\"for\":\"all but one\"}");
-          eventually("it lacks that", () -> tile(wrong.name()), text -> !text.contains("nothing"));
+          eventually(
+              "it lags", () -> page.text(keyed(wrong.name())), text -> !text.contains("In sync"));
         });
-    awaitTile(wrong.name(), "nothing");
+    awaitNode(wrong.name(), "In sync");
     cluster.awaitEqual();
   }
 
@@ -236,69 +258,64 @@ class PageIT extends ClusterTest {
   @Test
   @Tag(Tier.FULL)
   void aSplitIsMadeAndHealsBeforeOnesEyes() {
-    logIn(cluster.server(0), Admin.password());
-    see("split", "A split, and how it heals");
+    page.logIn(cluster.server(0));
+    page.open("split", "Partition demo");
     // A freshly started node may answer the page last, and the demo needs all.
-    cluster.servers().forEach(server -> awaitTile(server.name(), "with all others"));
+    cluster.servers().forEach(server -> awaitNode(server.name(), "Connected"));
     // Captions change every few seconds, so a slow test could miss one.
-    browser.executeScript(
-        """
+    page.browser()
+        .executeScript(
+            """
         const main = document.querySelector('main');
         window.shown = new Set();
         new MutationObserver(() => shown.add(main.innerText))
           .observe(main, {subtree: true, childList: true, characterData: true});
         """);
-    browser.findElement(By.cssSelector(".actions button")).click();
-    for (String caption : List.of("n3 is cut off: nothing goes to it", "Their states part.")) {
+    page.press("Run demo");
+    for (String caption : List.of("n3 is disconnected", "their data diverges", "Lag: ")) {
       eventually(
           caption,
           () ->
-              browser.executeScript(
-                  "return [...shown].some(text => text.includes(arguments[0]))", caption),
+              page.browser()
+                  .executeScript(
+                      "return [...shown].some(text => text.includes(arguments[0]))", caption),
           Boolean.TRUE::equals);
     }
     eventually(
         "n3 writes for itself",
         () -> List.of(cluster.client(0).digest(), cluster.client(2).digest()),
         digests -> !digests.get(0).equals(digests.get(1)));
-    awaitTile("n3", "cut off");
-    see("n3 is back. Nothing was lost");
+    awaitNode("n3", "Disconnected");
+    page.see("All nodes have converged");
     cluster.awaitEqual();
-    awaitTile("n3", "with all others");
+    awaitNode("n3", "Connected");
   }
 
   @Test
   void aStateIsProvedInTheBrowserAndABentOneIsNot() {
-    logIn(cluster.server(0), Admin.password());
-    see("checkpoints", "Open one now");
+    page.logIn(cluster.server(0));
+    page.open("checkpoints", "Trigger checkpoint");
     String id = "page-" + System.nanoTime();
     cluster
         .client(0)
         .call("POST", "/checkpoints", NodeClient.JSON, "{\"id\":\"" + id + "\"}")
         .expect(201);
-    String row = "details[data-key='" + id + "']";
-    eventually(
-        "it is complete",
-        () -> browser.findElement(By.cssSelector(row)).getText(),
-        shown -> shown.contains("complete"));
+    page.see(keyed(id), "Complete");
     new CheckpointClient(cluster.server(0)).read(id, "n2");
-    browser.findElement(By.cssSelector(row + " summary")).click();
-    eventually(
-        "the state of n2 is here",
-        () -> browser.findElement(By.cssSelector(row + " li[data-key=n2]")).getText(),
-        shown -> shown.contains("of it new"));
-    browser.findElement(By.cssSelector(row + " li[data-key=n2] button")).click();
-    see("Proved in this browser");
+    page.click(keyed(id));
+    page.see(keyed("n2") + " [data-label='New data']", "B");
+    page.press(keyed("n2"), "Verify");
+    page.see("Verified in this browser");
     Map.of("", "proved", "state", "hash of the chunk", "proof", "combined root: got")
         .forEach(
             (bent, verdict) -> {
-              Object said = browser.executeAsyncScript(VERIFY, id, bent);
+              Object said = page.browser().executeAsyncScript(VERIFY, id, bent);
               assertTrue(said.toString().startsWith(verdict), bent + ": " + said);
             });
   }
 
   @Test
-  void everyViewCanBeUsedWithoutEyesOrAMouse() throws IOException {
+  void everyViewCanBeUsedWithoutEyesOrAMouseAndFitsAPhone() throws IOException {
     String axe;
     try (InputStream in = PageIT.class.getResourceAsStream(AXE)) {
       axe = new String(in.readAllBytes(), StandardCharsets.UTF_8);
@@ -307,12 +324,27 @@ class PageIT extends ClusterTest {
     node.append("{\"written\":\"for the page\"}");
     node.call("PUT", "/registers/0-of-the-page", "text/plain", "x").expect(200);
     node.call("POST", "/checkpoints", NodeClient.JSON, "{\"id\":\"of-the-page\"}").expect(201);
-    logIn(cluster.server(0), Admin.password());
-    awaitTile("n1", "ready");
-    browser.executeScript(axe);
+    page.logIn(cluster.server(0));
+    awaitNode("n1", "Ready");
+    page.browser().executeScript(axe);
     for (Map.Entry<String, String> view : VIEWS.entrySet()) {
-      see(view.getKey(), view.getValue());
-      assertEquals(List.of(), browser.executeAsyncScript(LOOK), view.getKey());
+      page.open(view.getKey(), view.getValue());
+      assertEquals(List.of(), page.browser().executeAsyncScript(LOOK), view.getKey());
     }
+    page.browser()
+        .executeCdpCommand(
+            "Emulation.setDeviceMetricsOverride",
+            Map.of("width", 400, "height", 800, "deviceScaleFactor", 1, "mobile", false));
+    VIEWS.forEach(
+        (view, text) -> {
+          page.open(view, text);
+          assertEquals(
+              true,
+              page.browser().executeScript("return document.documentElement.scrollWidth <= 400"),
+              view);
+        });
+    page.open("administration", "Add user");
+    page.press("Add user");
+    assertEquals(List.of(), page.browser().executeAsyncScript(LOOK), "a dialog");
   }
 }

@@ -25,6 +25,10 @@ class ReleasedClusterApiIT extends ClusterTest {
     // The first peer may be one that another test removed.
     shapes.fields(
         "GET /peers 200 $.next", node.call("GET", "/peers?limit=1", null, null).json().get("next"));
+    eventually(
+        "the writes are sampled",
+        () -> node.call("GET", "/cluster", null, null).json().getJsonArray("origins"),
+        origins -> !origins.isEmpty());
     shapes.get("/cluster");
     shapes.get("/events?limit=1");
     shapes.metrics();

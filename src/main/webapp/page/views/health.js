@@ -1,0 +1,80 @@
+/** Turns the API's node states into the page's statuses and alerts. */
+
+import {capitalised, count, seconds, sentence, since, span} from '../text.js';
+import {badge} from '../ui.js';
+
+/**
+ * A node in `/cluster`. The fields from `ready` on are absent until it has reported.
+ * @typedef {{node: string, self: boolean, state: string, heard?: string, lacks: number, behind: string, versions: number[],
+ *     ready?: boolean, problem?: string, damaged?: number, writes?: number, queued?: number, started?: string, release?: string}} Member
+ */
+
+/** Lag is sampled, so a busy, healthy node always appears a second or two behind. */
+const TOLERATED_SECONDS = 3;
+
+const ALERT_SECONDS = 5;
+
+const FORK_ADVICE =
+  'A fork usually means that a node started from an old backup while no peer was reachable. It does not heal automatically: ' +
+  'keep the databases of both sides, and see Backup in operating.md.';
+
+/** @param {{state: string}} node */
+export const isUnreachable = node => ['silent', 'gone', 'stale'].includes(node.state);
+
+/** @param {string} [text] */
+const isFork = text => text?.toLowerCase().includes('fork: ');
+
+/** @param {Member} node */
+export const isReporting = node => node.state === 'live' && node.ready !== undefined;
+
+/** @param {Member} node */
+export const isLagging = node => node.lacks > 0 && (!node.ready || seconds(node.behind) > TOLERATED_SECONDS);
+
+/** @param {{state: string}} node of `/cluster` or `/peers` */
+export function reachability(node) {
+  if (isUnreachable(node)) {
+    return badge('bad', 'Unreachable');
+  }
+  return node.state === 'removed' ? badge('neutral', 'Removed') : badge('good', 'Reachable');
+}
+
+/** @param {Member} node */
+export function status(node) {
+  if (node.state !== 'live') {
+    return reachability(node);
+  }
+  if (node.ready === undefined) {
+    return badge('neutral', 'Unknown', 'No status yet: the node has just started, or runs an older release');
+  }
+  if (!node.ready) {
+    return badge('bad', 'Not ready', node.problem);
+  }
+  return node.damaged ? badge('warning', `Ready, ${count(node.damaged, 'damaged row')}`) : badge('good', 'Ready');
+}
+
+/** @param {Member} node */
+export function lag(node) {
+  if (isFork(node.problem)) {
+    return badge('bad', 'Forked');
+  }
+  return isLagging(node)
+    ? badge('warning', `${count(node.lacks, 'write')}, ${span(seconds(node.behind))}`)
+    : badge('good', 'In sync', `At most ${TOLERATED_SECONDS} s behind when last seen`);
+}
+
+/**
+ * @param {{node: string, nodes: Member[], warnings: string[]}} cluster
+ * @returns {string[]}
+ */
+export function alerts({node: here, nodes, warnings}) {
+  const causes = [
+    ...nodes.filter(isUnreachable).map(({node, heard}) => `${node} is unreachable${heard ? `, last seen ${since(heard)} ago` : ''}.`),
+    ...nodes.filter(node => isReporting(node) && !node.ready).map(({node, problem}) => `${node} is not ready: ${problem}`),
+    ...warnings.map(text => `${capitalised(text)} (reported by ${here})`),
+  ];
+  const lagging = nodes
+    .filter(node => node.ready !== false && seconds(node.behind) > ALERT_SECONDS)
+    .map(node => `${node.node} lags by ${count(node.lacks, 'write')} (${span(seconds(node.behind))}).`);
+  // After a fork, every node lags behind the other side.
+  return [...causes, ...(causes.some(isFork) ? [FORK_ADVICE] : lagging)].map(sentence);
+}

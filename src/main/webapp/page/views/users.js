@@ -1,0 +1,122 @@
+import {path, renewPassword, send} from '../client.js';
+import {el} from '../dom.js';
+import {table} from '../table.js';
+import {button, field, input, panel, toolbar} from '../ui.js';
+
+/** @import {View} from '../view.js' */
+/** @typedef {{name: string, roles: string[], scope: 'node' | 'cluster'}} Account */
+/** @typedef {<T>(request: () => Promise<T>) => Promise<T>} Change runs a request, then reloads the view */
+
+/** Each role includes those before it. */
+export const ROLES = {
+  'parley-monitor': 'Read metrics and status',
+  'parley-reader': 'Read all data',
+  'parley-writer': 'Read and write data',
+  'parley-admin': 'Full access',
+};
+
+/** @param {string} label */
+const passwordField = label =>
+  field(label, input('password', {type: 'password', minlength: 12, autocomplete: 'new-password'}), '12 to 256 characters.');
+
+/** @param {string[]} granted */
+const roleFields = granted =>
+  el(
+    'fieldset',
+    {},
+    el('legend', {}, 'Roles'),
+    Object.entries(ROLES).map(([role, allows]) =>
+      el('label', {}, el('input', {type: 'checkbox', name: 'roles', value: role, checked: granted.includes(role)}), role, el('small', {}, allows)),
+    ),
+  );
+
+/** @param {FormData} form */
+function rolesOf(form) {
+  if (!form.has('roles')) {
+    throw new Error('Select at least one role.');
+  }
+  return form.getAll('roles');
+}
+
+/** @type {(view: View, accounts: Account[], change: Change) => HTMLElement} */
+export function users(view, accounts, change) {
+  const scopes = {cluster: 'All nodes', node: `${view.user.node} only`};
+
+  function add() {
+    const options = Object.entries(scopes).map(([value, label]) => el('option', {value}, label));
+    const content = [
+      field('Username', input('name')),
+      passwordField('Password'),
+      roleFields(['parley-reader']),
+      field('Scope', el('select', {name: 'scope'}, options), 'Where the user can log in.'),
+    ];
+    view.dialog({title: 'Add user', verb: 'Add', content}, async form => {
+      const name = String(form.get('name')).trim();
+      if (accounts.some(one => one.name === name)) {
+        throw new Error(`User ${name} already exists.`);
+      }
+      await change(() => send('PUT', `${path('users', name)}?scope=${form.get('scope')}`, {password: form.get('password'), roles: rolesOf(form)}));
+      return `Added user ${name}.`;
+    });
+  }
+
+  /** @param {Account} account */
+  function changePassword({name}) {
+    const content = [passwordField('New password'), field('Confirm password', input('confirmation', {type: 'password', autocomplete: 'new-password'}))];
+    view.dialog({title: `Change password for ${name}`, verb: 'Save', content}, async form => {
+      const password = form.get('password');
+      if (password !== form.get('confirmation')) {
+        throw new Error('The passwords do not match.');
+      }
+      await change(async () => {
+        await send('PUT', path('users', name), {password});
+        if (name === view.user.name) {
+          renewPassword(name, password);
+        }
+      });
+      return `Changed the password for ${name}.`;
+    });
+  }
+
+  /** @param {Account} account */
+  function editRoles({name, roles}) {
+    view.dialog({title: `Edit roles for ${name}`, verb: 'Save', content: roleFields(roles)}, async form => {
+      await change(() => send('PUT', path('users', name), {roles: rolesOf(form)}));
+      return `Changed the roles for ${name}.`;
+    });
+  }
+
+  /** @param {Account} account */
+  function remove({name, scope}) {
+    const content = el('p', {}, `${name} will lose access to ${scope === 'cluster' ? 'all nodes' : view.user.node}, and open streams will end.`);
+    view.dialog({title: 'Delete user', verb: 'Delete', danger: true, content}, async () => {
+      await change(() => send('DELETE', path('users', name)));
+      return `Deleted user ${name}.`;
+    });
+  }
+
+  /** @param {Account} one */
+  function actions(one) {
+    const own = one.name === view.user.name ? {disabled: true, title: 'Not available for your own account'} : {};
+    return toolbar(
+      button('Change password', () => changePassword(one)),
+      button('Edit roles', () => editRoles(one), own),
+      button('Delete', () => remove(one), {class: 'danger', ...own}),
+    );
+  }
+
+  return panel(
+    {title: 'Users', description: `Accounts that can log in to ${view.user.node}`, tools: button('Add user', add, {class: 'primary'})},
+    table(accounts, {
+      label: 'Users',
+      key: one => one.name,
+      stacked: true,
+      columns: [
+        ['Username', one => [el('strong', {}, one.name), one.name === view.user.name && el('span', {class: 'tag'}, 'you')]],
+        ['Roles', one => one.roles.join(', ')],
+        ['Scope', one => scopes[one.scope]],
+        ['Actions', actions, 'actions'],
+      ],
+    }),
+  );
+}
