@@ -27,6 +27,7 @@ import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.ShrinkWrap;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.jboss.shrinkwrap.api.spec.EnterpriseArchive;
+import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(WithOthersSuite.TAG)
 @Tag(Tier.FULL)
 class ManualIT {
+  private static final String SETTINGS = "META-INF/microprofile-config.properties";
   private static final Pattern PRINTS_OR_WAITS =
       Pattern.compile("// prints (.*)|System\\.in\\.read");
 
@@ -80,7 +82,10 @@ class ManualIT {
       runProgram(sources.get("Hello"), classes);
       cluster.awaitEqual();
       for (Server server : cluster.servers()) {
-        server.deployments().deploy(shop(server, classes).addAsLibraries(artifact()));
+        server
+            .deployments()
+            .deploy(
+                shop(classes).addAsResource(settings(server), SETTINGS).addAsLibraries(artifact()));
         eventually("the offer is not set", server::log, log -> log.contains("On offer: nothing"));
         useShop(server, "war");
       }
@@ -89,7 +94,10 @@ class ManualIT {
             .deployments()
             .deploy(
                 ShrinkWrap.create(EnterpriseArchive.class, "shop.ear")
-                    .addAsModule(shop(server, classes))
+                    .addAsModule(shop(classes))
+                    .addAsLibrary(
+                        ShrinkWrap.create(JavaArchive.class, "settings.jar")
+                            .addAsResource(settings(server), SETTINGS))
                     .addAsLibraries(artifact()));
         useShop(server, "ear");
         assertEquals(
@@ -153,13 +161,15 @@ class ManualIT {
     }
   }
 
-  private static WebArchive shop(Server server, Path classes) {
-    String settings =
+  private static StringAsset settings(Server server) {
+    return new StringAsset(
         "parley.client.nodes=%s\nparley.client.user=admin\nparley.client.password-file=%s\n"
-            .formatted(server.url(), Admin.file().toAbsolutePath());
+            .formatted(server.url(), Admin.file().toAbsolutePath()));
+  }
+
+  private static WebArchive shop(Path classes) {
     return ShrinkWrap.create(WebArchive.class, "shop.war")
-        .addAsResource(classes.resolve("shop").toFile(), "shop")
-        .addAsResource(new StringAsset(settings), "META-INF/microprofile-config.properties");
+        .addAsResource(classes.resolve("shop").toFile(), "shop");
   }
 
   private void useShop(Server server, String packaging) throws Exception {
