@@ -22,8 +22,15 @@ record KeyFile(Path path) implements JWKSetSource<SecurityContext> {
       return JWKSet.parse(TextFile.read(path));
     } catch (EncodingException e) {
       return despite(e);
-    } catch (IOException | ParseException e) {
+    } catch (IOException e) {
       throw new KeySourceException("key set " + path + " cannot be read: " + e, e);
+    } catch (ParseException e) {
+      throw new KeySourceException(
+          "key set "
+              + path
+              + " cannot be read, want a JSON Web Key Set without comments or trailing commas: "
+              + e.getMessage(),
+          e);
     }
   }
 

@@ -101,6 +101,9 @@ public final class UsersFile implements Users {
     if (parsed.size() > User.MAX) {
       throw file.refused("has " + parsed.size() + " users, want at most " + User.MAX);
     }
+    if (parsed.isEmpty()) {
+      LOG.log(System.Logger.Level.WARNING, "{0} has no users, so no password logs in", file.path());
+    }
     return parsed;
   }
 

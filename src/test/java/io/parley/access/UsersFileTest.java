@@ -93,6 +93,14 @@ class UsersFileTest {
     assertRejected("line 3, column 6: got bytes that are not UTF-8");
   }
 
+  @Test
+  void anEmptyFileGetsAWarning() throws Exception {
+    try (Logged log = new Logged()) {
+      assertEquals(List.of(), names(new UsersFile(file, nanos::get)));
+      assertTrue(log.lines().contains("WARNING " + file + " has no users, so no password logs in"));
+    }
+  }
+
   private void assertRejected(String reason) {
     String message =
         assertThrows(IllegalArgumentException.class, () -> new UsersFile(file, nanos::get))

@@ -39,7 +39,11 @@ public final class Lines {
    * @param maxBytes the maximum length of a value
    */
   public static List<Line> split(byte[] body, int maxLines, int maxBytes) {
-    byte separator = firstByte(body) == RECORD_SEPARATOR ? RECORD_SEPARATOR : (byte) '\n';
+    byte separator = separator(body);
+    if (separator == '\r' && JsonText.fault(TextBody.text(body)).isEmpty()) {
+      // CR is also a blank within one value.
+      separator = '\n';
+    }
     List<Line> lines = new ArrayList<>();
     int number = 1;
     for (int next = 0; next < body.length; ) {
@@ -54,7 +58,7 @@ public final class Lines {
         }
         lines.add(line(body, from, end, number, maxBytes));
       }
-      number += separator == '\n' ? 1 : count(body, from, end, '\n');
+      number += separator == RECORD_SEPARATOR ? count(body, from, end, '\n') : 1;
       next = end + 1;
     }
     if (lines.isEmpty()) {
@@ -90,8 +94,24 @@ public final class Lines {
 
   /** An upper limit on the objects that either method finds in a body, without parsing it. */
   public static int maxObjects(byte[] body) {
-    int first = firstByte(body);
-    return 1 + count(body, 0, body.length, first == '[' || first == RECORD_SEPARATOR ? '{' : '\n');
+    return 1 + count(body, 0, body.length, firstByte(body) == '[' ? '{' : separator(body));
+  }
+
+  /** The byte between values. It is CR only in a body without any LF. */
+  private static byte separator(byte[] body) {
+    if (firstByte(body) == RECORD_SEPARATOR) {
+      return RECORD_SEPARATOR;
+    }
+    byte separator = '\n';
+    for (byte one : body) {
+      if (one == '\n') {
+        return one;
+      }
+      if (one == '\r') {
+        separator = one;
+      }
+    }
+    return separator;
   }
 
   private static Line line(byte[] body, int from, int end, int number, int maxBytes) {
@@ -107,7 +127,10 @@ public final class Lines {
     if (text.isEmpty() || fault.isPresent()) {
       // This throws if the cause is the encoding, which only the whole body shows.
       TextBody.text(body);
-      throw RequestException.serialisation(fault.orElseThrow().fromLine(number));
+      boolean indented = number == 1 && text.orElseThrow().strip().matches("[\\[{]+");
+      throw RequestException.serialisation(
+          fault.orElseThrow().fromLine(number)
+              + (indented ? "; put each value on one line, as jq -c does" : ""));
     }
     return new Line("line", number, Arrays.copyOfRange(body, from, to));
   }
@@ -132,7 +155,7 @@ public final class Lines {
     return at;
   }
 
-  private static int count(byte[] body, int from, int to, char wanted) {
+  private static int count(byte[] body, int from, int to, int wanted) {
     int count = 0;
     for (int i = from; i < to; i++) {
       count += body[i] == wanted ? 1 : 0;

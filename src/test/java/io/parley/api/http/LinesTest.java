@@ -36,6 +36,7 @@ class LinesTest {
         "1~~ ~NaN|SERIALISATION|line 4: got NaN at column 1, want a JSON value",
         "~|SERIALISATION|body: got no line, want one JSON text a line",
         "1~[~3|SERIALISATION|line 2: got the end of the text at column 2, want a JSON value",
+        "[~1~]|SERIALISATION|line 1: got the end of the text at column 2, want a JSON value; put each value on one line, as jq -c does",
         "1~2;|SERIALISATION|line 2: got ';' at column 2, want nothing after the value",
         "1~2~3~4|TOO_LARGE|'body: got more than 3 lines, want at most that (parley.max-lines)'",
         "1~\"123456789\"|TOO_LARGE|'line 2: got 11 bytes, want at most 10 (parley.max-value)'"
@@ -50,6 +51,12 @@ class LinesTest {
   @Test
   void skipsBlankLinesAndByteOrderMarks() {
     assertEquals(List.of("1", "2", "3"), split(BOM + "1\r\n\r\n \t\n" + BOM + "2\n3\n\n"));
+  }
+
+  @Test
+  void aCarriageReturnAloneEndsALineUnlessTheBodyIsOneValue() {
+    assertEquals(List.of("1", "2"), split("1\r\r2\r"));
+    assertEquals(List.of("[1,\r2]"), split("[1,\r2]\r"));
   }
 
   @Test
@@ -100,7 +107,8 @@ class LinesTest {
 
   @Test
   void theEstimateCoversObjectsThatShareALine() {
-    for (String body : List.of("{}\n{}\n{}", BOM + " [{},{},{}]", "\036{}\036{}\036{}")) {
+    for (String body :
+        List.of("{}\n{}\n{}", "{}\r{}\r{}", BOM + " [{},{},{}]", "\036{}\036{}\036{}")) {
       assertTrue(Lines.maxObjects(body.getBytes(StandardCharsets.UTF_8)) >= 3, body);
     }
   }
