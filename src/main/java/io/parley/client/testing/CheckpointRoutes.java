@@ -2,9 +2,11 @@ package io.parley.client.testing;
 
 import io.parley.api.DataApi;
 import io.parley.api.http.MediaTypes;
+import io.parley.api.problem.RequestException;
 import io.parley.checkpoint.Checkpoints;
 import io.parley.checkpoint.Retention;
 import io.parley.checkpoint.StateHasher;
+import io.parley.checkpoint.StateHead;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.node.checkpoint.CheckpointView;
@@ -43,6 +45,9 @@ final class CheckpointRoutes {
   }
 
   Reply submit(MemoryNode node, Call call) {
+    if (call.body().length == 0) {
+      throw RequestException.serialisation("state: got 0 bytes, want 1 to " + StateHead.MAX_SIZE);
+    }
     StateHasher hasher = new StateHasher(chunk -> {});
     hasher.update(call.bodyWithin(node.settings(), LimitSettings.MAX_STATE));
     HeaderCell header =

@@ -260,7 +260,7 @@ public interface ClientContract {
     refused("node-not-registered", () -> checkpoints.open(id, Set.of("n9")));
     assertEquals(Checkpoint.Status.COLLECTING, checkpoints.open(id, Set.of("n1", "n2")).status());
     refused("invalid-request", () -> checkpoints.submit(id, "n1", -1, state));
-    refused("invalid-request", () -> checkpoints.submit(id, "n1", time, new byte[0]));
+    refused("serialisation", () -> checkpoints.submit(id, "n1", time, new byte[0]));
     String root = checkpoints.submit(id, "n1", time, state);
     refused("merge-conflict", () -> checkpoints.submit(id, "n1", time, new byte[1]));
     refused("node-not-registered", () -> checkpoints.state(id, "n2"));
