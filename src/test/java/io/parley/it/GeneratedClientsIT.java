@@ -83,7 +83,9 @@ class GeneratedClientsIT extends ApiTest {
         "--input-spec=" + DESCRIPTION,
         "--generator-name=" + generator,
         "--output=" + output,
-        "--package-name=parley");
+        "--package-name=parley",
+// Pydantic 1 reserves this name.
+"--parameter-name-mappings=register=register_name");
   }
 
   /** The copy asks for more nodes than there are, so that the client must read the body of 202. */
