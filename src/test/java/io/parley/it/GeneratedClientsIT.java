@@ -14,6 +14,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Generates clients from the API description, and runs the examples of their manual. */
 @Tag(Tier.FULL)
@@ -29,9 +31,11 @@ class GeneratedClientsIT extends ApiTest {
   @TempDir private Path folder;
   private final String name = "generated-" + UUID.randomUUID();
 
-  @Test
-  void pythonAppendsBatchesAndUsesARegister() throws Exception {
-    String python = python();
+  /** The Python on the path may have other libraries than the system's. */
+  @ParameterizedTest
+  @ValueSource(strings = {"python3", "/usr/bin/python3"})
+  void pythonAppendsBatchesAndUsesARegister(String python) throws Exception {
+    assumeTrue(Program.works(python, "-c", "import dateutil, pydantic, urllib3"), "needs " + python + " with dateutil, pydantic and urllib3");
     boolean pydantic2 = Program.works(python, "-c", "from pydantic import validate_call");
     generate(pydantic2 ? "python" : "python-pydantic-v1", ".");
     if (!pydantic2) {
@@ -49,16 +53,6 @@ class GeneratedClientsIT extends ApiTest {
     Program.output(
         folder, TSC, "--strict", "--target", "es2022", "--module", "commonjs", "example.ts");
     assertExampleWorks("node", "--no-warnings", "example.js");
-  }
-
-  /** The Python on the path may not see the system's packages. */
-  private static String python() throws InterruptedException {
-    for (String python : List.of("python3", "/usr/bin/python3")) {
-      if (Program.works(python, "-c", "import dateutil, pydantic, urllib3")) {
-        return python;
-      }
-    }
-    return abort("needs Python 3 with dateutil, pydantic and urllib3, which .ci/full installs");
   }
 
   /** Runs the manual's command for the older generator. */
