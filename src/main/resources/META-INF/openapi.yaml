@@ -15,6 +15,10 @@ info:
   license:
     name: Apache-2.0
     url: https://www.apache.org/licenses/LICENSE-2.0.txt
+# Without this, WildFly serves an empty one, which is invalid.
+externalDocs:
+  url: /parley/
+  description: The node's web page
 servers:
 - url: /parley
   description: The application on any node. Give a generated client the whole address, such as http://localhost:8080/parley

@@ -41,6 +41,8 @@ class ApiDescriptionIT extends ApiTest {
     for (String field : List.of("title", "version")) {
       assertFalse(description.getJsonObject("info").getString(field, "").isEmpty(), field);
     }
+    JsonObject docs = description.getJsonObject("externalDocs");
+    assertTrue(docs == null || docs.containsKey("url"), "externalDocs: " + docs);
     List<String> references =
         REFERENCE.matcher(description.toString()).results().map(found -> found.group(1)).toList();
     assertFalse(references.isEmpty());
