@@ -2,7 +2,6 @@ package io.parley.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
-import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.parley.Program;
@@ -35,7 +34,9 @@ class GeneratedClientsIT extends ApiTest {
   @ParameterizedTest
   @ValueSource(strings = {"python3", "/usr/bin/python3"})
   void pythonAppendsBatchesAndUsesARegister(String python) throws Exception {
-    assumeTrue(Program.works(python, "-c", "import dateutil, pydantic, urllib3"), "needs " + python + " with dateutil, pydantic and urllib3");
+    assumeTrue(
+        Program.works(python, "-c", "import dateutil, pydantic, urllib3"),
+        "needs " + python + " with dateutil, pydantic and urllib3");
     boolean pydantic2 = Program.works(python, "-c", "from pydantic import validate_call");
     generate(pydantic2 ? "python" : "python-pydantic-v1", ".");
     if (!pydantic2) {
@@ -78,8 +79,8 @@ class GeneratedClientsIT extends ApiTest {
         "--generator-name=" + generator,
         "--output=" + output,
         "--package-name=parley",
-// Pydantic 1 reserves this name.
-"--parameter-name-mappings=register=register_name");
+        // Pydantic 1 reserves this name.
+        "--parameter-name-mappings=register=register_name");
   }
 
   /** The copy asks for more nodes than there are, so that the client must read the body of 202. */
