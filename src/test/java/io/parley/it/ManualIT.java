@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.client.Manual;
 import java.io.File;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -62,6 +64,7 @@ class ManualIT {
   @ArquillianResource private ContainerController containers;
   @TempDir private Path folder;
 
+  private final Map<Server, Integer> logStart = new HashMap<>();
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -82,11 +85,13 @@ class ManualIT {
       runProgram(sources.get("Hello"), classes);
       cluster.awaitEqual();
       for (Server server : cluster.servers()) {
+        logStart.put(server, server.log().length());
         server
             .deployments()
             .deploy(
                 shop(classes).addAsResource(settings(server), SETTINGS).addAsLibraries(artifact()));
-        eventually("the offer is not set", server::log, log -> log.contains("On offer: nothing"));
+        eventually(
+            "the offer is not set", () -> log(server), log -> log.contains("On offer: nothing"));
         useShop(server, "war");
       }
       for (Server server : cluster.servers()) {
@@ -102,13 +107,18 @@ class ManualIT {
         useShop(server, "ear");
         assertEquals(
             1,
-            server.log().lines().filter(line -> line.contains("Billing news")).count(),
+            log(server).lines().filter(line -> line.contains("Billing news")).count(),
             "the cursor outlives a deployment");
-        assertFalse(server.log().contains("Late news"));
+        assertFalse(log(server).contains("Late news"));
       }
     } finally {
       cluster.stop();
     }
+  }
+
+  /** The log without the lines of earlier runs. */
+  private String log(Server server) throws IOException {
+    return server.log().substring(logStart.get(server));
   }
 
   /** The client, and what Maven resolves for its dependency. */
@@ -180,13 +190,13 @@ class ManualIT {
     server.client().put("shop.offer", item);
     for (String line :
         List.of("Billing " + order, "Billing {\"item\":\"" + item + "\"}", "On offer: " + item)) {
-      eventually(line, server::log, log -> log.contains(line));
+      eventually(line, () -> log(server), log -> log.contains(line));
     }
     eventually(
         "the late group gets new entries",
         () -> {
           post(server, "orders", order);
-          assertTrue(server.log().contains("Late " + order));
+          assertTrue(log(server).contains("Late " + order));
         });
     server.deployments().undeploy("shop." + packaging);
     server.client().call("DELETE", "/registers/shop.offer", null, null).expect(200);
