@@ -64,7 +64,12 @@ final class PeerWatch {
    * that it wrote since it started (I1). Its earlier writes may be lost with a database.
    */
   private static VersionVector held(Peer peer, ReplicaState state, List<Peer> peers) {
-    long started = peer.report().map(NodeReport::started).orElse(Long.MAX_VALUE);
+    // A start in the future came from a wrong clock, and rules nothing out.
+    long started =
+        peer.report()
+            .map(NodeReport::started)
+            .map(at -> at > peer.lastHeardMicros() ? 0 : at)
+            .orElse(Long.MAX_VALUE);
     for (OriginState written : state.latestWritten()) {
       Origin origin = written.origin();
       if (origin.node().equals(peer.node()) && written.timestamp() >= started) {

@@ -55,9 +55,14 @@ class PeerWatchTest {
   }
 
   private static Peer reporting(String node, long versionOfN2) {
+    return reporting(node, versionOfN2, 2 * STARTED);
+  }
+
+  private static Peer reporting(String node, long versionOfN2, long heard) {
     NodeReport report = new NodeReport("1", STARTED, "", 0, 0, Digest.EMPTY.stateDigest());
     VersionVector known = VersionVector.of(Map.of(N2, versionOfN2));
-    return new Peer(node, "", Peer.State.LIVE, true, true, 1, 1, known, CLOCK, Optional.of(report));
+    return new Peer(
+        node, "", Peer.State.LIVE, true, true, 1, heard, known, CLOCK, Optional.of(report));
   }
 
   @Test
@@ -74,6 +79,12 @@ class PeerWatchTest {
     List<NodeView> views =
         watch.look(1, state(N2, 9, STARTED + 1), List.of(reporting("n2", 5), reporting("n3", 12)));
     assertEquals(12, views.get(0).known().get(N2));
+  }
+
+  @Test
+  void aPeerThatStartedWithItsClockAheadHasItsOwnWrites() {
+    List<Peer> peers = List.of(reporting("n2", 5, STARTED - 2));
+    assertEquals(9, watch.look(1, state(N2, 9, STARTED - 1), peers).get(0).known().get(N2));
   }
 
   @Test
