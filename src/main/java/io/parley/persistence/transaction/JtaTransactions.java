@@ -12,6 +12,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.UserTransaction;
 import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +68,10 @@ public record JtaTransactions(EntityManagerFactory factory, UserTransaction tran
     try {
       transaction.setTransactionTimeout((int) TIMEOUT.toSeconds());
       try {
+        transaction.begin();
+      } catch (RejectedExecutionException e) {
+        // A stopping Payara ends its timeout scheduler before the node's last transactions.
+        transaction.setTransactionTimeout(SERVERS_TIMEOUT);
         transaction.begin();
       } finally {
         transaction.setTransactionTimeout(SERVERS_TIMEOUT);
