@@ -8,7 +8,7 @@ fail() {
 
 # The last line that sets a name in the settings, without its quotes.
 setting() {
-    sed -n "s/^$1=//p" "$settings" | tail -n 1 | sed "s/^'\(.*\)'[[:space:]]*\$/\1/; s/^\"\(.*\)\"[[:space:]]*\$/\1/"
+    sed -n "s/^$1=//p" "$settings" | tail -n 1 | sed "s/[[:space:]]*\$//; s/^'\(.*\)'[[:space:]]*\$/\1/; s/^\"\(.*\)\"[[:space:]]*\$/\1/"
 }
 
 required() {
