@@ -35,6 +35,8 @@
       <!-- Nothing is mapped in XML or audited by Envers. Setting them up slows each start. -->
       <property name="hibernate.xml_mapping_enabled" value="false"/>
       <property name="hibernate.integration.envers.enabled" value="false"/>
+      <!-- Otherwise WildFly waits for the datasource before FallbackActivator can supply one. No entity needs enhancement. -->
+      <property name="jboss.as.jpa.classtransformer" value="false"/>
       <property name="hibernate.jdbc.batch_size" value="64"/>
       <property name="hibernate.order_inserts" value="true"/>
       <!-- Lists of names come in few lengths, so that their statements are found prepared. -->

@@ -5,6 +5,11 @@
       <!-- Hazelcast needs sun.misc.Unsafe, and looks for the socket options of jdk.net. -->
       <module name="jdk.unsupported"/>
       <module name="jdk.net"/>
+      <!-- For the embedded database of a server without jdbc/parley. -->
+      <module name="com.h2database.h2" optional="true"/>
+      <module name="org.jboss.msc"/>
+      <!-- Without the health subsystem, each health check would fail to load and log a stack trace. -->
+      <module name="org.eclipse.microprofile.health.api" optional="true"/>
     </dependencies>
     <exclusions>
       <!-- Some versions give it to every application; the WAR has its own. -->
