@@ -13,8 +13,8 @@ import javax.naming.NamingException;
 /**
  * Logs the command that prepares a Payara without Hibernate or the datasource.
  *
- * <p>Payara fails on the persistence unit before it calls any listener or bean. But it first
- * reads the annotations of classes that declare resources, which initialises the enums they name.
+ * <p>Payara fails on the persistence unit before it calls any listener or bean. But it first reads
+ * the annotations of classes that declare resources, which initialises the enums they name.
  */
 @Resources({})
 @PayaraCheck.Initialises(PayaraCheck.Trigger.CHECK)

@@ -87,7 +87,9 @@ final class StockServer implements AutoCloseable {
             + " -Dhazelcast.phone.home.enabled=false";
     xml =
         replace(
-            xml, "</java-config>", options.replaceAll("\\S+", "<jvm-options>$0</jvm-options>") + "$0");
+            xml,
+            "</java-config>",
+            options.replaceAll("\\S+", "<jvm-options>$0</jvm-options>") + "$0");
     Files.writeString(file, xml);
   }
 

@@ -108,7 +108,8 @@ class StockServersIT {
   private NodeClient.Answer call(StockServer server, String path, String json) {
     String url = "http://127.0.0.1:" + server.http + "/parley/api/v1" + path;
     return new NodeClient(server.http, server.management)
-        .call(json == null ? "GET" : "POST", url, NodeClient.JSON, json, Admin.HEADER, authorization);
+        .call(
+            json == null ? "GET" : "POST", url, NodeClient.JSON, json, Admin.HEADER, authorization);
   }
 
   private static void assertStopsCleanly(StockServer server) throws Exception {

@@ -50,6 +50,14 @@ class InstallScriptTest {
   }
 
   @Test
+  void settingsIgnoreCrlfAndTrailingBlanks() throws Exception {
+    Path settings = Files.writeString(folder.resolve("parley.env"), "A=1 \r\nB='2 '\r\n");
+    assertEquals(
+        new Result(0, "[1][2 ]"),
+        sh("settings=" + settings + "; echo \"[$(setting A)][$(setting B)]\""));
+  }
+
+  @Test
   void theFolderIsRootsAndWhatLiesInItTheNodes() throws Exception {
     // Set up the folder as older releases left it.
     Path base = Files.createDirectories(folder.resolve("parley"));
