@@ -1,5 +1,6 @@
 package io.parley.access;
 
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -9,17 +10,35 @@ import java.util.regex.Pattern;
  * creates a new object and invalidates the logins of the old one.
  */
 public final class User {
-  /** The most users that a node keeps. */
+  /** The most users of each scope. */
   public static final int MAX = 1000;
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
 
+  /** Where a user can log in. */
+  public enum Scope {
+    NODE,
+    CLUSTER;
+
+    /** The name in the API. */
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  private final Scope scope;
   private final String name;
   private final Set<Role> roles;
   private final PasswordHash password;
 
-  /** Refuses an invalid name. */
+  /** A user of this node. */
   public User(String name, Set<Role> roles, PasswordHash password) {
+    this(name, roles, password, Scope.NODE);
+  }
+
+  /** Refuses an invalid name. */
+  public User(String name, Set<Role> roles, PasswordHash password, Scope scope) {
+    this.scope = scope;
     this.name = requireName(name);
     this.roles = Set.copyOf(roles);
     this.password = Objects.requireNonNull(password, "password");
@@ -49,6 +68,10 @@ public final class User {
   /** The user's roles. A user without roles may do nothing. */
   public Set<Role> roles() {
     return roles;
+  }
+
+  public Scope scope() {
+    return scope;
   }
 
   /** The hash of the password. */

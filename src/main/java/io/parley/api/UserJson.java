@@ -13,6 +13,6 @@ final class UserJson {
   static JsonObjectBuilder of(User user) {
     JsonArrayBuilder roles = Json.array();
     user.roles().stream().sorted().map(Role::label).forEach(roles::add);
-    return Json.object().add("name", user.name()).add("roles", roles);
+    return Json.object().add("name", user.name()).add("roles", roles).add("scope", user.scope().label());
   }
 }

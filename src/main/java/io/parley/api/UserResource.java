@@ -1,5 +1,7 @@
 package io.parley.api;
 
+import org.jspecify.annotations.Nullable;
+import io.parley.node.admin.Accounts;
 import io.parley.access.Role;
 import io.parley.access.User;
 import io.parley.api.http.Cursor;
@@ -79,18 +81,29 @@ public class UserResource {
   @PUT
   @Path("{name}")
   public Response put(
-      @PathParam("name") String name, InputStream body, @Context HttpHeaders headers) {
+      @PathParam("name") String name, @QueryParam("scope") @Nullable String scope, InputStream body, @Context HttpHeaders headers) {
     User.requireName(name);
     JsonFields fields = RequestBody.fields(body, headers, List.of(PASSWORD, ROLES), MAX_BODY_BYTES);
-    boolean created =
+    Accounts.Saved saved =
         node.access()
             .accounts()
             .put(
                 name,
                 fields.secret(PASSWORD).orElse(null),
-                fields.texts(ROLES, "roles").map(UserResource::roles).orElse(null));
-    Response.Status status = created ? Response.Status.CREATED : Response.Status.OK;
-    return Responses.jsonBuilder(status, UserJson.of(find(name))).build();
+                fields.texts(ROLES, "roles").map(UserResource::roles).orElse(null),
+                scope(name, scope));
+    Response.Status status = saved.created() ? Response.Status.CREATED : Response.Status.OK;
+    return Responses.jsonBuilder(status, UserJson.of(saved.user())).build();
+  }
+
+  private User.Scope scope(String name, @Nullable String text) {
+    if (text == null) {
+      return node.access().accounts().scopeOf(name);
+    }
+    return Arrays.stream(User.Scope.values())
+        .filter(scope -> scope.label().equalsIgnoreCase(text))
+        .findFirst()
+        .orElseThrow(() -> RequestException.invalid("scope: got %s, want node or cluster".formatted(Quoted.of(text))));
   }
 
   static Set<Role> roles(List<String> labels) {
@@ -109,8 +122,8 @@ public class UserResource {
   /** Removes a user. */
   @DELETE
   @Path("{name}")
-  public Response remove(@PathParam("name") String name) {
-    node.access().accounts().remove(name);
+  public Response remove(@PathParam("name") String name, @QueryParam("scope") @Nullable String scope) {
+    node.access().accounts().remove(name, scope(name, scope));
     return Response.noContent().build();
   }
 }

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /**
  * The canonical snapshot of a replica: what a node submits to an automatic checkpoint. Equal
  * replicas give equal bytes. It binds the logs by their roots and does not hold their entries; the
- * cells of checkpoints are not in it.
+ * cells of checkpoints and users are not in it.
  *
  * <p>A CBOR sequence (RFC 8742): the text {@code parley-snapshot-2}, then for each origin with a
  * version above 0 the fields 18, node, incarnation, version, size and root of its log as {@link
@@ -75,7 +75,7 @@ public final class Snapshot {
         if (cell.live() && !(cell instanceof CheckpointCell)) {
           byte[] canonical = cell.canonical();
           read.add(canonical);
-          out.accept(canonical);
+          if (!cell.confidential()) { out.accept(canonical); }
         }
       }
     }

@@ -1,5 +1,9 @@
 package io.parley.node;
 
+import io.parley.node.admin.ClusterUsers;
+import io.parley.replica.UserCell;
+import java.util.function.Function;
+import io.parley.replica.Stamp;
 import io.parley.concurrent.SerialTask;
 import io.parley.gossip.Committer;
 import io.parley.gossip.Gossip;
@@ -72,7 +76,8 @@ final class RunningNode implements AutoCloseable {
 
   private static final long STORE_PEERS_EVERY_BEATS = 5;
 
-  private static final int FORGET_AT_ONCE = 1000;
+  private static final long RELOAD_USERS_EVERY_BEATS = 5;
+private static final int FORGET_AT_ONCE = 1000;
 
   final Settings settings;
   final NodeClock clock;
@@ -94,6 +99,8 @@ final class RunningNode implements AutoCloseable {
   private final NodeStore store;
   final NodeCheckpoints checkpoints;
   final Access access;
+private final ClusterUsers clusterUsers;
+private final SerialTask reloadingUsers;
   final AuditTrail audit;
   private final List<Runnable> commitListeners = new CopyOnWriteArrayList<>();
   private final AtomicLong beats = new AtomicLong();
@@ -137,12 +144,15 @@ final class RunningNode implements AutoCloseable {
     Transactions beside = database.beside();
     this.store = new NodeStore(jpa);
     this.storedSettings = new StoredSettings(factory, beside);
-    this.access = Access.open(settings, new StoredUsers(factory, beside), clock::instant);
+    this.cellReader = new NamedCellReader(jpa);
+this.clusterUsers = new ClusterUsers(() -> cellReader.live(UserCell.KIND), this::writeUser);
+this.reloadingUsers = new SerialTask(executor, clusterUsers::reload);
+this.access = Access.open(settings, new StoredUsers(factory, beside), clusterUsers, clock::instant);
     this.audit = new AuditTrail(new StoredAudit(factory, beside), clock::time);
     this.auditing = new SerialTask(executor, audit::flush);
     this.peers = new PeerRegistry(new StoredPeers(factory, beside));
     this.logReader = new LogReader(jpa);
-    this.cellReader = new NamedCellReader(jpa);
+    
     this.metrics = new Metrics();
 
     SecureRandom entropy = new SecureRandom();
@@ -259,6 +269,10 @@ final class RunningNode implements AutoCloseable {
                     .count();
   }
 
+  private void writeUser(String name, Function<Stamp, UserCell> cell) {
+    cells.writeAndWait(UserCell.KIND, name, cell);
+  }
+
   /** Starts receiving messages from other nodes. */
   void listen() {
     transport.listen();
@@ -267,7 +281,8 @@ final class RunningNode implements AutoCloseable {
   private final class Observer implements WriterObserver {
     @Override
     public void committed(Changes changes, ReplicaState state, int writes, long commitNanos) {
-      metrics.committed(writes, commitNanos);
+      clusterUsers.committed(changes);
+metrics.committed(writes, commitNanos);
       // Some writes share a cell, and some requests have many writes.
       monitor.history().committed(Math.max(writes, changes.own()), commitNanos);
       long now = clock.time();
@@ -313,7 +328,8 @@ final class RunningNode implements AutoCloseable {
       long before = clock.surelyPassed() - EventLog.REMEMBERED.toNanos() / 1000;
       writer.tell(gossip -> forget(before));
     }
-    checkpoints.beat();
+    if (beat % RELOAD_USERS_EVERY_BEATS == 0) { reloadingUsers.ask(); }
+checkpoints.beat();
     administration.drain().tick();
     relieving.ask();
     integrity.tick();
@@ -328,7 +344,8 @@ final class RunningNode implements AutoCloseable {
   public void close() {
     end("checkpoints", () -> checkpoints.stop(STOP_DEADLINE));
     end("the scrub", () -> integrity.stop(STOP_DEADLINE));
-    end("the audit", audit::flush);
+    end("the users", () -> reloadingUsers.stop(STOP_DEADLINE));
+end("the audit", audit::flush);
     end("the monitor", () -> monitor.stop(STOP_DEADLINE));
     end("the Hazelcast member", transport::close);
     end("the journal", monitor::stopped);

@@ -233,6 +233,16 @@ public final class NamedCellReader {
         });
   }
 
+  /** All cells of a kind except tombstones. Only for kinds with few cells. */
+  public List<NamedCell> live(CellKind<?> kind) {
+    return reads.read(
+        "cells of a kind",
+        em -> CellRow.cells(em, origins,
+            em.createQuery("select c from CellRow c where c.kind = :kind and c.sizeBytes is not null", CellRow.class)
+                .setParameter("kind", kind.tag())
+                .getResultList()));
+  }
+
   /** A row of {@link #REGISTERS}, whose content is cut. */
   private CellRow checkedHead(EntityManager em, Object[] columns) {
     CellRow row = new CellRow();

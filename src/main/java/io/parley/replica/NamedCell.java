@@ -41,6 +41,11 @@ public non-sealed interface NamedCell extends Cell {
     return true;
   }
 
+  /** Whether the content is only for other nodes. Snapshots leave such a cell out. */
+  default boolean confidential() {
+    return false;
+  }
+
   /**
    * This cell without its possibly large value, which a store does not need to delete it. Thousands
    * of cells may be replaced at once, each by a few bytes.

@@ -1,5 +1,7 @@
 package io.parley.checkpoint;
 
+import io.parley.replica.UserCell;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static io.parley.checkpoint.SnapshotLawsTest.bytes;
 import static io.parley.checkpoint.SnapshotLawsTest.hex;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -83,4 +85,13 @@ class SnapshotTest {
     assertEquals(wanted, hex(out.toByteArray()));
     assertNotEquals(wanted, hex(of));
   }
+
+@Test
+void usersAreLeftOut() {
+Replica of = Replicas.open("a");
+Replicas.write(of, batch -> batch.write(stamp -> new UserCell(stamp, "ann", "her-hash", List.of())));
+Replicas.write(of, batch -> batch.put("name", "text/plain", bytes("value")));
+assertTrue(hex(of).contains(hex(bytes("value"))));
+assertFalse(hex(of).contains(hex(bytes("her-hash"))));
+}
 }

@@ -1,5 +1,7 @@
 package io.parley.gossip;
 
+import java.util.Objects;
+import io.parley.replica.UserCell;
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
 import io.parley.crdt.VersionVector;
@@ -189,7 +191,11 @@ final class Checker {
         Optional<RegisterCell> got = store.only(RegisterCell.KIND, bare);
         Violation.unless(
             got.equals(want), "I3/I4 %s of %s is %s, want %s", name, node.id(), got, want);
-      } else if (name.startsWith("maximum")) {
+      } else if (name.startsWith("user")) {
+Cell want = history.lastWrite(name, have);
+Cell got = store.only(UserCell.KIND, bare).orElse(null);
+Violation.unless(Objects.equals(got, want), "I3/I4 %s of %s is %s, want %s", name, node.id(), got, want);
+} else if (name.startsWith("maximum")) {
         Optional<MaxCell> want = history.maximum(bare, have);
         Optional<MaxCell> got = store.only(MaxCell.KIND, bare);
         Violation.unless(

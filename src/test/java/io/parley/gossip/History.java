@@ -1,5 +1,6 @@
 package io.parley.gossip;
 
+import io.parley.replica.UserCell;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Cell;
@@ -36,8 +37,7 @@ final class History {
     private final Map<String, TreeMap<Long, Cell>> byName = new TreeMap<>();
   }
 
-  private static final Comparator<RegisterCell> STAMP =
-      Comparator.<RegisterCell>comparingLong(RegisterCell::timestamp)
+  private static final Comparator<Cell> STAMP = Comparator.comparingLong(Cell::timestamp)
           .thenComparing(cell -> cell.origin().node())
           .thenComparing(cell -> cell.origin().incarnation(), Long::compareUnsigned);
 
@@ -128,7 +128,8 @@ final class History {
     if (cell instanceof CounterCell counter) {
       return "counter " + counter.name();
     }
-    if (cell instanceof MaxCell max) {
+    if (cell instanceof UserCell user) { return "user " + user.name(); }
+if (cell instanceof MaxCell max) {
       return "maximum " + max.name();
     }
     return cell instanceof RegisterCell register ? "register " + register.name() : null;
@@ -194,9 +195,14 @@ final class History {
 
   /** The winning write of a register among all that {@code have} covers; null if there is none. */
   RegisterCell winner(String name, VersionVector have) {
-    RegisterCell winner = null;
+    return (RegisterCell) lastWrite("register " + name, have);
+}
+
+/** As {@link #winner}, for one of {@link #names}. */
+Cell lastWrite(String name, VersionVector have) {
+Cell winner = null;
     for (Map.Entry<Origin, Long> one : have.asMap().entrySet()) {
-      RegisterCell last = (RegisterCell) last("register " + name, one.getKey(), one.getValue());
+      Cell last = last(name, one.getKey(), one.getValue());
       if (last != null && (winner == null || STAMP.compare(last, winner) > 0)) {
         winner = last;
       }

@@ -1,5 +1,6 @@
 package io.parley.gossip;
 
+import io.parley.replica.UserCell;
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
 import io.parley.crdt.VersionVector;
@@ -73,15 +74,16 @@ final class Workload implements Request {
         yield share(batch, history, staged, version, name, 0, amount);
       }
       case 6 -> batch.delete(name);
-      case 7 -> raise(batch, name, amount);
+      case 7 -> newerKind(batch, name, amount);
       default -> batch.put(name, "text/plain", payload);
     };
   }
 
-  /** Writes a register instead while any node lacks support for maxima. */
-  private static Cell raise(WriteBatch batch, String name, int value) {
+  /** Writes a register instead while any node lacks support for the kind. */
+  private static Cell newerKind(WriteBatch batch, String name, int value) {
     try {
-      return batch.write(stamp -> new MaxCell(stamp, name, value));
+      return value <= 3 ? batch.write(stamp -> new MaxCell(stamp, name, value))
+ : batch.write(stamp -> new UserCell(stamp, name, value == 4 ? "hash" : null, List.of()));
     } catch (UnknownKindException e) {
       return batch.delete(name);
     }

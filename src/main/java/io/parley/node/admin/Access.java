@@ -54,7 +54,7 @@ public final class Access {
    *
    * @throws IllegalArgumentException naming a setting or file and what would be right
    */
-  public static Access open(Settings settings, StoredUsers stored, InstantSource clock) {
+  public static Access open(Settings settings, StoredUsers stored, ClusterUsers cluster, InstantSource clock) {
     Optional<Path> file = settings.get(AccessSettings.USERS_FILE);
     Optional<Path> password = settings.get(AccessSettings.ADMIN_PASSWORD_FILE);
     if (file.isPresent() && password.isPresent()) {
@@ -68,7 +68,7 @@ public final class Access {
     if (file.isPresent()) {
       users = new UsersFile(file.get(), System::nanoTime);
     } else {
-      Accounts own = new Accounts(stored, new SecureRandom());
+      Accounts own = new Accounts(stored, cluster, new SecureRandom());
       administrator(own, password);
       users = own;
       accounts = Optional.of(own);
@@ -92,12 +92,12 @@ public final class Access {
               .anyMatch(u -> !u.name().equals(ADMIN) && u.roles().contains(Role.ADMIN));
       if (admin.isEmpty() && others) {
         LOG.log(Level.INFO, "{0} was removed by another administrator, and stays removed", ADMIN);
-      } else if (admin.filter(a -> a.password().matches(password)).isEmpty()) {
+      } else if (admin.filter(a -> others || Accounts.isAdministrator(a)).filter(a -> a.password().matches(password)).isEmpty()) {
         // Its roles may have been taken away by another administrator, too.
         accounts.put(
             ADMIN, password, admin.filter(a -> others).map(User::roles).orElse(Set.of(Role.ADMIN)));
       }
-    } else if (accounts.all().isEmpty()) {
+    } else if (accounts.all().stream().noneMatch(Accounts::isAdministrator)) {
       Path file = ownFile();
       if (Files.notExists(file)) {
         byte[] random = new byte[PASSWORD_BYTES];

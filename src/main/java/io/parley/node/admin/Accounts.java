@@ -1,5 +1,6 @@
 package io.parley.node.admin;
 
+import java.util.TreeMap;
 import io.parley.access.PasswordHash;
 import io.parley.access.Role;
 import io.parley.access.User;
@@ -18,71 +19,91 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The users that administrators create on this node. They are in its database and nowhere else:
- * gossip, exports and checkpoints do not carry them. Thread-safe.
+ * The users that administrators create: this node's own, which are only in its database, and those
+ * of the cluster. Of two with one name, the node's own applies. Thread-safe.
  */
 public final class Accounts implements Users {
   private static final Limit USERS = Limit.fixed("users", User.MAX);
 
+  /** A user as saved, and whether the name was free before. */
+  public record Saved(User user, boolean created) {}
+
   private final StoredUsers stored;
+  private final ClusterUsers cluster;
   private final SecureRandom random;
   private final Map<String, User> users = new ConcurrentSkipListMap<>();
 
   /** Loads the stored users. */
-  Accounts(StoredUsers stored, SecureRandom random) {
+  Accounts(StoredUsers stored, ClusterUsers cluster, SecureRandom random) {
     this.stored = stored;
+    this.cluster = cluster;
     this.random = random;
     stored.all().forEach(user -> users.put(user.name(), user));
   }
 
   @Override
   public Optional<User> find(String name) {
-    return Optional.ofNullable(users.get(name));
+    return find(name, User.Scope.NODE).or(() -> cluster.find(name));
+  }
+
+  private Optional<User> find(String name, User.Scope scope) {
+    return scope == User.Scope.NODE ? Optional.ofNullable(users.get(name)) : cluster.find(name);
   }
 
   @Override
   public List<User> all() {
-    return List.copyOf(users.values());
+    Map<String, User> all = new TreeMap<>(users);
+    cluster.all().forEach(user -> all.putIfAbsent(user.name(), user));
+    return List.copyOf(all.values());
+  }
+
+  /** The scope of the user who logs in under this name; this node for an unknown name. */
+  public User.Scope scopeOf(String name) {
+    return find(name).map(User::scope).orElse(User.Scope.NODE);
+  }
+
+  /** Creates or changes a user of this node, and returns whether the user is new. */
+  boolean put(String name, String password, Set<Role> roles) {
+    return put(name, password, roles, User.Scope.NODE).created();
   }
 
   /**
    * Creates or changes a user. A replaced password stops working at once, and so does everything
-   * opened with it.
+   * opened with it. A user of the cluster replaces this node's user of that name.
    *
    * @param password null keeps the current password
    * @param roles null keeps the current roles
-   * @return whether the user is new
    * @throws IllegalArgumentException if a value is not allowed, or one that a new user needs is
    *     missing
    * @throws MergeConflictException if nobody would be an administrator
    * @throws LimitReachedException if there are too many users
    */
-  public synchronized boolean put(
-      String name, @Nullable String password, @Nullable Set<Role> roles) {
-    User before = users.get(User.requireName(name));
-    User user = before == null ? added(name, password, roles) : changed(before, password, roles);
-    if (!user.roles().contains(Role.ADMIN)) {
-      requireOtherAdministrator(name);
-    }
-    stored.put(user);
-    users.put(name, user);
-    return before == null;
-  }
-
-  private User added(String name, @Nullable String password, @Nullable Set<Role> roles) {
-    if (password == null || roles == null) {
+  public synchronized Saved put(
+      String name, @Nullable String password, @Nullable Set<Role> roles, User.Scope scope) {
+    Optional<User> inScope = find(User.requireName(name), scope);
+    Optional<User> before = inScope.or(() -> find(name));
+    if (before.isEmpty() && (password == null || roles == null)) {
       throw new IllegalArgumentException(
           "user %s: is new, want password and roles".formatted(name));
     }
-    USERS.require(users.size(), 1);
-    return new User(name, roles, PasswordHash.of(password, random));
-  }
-
-  private User changed(User before, @Nullable String password, @Nullable Set<Role> roles) {
-    return new User(
-        before.name(),
-        roles == null ? before.roles() : roles,
-        password == null ? before.password() : PasswordHash.of(password, random));
+    if (inScope.isEmpty()) {
+      USERS.require(scope == User.Scope.NODE ? users.size() : cluster.all().size(), 1);
+    }
+    User user =
+        new User(
+            name,
+            roles == null ? before.orElseThrow().roles() : roles,
+            password == null ? before.orElseThrow().password() : PasswordHash.of(password, random),
+            scope);
+    requireAdministrator(name, Optional.of(user));
+    if (scope == User.Scope.NODE) {
+      stored.put(user);
+      users.put(name, user);
+    } else {
+      cluster.put(user);
+      removeOwn(name);
+    }
+    return new Saved(user, before.isEmpty());
   }
 
   /**
@@ -91,23 +112,39 @@ public final class Accounts implements Users {
    * @throws UnknownNameException if there is no such user
    * @throws MergeConflictException if nobody would be an administrator
    */
-  public synchronized void remove(String name) {
-    if (!users.containsKey(User.requireName(name))) {
+  public synchronized void remove(String name, User.Scope scope) {
+    Optional<User> remaining =
+        find(User.requireName(name), scope == User.Scope.NODE ? User.Scope.CLUSTER : User.Scope.NODE);
+    if (find(name, scope).isEmpty()) {
       throw new UnknownNameException(
-          "user: got \"%s\", which this node does not know".formatted(name));
+          "user: got \"%s\", which this node does not know%s"
+              .formatted(name, remaining.isEmpty() ? "" : " in the scope " + scope.label()));
     }
-    requireOtherAdministrator(name);
-    stored.remove(name);
-    users.remove(name);
+    requireAdministrator(name, remaining);
+    if (scope == User.Scope.NODE) {
+      removeOwn(name);
+    } else {
+      cluster.remove(name);
+    }
   }
 
-  private void requireOtherAdministrator(String name) {
-    if (users.containsKey(name)
-        && users.get(name).roles().contains(Role.ADMIN)
-        && users.values().stream()
-            .noneMatch(u -> !u.name().equals(name) && u.roles().contains(Role.ADMIN))) {
+  private void removeOwn(String name) {
+    if (users.containsKey(name)) {
+      stored.remove(name);
+      users.remove(name);
+    }
+  }
+
+  /** Refuses to replace this node's last administrator by {@code next}, unless that is one too. */
+  private void requireAdministrator(String name, Optional<User> next) {
+    if (next.filter(Accounts::isAdministrator).isEmpty()
+        && all().stream().filter(Accounts::isAdministrator).map(User::name).toList().equals(List.of(name))) {
       throw new MergeConflictException(
           "user %s: is the only administrator, want another one first".formatted(name));
     }
+  }
+
+  static boolean isAdministrator(User user) {
+    return user.roles().contains(Role.ADMIN);
   }
 }

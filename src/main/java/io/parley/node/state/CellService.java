@@ -1,5 +1,8 @@
 package io.parley.node.state;
 
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import io.parley.replica.Stamp;
 import io.parley.crdt.Origin;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.ReplicationException;
@@ -71,6 +74,16 @@ public final class CellService {
           return known(change, batch);
         },
         WEIGHT);
+  }
+
+  /** Writes one cell and blocks until it is committed. Fails like {@link #writing}. */
+  public <C extends NamedCell> void writeAndWait(CellKind<C> kind, String name, Function<Stamp, C> cell) {
+    Write<C> write = writing(kind, name, batch -> batch.write(cell));
+    try {
+      writer.submit(write.operation(), write.bytes()).join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
   }
 
   private static <T> T known(Operation<T> change, WriteBatch batch) {

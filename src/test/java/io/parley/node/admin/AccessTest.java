@@ -1,5 +1,6 @@
 package io.parley.node.admin;
 
+import io.parley.node.error.UnknownNameException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -39,11 +40,13 @@ class AccessTest {
 
   @TempDir private Path folder;
 
-  private static Access start(Database database, Map<String, String> values) {
+  private final UserReplica cluster = new UserReplica();
+
+private Access start(Database database, Map<String, String> values) {
     return Access.open(
         Settings.read(name -> Optional.ofNullable(values.get(name)), "n1"),
         new StoredUsers(database.factory(), new LocalTransactions(database.factory())),
-        InstantSource.system());
+        cluster.users, InstantSource.system());
   }
 
   private Map<String, String> file(String setting, String line) throws IOException {
@@ -107,7 +110,7 @@ class AccessTest {
     try (Database database = Database.h2(folder)) {
       Access first = start(database, given);
       first.accounts().put("ann", PASSWORD, Set.of(Role.ADMIN));
-      first.accounts().remove("admin");
+      first.accounts().remove("admin", User.Scope.NODE);
       assertEquals(List.of("ann"), names(start(database, given)));
 
       first.accounts().put("admin", "another password", Set.of(Role.READER));
@@ -120,8 +123,8 @@ class AccessTest {
   @Test
   void whereAFileHasTheUsersThereAreNoOthersAndNoneIsMadeElsewhere() throws Exception {
     try (Database database = Database.h2(folder)) {
-      start(database, file("parley.admin-password-file", PASSWORD));
-      String hash = PasswordHash.of(PASSWORD, new SecureRandom()).encoded();
+      start(database, file("parley.admin-password-file", PASSWORD)).accounts().put("bob", PASSWORD, Set.of(), User.Scope.CLUSTER);
+String hash = PasswordHash.of(PASSWORD, new SecureRandom()).encoded();
       Access access = start(database, file("parley.users-file", "ann parley-admin " + hash));
       assertEquals(List.of("ann"), names(access));
       assertEquals(
@@ -143,8 +146,44 @@ class AccessTest {
       Accounts accounts = start(database, given).accounts();
       assertThrows(
           LimitReachedException.class, () -> accounts.put("ann", PASSWORD, Set.of(Role.READER)));
-      accounts.remove("user1");
+      accounts.remove("user1", User.Scope.NODE);
       assertTrue(accounts.put("ann", PASSWORD, Set.of(Role.READER)));
     }
   }
+
+@Test
+void aUserOfTheNodeOverridesTheClustersAndCanBecomeOne() throws Exception {
+try (Database database = Database.h2(folder)) {
+Map<String, String> given = file("parley.admin-password-file", PASSWORD);
+Accounts accounts = start(database, given).accounts();
+accounts.put("ann", PASSWORD, Set.of(Role.WRITER));
+assertFalse(accounts.put("ann", null, null, User.Scope.CLUSTER).created());
+assertTrue(cluster.users.find("ann").orElseThrow().password().matches(PASSWORD));
+assertEquals(User.Scope.CLUSTER, start(database, given).accounts().scopeOf("ann"));
+
+accounts.put("ann", null, Set.of(Role.READER), User.Scope.NODE);
+assertEquals(Set.of(Role.READER), accounts.find("ann").orElseThrow().roles());
+assertEquals(2, accounts.all().size());
+accounts.remove("ann", User.Scope.NODE);
+assertEquals(Set.of(Role.WRITER), accounts.find("ann").orElseThrow().roles());
+assertThrows(UnknownNameException.class, () -> accounts.remove("ann", User.Scope.NODE));
+}
+}
+
+@Test
+void aRestartBringsAdminBackOnlyIfNoAdministratorIsLeft() throws Exception {
+System.setProperty(SERVERS_FOLDER, folder.toString());
+try (Database database = Database.h2(folder)) {
+Accounts accounts = start(database, Map.of()).accounts();
+accounts.put("ann", PASSWORD, Set.of(Role.ADMIN), User.Scope.CLUSTER);
+accounts.put("bob", PASSWORD, Set.of(Role.READER));
+accounts.remove("admin", User.Scope.NODE);
+assertThrows(MergeConflictException.class, () -> accounts.remove("ann", User.Scope.CLUSTER));
+assertEquals(List.of("ann", "bob"), names(start(database, Map.of())));
+
+// As another node would, which has an administrator of its own.
+cluster.users.remove("ann");
+assertEquals(List.of("admin", "bob"), names(start(database, Map.of())));
+}
+}
 }

@@ -1,0 +1,120 @@
+package io.parley.node.admin;
+
+import io.parley.access.Role;
+import java.util.function.Function;
+import io.parley.replica.StoreException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import io.parley.replica.DamagedException;
+import io.parley.access.Users;
+import io.parley.replica.UserCell;
+import java.util.Set;
+import io.parley.access.User;
+import io.parley.replica.Stamp;
+import io.parley.replica.NamedCell;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import io.parley.access.PasswordHash;
+import io.parley.replica.Changes;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+/** The replicated users, cached because every request needs one. Thread-safe. */
+public final class ClusterUsers implements Users {
+  private static final System.Logger LOG = System.getLogger(ClusterUsers.class.getName());
+
+  /** Writes a cell, and returns after {@link #committed} has seen it. */
+  public interface CellWriter {
+    void write(String name, Function<Stamp, UserCell> cell);
+  }
+
+  private final Supplier<List<NamedCell>> stored;
+  private final CellWriter writer;
+  private final Map<String, User> users = new ConcurrentSkipListMap<>();
+  private final AtomicLong changes = new AtomicLong();
+
+  /** Loads the users from {@code stored}, which reads their live cells. */
+  public ClusterUsers(Supplier<List<NamedCell>> stored, CellWriter writer) {
+    this.stored = stored;
+    this.writer = writer;
+    load();
+  }
+
+  @Override
+  public Optional<User> find(String name) {
+    return Optional.ofNullable(users.get(name));
+  }
+
+  @Override
+  public List<User> all() {
+    return List.copyOf(users.values());
+  }
+
+  void put(User user) {
+    List<String> roles = user.roles().stream().map(Role::label).sorted().toList();
+    writer.write(user.name(), stamp -> new UserCell(stamp, user.name(), user.password().encoded(), roles));
+  }
+
+  void remove(String name) {
+    writer.write(name, stamp -> new UserCell(stamp, name, null, List.of()));
+  }
+
+  /** Applies a commit. */
+  public void committed(Changes commit) {
+    for (NamedCell cell : commit.put()) {
+      if (cell instanceof UserCell user) {
+        changes.incrementAndGet();
+        cache(user);
+      }
+    }
+  }
+
+  /** Picks up what {@link #committed} is not told: repairs, and commits that were in doubt. */
+  public void reload() {
+    try {
+      load();
+    } catch (StoreException e) {
+      // Readiness reports it, and administrators must still be able to log in.
+      LOG.log(System.Logger.Level.DEBUG, "The cached users stay valid", e);
+    }
+  }
+
+  private void load() {
+    long before = changes.get();
+    List<NamedCell> cells;
+    try {
+      cells = stored.get();
+    } catch (DamagedException e) {
+      cells = e.intact();
+    }
+    synchronized (this) {
+      // A read that a commit overtook could bring a removed user back.
+      if (changes.get() == before) {
+        users.keySet().retainAll(cells.stream().map(NamedCell::name).collect(Collectors.toSet()));
+        cells.forEach(cell -> cache((UserCell) cell));
+      }
+    }
+  }
+
+  /** Keeps an unchanged user's object, because a new one ends that user's open requests. */
+  private synchronized void cache(UserCell cell) {
+    user(cell).ifPresentOrElse(
+        user -> users.merge(user.name(), user, (old, next) -> isUnchanged(old, next) ? old : next),
+        () -> users.remove(cell.name()));
+  }
+
+  private static boolean isUnchanged(User old, User next) {
+    return old.roles().equals(next.roles()) && old.password().encoded().equals(next.password().encoded());
+  }
+
+  private static Optional<User> user(UserCell cell) {
+    Set<Role> roles = cell.roles().stream().map(Role::of).flatMap(Optional::stream).collect(Collectors.toSet());
+    try {
+      return Optional.ofNullable(cell.passwordHash())
+          .map(hash -> new User(cell.name(), roles, PasswordHash.parse(hash), User.Scope.CLUSTER));
+    } catch (IllegalArgumentException e) {
+      // A later release may hash differently. That must not lock the other users out.
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package io.parley.replica;
+
+import org.jspecify.annotations.Nullable;
+import java.util.List;
+/**
+ * A user of the whole cluster. Merge: the latest write wins, with both its roles and its password.
+ *
+ * @param passwordHash null if the user was removed
+ */
+public record UserCell(Stamp stamp, String name, @Nullable String passwordHash, List<String> roles)
+    implements NamedCell {
+  private static final int MAX_ROLES = 64;
+
+  public static final CellKind<UserCell> KIND =
+      new CellKind<>(9, 9, UserCell.class, false,
+          (stamp, in) -> new UserCell(stamp, in.name(), in.text(), in.texts(MAX_ROLES)));
+
+  /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
+  public UserCell(Stamp stamp, String name, @Nullable String passwordHash, List<String> roles) {
+    this.stamp = stamp;
+    this.name = Checks.name(name);
+    this.passwordHash = passwordHash;
+    this.roles = roles.stream().map(Checks::name).distinct().sorted().toList();
+    if (!this.roles.equals(roles) || roles.size() > MAX_ROLES) {
+      throw new IllegalArgumentException("roles: got %s, want up to %d, sorted and distinct".formatted(roles, MAX_ROLES));
+    }
+    if (passwordHash != null && passwordHash.length() > Limits.MAX_NAME_CHARS) {
+      throw new IllegalArgumentException(
+          "password hash: got %d characters, want at most %d".formatted(passwordHash.length(), Limits.MAX_NAME_CHARS));
+    }
+  }
+
+  @Override
+  public CellKind<UserCell> kind() {
+    return KIND;
+  }
+
+  @Override
+  public void write(FieldWriter to) {
+    to.text(name).text(passwordHash).texts(roles);
+  }
+
+  @Override
+  public boolean replaces(NamedCell other) {
+    return CellMerge.ORDER.compare(this, other) > 0;
+  }
+
+  @Override
+  public boolean live() {
+    return passwordHash != null;
+  }
+
+  @Override
+  public boolean confidential() {
+    return true;
+  }
+
+  @Override
+  public String toString() {
+    return "User[%s %s %s]".formatted(name, stamp, live() ? roles : "removed");
+  }
+}
