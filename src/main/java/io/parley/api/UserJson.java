@@ -13,6 +13,9 @@ final class UserJson {
   static JsonObjectBuilder of(User user) {
     JsonArrayBuilder roles = Json.array();
     user.roles().stream().sorted().map(Role::label).forEach(roles::add);
-    return Json.object().add("name", user.name()).add("roles", roles).add("scope", user.scope().label());
+    return Json.object()
+        .add("name", user.name())
+        .add("roles", roles)
+        .add("scope", user.scope().label());
   }
 }

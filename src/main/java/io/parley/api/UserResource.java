@@ -1,7 +1,5 @@
 package io.parley.api;
 
-import org.jspecify.annotations.Nullable;
-import io.parley.node.admin.Accounts;
 import io.parley.access.Role;
 import io.parley.access.User;
 import io.parley.api.http.Cursor;
@@ -11,6 +9,7 @@ import io.parley.api.http.RequestBody;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
 import io.parley.node.Node;
+import io.parley.node.admin.Accounts;
 import io.parley.node.error.UnknownNameException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -30,6 +29,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The users who may log in to this node with a password. */
 @Path("users")
@@ -81,7 +81,10 @@ public class UserResource {
   @PUT
   @Path("{name}")
   public Response put(
-      @PathParam("name") String name, @QueryParam("scope") @Nullable String scope, InputStream body, @Context HttpHeaders headers) {
+      @PathParam("name") String name,
+      @QueryParam("scope") @Nullable String scope,
+      InputStream body,
+      @Context HttpHeaders headers) {
     User.requireName(name);
     JsonFields fields = RequestBody.fields(body, headers, List.of(PASSWORD, ROLES), MAX_BODY_BYTES);
     Accounts.Saved saved =
@@ -103,7 +106,10 @@ public class UserResource {
     return Arrays.stream(User.Scope.values())
         .filter(scope -> scope.label().equalsIgnoreCase(text))
         .findFirst()
-        .orElseThrow(() -> RequestException.invalid("scope: got %s, want node or cluster".formatted(Quoted.of(text))));
+        .orElseThrow(
+            () ->
+                RequestException.invalid(
+                    "scope: got %s, want node or cluster".formatted(Quoted.of(text))));
   }
 
   static Set<Role> roles(List<String> labels) {
@@ -122,7 +128,8 @@ public class UserResource {
   /** Removes a user. */
   @DELETE
   @Path("{name}")
-  public Response remove(@PathParam("name") String name, @QueryParam("scope") @Nullable String scope) {
+  public Response remove(
+      @PathParam("name") String name, @QueryParam("scope") @Nullable String scope) {
     node.access().accounts().remove(name, scope(name, scope));
     return Response.noContent().build();
   }

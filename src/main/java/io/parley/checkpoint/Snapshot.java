@@ -75,7 +75,9 @@ public final class Snapshot {
         if (cell.live() && !(cell instanceof CheckpointCell)) {
           byte[] canonical = cell.canonical();
           read.add(canonical);
-          if (!cell.confidential()) { out.accept(canonical); }
+          if (!cell.confidential()) {
+            out.accept(canonical);
+          }
         }
       }
     }

@@ -1,9 +1,5 @@
 package io.parley.node;
 
-import io.parley.node.admin.ClusterUsers;
-import io.parley.replica.UserCell;
-import java.util.function.Function;
-import io.parley.replica.Stamp;
 import io.parley.concurrent.SerialTask;
 import io.parley.gossip.Committer;
 import io.parley.gossip.Gossip;
@@ -13,6 +9,7 @@ import io.parley.hazelcast.HazelcastTransport;
 import io.parley.node.admin.Access;
 import io.parley.node.admin.Administration;
 import io.parley.node.admin.AuditTrail;
+import io.parley.node.admin.ClusterUsers;
 import io.parley.node.admin.PeerRegistry;
 import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.MemberCredentials;
@@ -48,6 +45,8 @@ import io.parley.replica.Entry;
 import io.parley.replica.RepairStore;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
+import io.parley.replica.UserCell;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.transaction.UserTransaction;
 import java.security.SecureRandom;
@@ -59,6 +58,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import javax.sql.DataSource;
 
@@ -77,7 +77,7 @@ final class RunningNode implements AutoCloseable {
   private static final long STORE_PEERS_EVERY_BEATS = 5;
 
   private static final long RELOAD_USERS_EVERY_BEATS = 5;
-private static final int FORGET_AT_ONCE = 1000;
+  private static final int FORGET_AT_ONCE = 1000;
 
   final Settings settings;
   final NodeClock clock;
@@ -99,8 +99,8 @@ private static final int FORGET_AT_ONCE = 1000;
   private final NodeStore store;
   final NodeCheckpoints checkpoints;
   final Access access;
-private final ClusterUsers clusterUsers;
-private final SerialTask reloadingUsers;
+  private final ClusterUsers clusterUsers;
+  private final SerialTask reloadingUsers;
   final AuditTrail audit;
   private final List<Runnable> commitListeners = new CopyOnWriteArrayList<>();
   private final AtomicLong beats = new AtomicLong();
@@ -145,14 +145,15 @@ private final SerialTask reloadingUsers;
     this.store = new NodeStore(jpa);
     this.storedSettings = new StoredSettings(factory, beside);
     this.cellReader = new NamedCellReader(jpa);
-this.clusterUsers = new ClusterUsers(() -> cellReader.live(UserCell.KIND), this::writeUser);
-this.reloadingUsers = new SerialTask(executor, clusterUsers::reload);
-this.access = Access.open(settings, new StoredUsers(factory, beside), clusterUsers, clock::instant);
+    this.clusterUsers = new ClusterUsers(() -> cellReader.live(UserCell.KIND), this::writeUser);
+    this.reloadingUsers = new SerialTask(executor, clusterUsers::reload);
+    this.access =
+        Access.open(settings, new StoredUsers(factory, beside), clusterUsers, clock::instant);
     this.audit = new AuditTrail(new StoredAudit(factory, beside), clock::time);
     this.auditing = new SerialTask(executor, audit::flush);
     this.peers = new PeerRegistry(new StoredPeers(factory, beside));
     this.logReader = new LogReader(jpa);
-    
+
     this.metrics = new Metrics();
 
     SecureRandom entropy = new SecureRandom();
@@ -193,6 +194,7 @@ this.access = Access.open(settings, new StoredUsers(factory, beside), clusterUse
     gossip.onRepair(repairs::receive);
     this.integrity = new Integrity(rows, repairs, writer, executor);
     integrity.register(metrics);
+    metrics.watchLosses(database::losses);
     metrics.gauge(
         "parley.database.warnings",
         "Warnings about this node's database, such as lost commits; the status has their text",
@@ -282,7 +284,7 @@ this.access = Access.open(settings, new StoredUsers(factory, beside), clusterUse
     @Override
     public void committed(Changes changes, ReplicaState state, int writes, long commitNanos) {
       clusterUsers.committed(changes);
-metrics.committed(writes, commitNanos);
+      metrics.committed(writes, commitNanos);
       // Some writes share a cell, and some requests have many writes.
       monitor.history().committed(Math.max(writes, changes.own()), commitNanos);
       long now = clock.time();
@@ -328,8 +330,10 @@ metrics.committed(writes, commitNanos);
       long before = clock.surelyPassed() - EventLog.REMEMBERED.toNanos() / 1000;
       writer.tell(gossip -> forget(before));
     }
-    if (beat % RELOAD_USERS_EVERY_BEATS == 0) { reloadingUsers.ask(); }
-checkpoints.beat();
+    if (beat % RELOAD_USERS_EVERY_BEATS == 0) {
+      reloadingUsers.ask();
+    }
+    checkpoints.beat();
     administration.drain().tick();
     relieving.ask();
     integrity.tick();
@@ -345,7 +349,7 @@ checkpoints.beat();
     end("checkpoints", () -> checkpoints.stop(STOP_DEADLINE));
     end("the scrub", () -> integrity.stop(STOP_DEADLINE));
     end("the users", () -> reloadingUsers.stop(STOP_DEADLINE));
-end("the audit", audit::flush);
+    end("the audit", audit::flush);
     end("the monitor", () -> monitor.stop(STOP_DEADLINE));
     end("the Hazelcast member", transport::close);
     end("the journal", monitor::stopped);

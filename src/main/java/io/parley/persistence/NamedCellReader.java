@@ -237,10 +237,15 @@ public final class NamedCellReader {
   public List<NamedCell> live(CellKind<?> kind) {
     return reads.read(
         "cells of a kind",
-        em -> CellRow.cells(em, origins,
-            em.createQuery("select c from CellRow c where c.kind = :kind and c.sizeBytes is not null", CellRow.class)
-                .setParameter("kind", kind.tag())
-                .getResultList()));
+        em ->
+            CellRow.cells(
+                em,
+                origins,
+                em.createQuery(
+                        "select c from CellRow c where c.kind = :kind and c.sizeBytes is not null",
+                        CellRow.class)
+                    .setParameter("kind", kind.tag())
+                    .getResultList()));
   }
 
   /** A row of {@link #REGISTERS}, whose content is cut. */

@@ -17,7 +17,8 @@ public final class CellKinds {
           HeaderCell.KIND,
           AbortCell.KIND,
           RemovalCell.KIND,
-          MaxCell.KIND, UserCell.KIND);
+          MaxCell.KIND,
+          UserCell.KIND);
 
   private static final Map<Long, CellKind<?>> BY_TAG =
       ALL.stream().collect(Collectors.toMap(kind -> (long) kind.tag(), Function.identity()));

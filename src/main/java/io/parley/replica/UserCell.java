@@ -1,7 +1,8 @@
 package io.parley.replica;
 
-import org.jspecify.annotations.Nullable;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A user of the whole cluster. Merge: the latest write wins, with both its roles and its password.
  *
@@ -12,7 +13,11 @@ public record UserCell(Stamp stamp, String name, @Nullable String passwordHash, 
   private static final int MAX_ROLES = 64;
 
   public static final CellKind<UserCell> KIND =
-      new CellKind<>(9, 9, UserCell.class, false,
+      new CellKind<>(
+          9,
+          9,
+          UserCell.class,
+          false,
           (stamp, in) -> new UserCell(stamp, in.name(), in.text(), in.texts(MAX_ROLES)));
 
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
@@ -22,11 +27,13 @@ public record UserCell(Stamp stamp, String name, @Nullable String passwordHash, 
     this.passwordHash = passwordHash;
     this.roles = roles.stream().map(Checks::name).distinct().sorted().toList();
     if (!this.roles.equals(roles) || roles.size() > MAX_ROLES) {
-      throw new IllegalArgumentException("roles: got %s, want up to %d, sorted and distinct".formatted(roles, MAX_ROLES));
+      throw new IllegalArgumentException(
+          "roles: got %s, want up to %d, sorted and distinct".formatted(roles, MAX_ROLES));
     }
     if (passwordHash != null && passwordHash.length() > Limits.MAX_NAME_CHARS) {
       throw new IllegalArgumentException(
-          "password hash: got %d characters, want at most %d".formatted(passwordHash.length(), Limits.MAX_NAME_CHARS));
+          "password hash: got %d characters, want at most %d"
+              .formatted(passwordHash.length(), Limits.MAX_NAME_CHARS));
     }
   }
 

@@ -1,10 +1,9 @@
 package io.parley.checkpoint;
 
-import io.parley.replica.UserCell;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static io.parley.checkpoint.SnapshotLawsTest.bytes;
 import static io.parley.checkpoint.SnapshotLawsTest.hex;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Replicas;
+import io.parley.replica.UserCell;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;
@@ -86,12 +86,13 @@ class SnapshotTest {
     assertNotEquals(wanted, hex(of));
   }
 
-@Test
-void usersAreLeftOut() {
-Replica of = Replicas.open("a");
-Replicas.write(of, batch -> batch.write(stamp -> new UserCell(stamp, "ann", "her-hash", List.of())));
-Replicas.write(of, batch -> batch.put("name", "text/plain", bytes("value")));
-assertTrue(hex(of).contains(hex(bytes("value"))));
-assertFalse(hex(of).contains(hex(bytes("her-hash"))));
-}
+  @Test
+  void usersAreLeftOut() {
+    Replica of = Replicas.open("a");
+    Replicas.write(
+        of, batch -> batch.write(stamp -> new UserCell(stamp, "ann", "her-hash", List.of())));
+    Replicas.write(of, batch -> batch.put("name", "text/plain", bytes("value")));
+    assertTrue(hex(of).contains(hex(bytes("value"))));
+    assertFalse(hex(of).contains(hex(bytes("her-hash"))));
+  }
 }

@@ -1,7 +1,5 @@
 package io.parley.gossip;
 
-import java.util.Objects;
-import io.parley.replica.UserCell;
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
 import io.parley.crdt.VersionVector;
@@ -22,12 +20,14 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.UserCell;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Checks each node's state against the {@link History}. */
@@ -192,10 +192,11 @@ final class Checker {
         Violation.unless(
             got.equals(want), "I3/I4 %s of %s is %s, want %s", name, node.id(), got, want);
       } else if (name.startsWith("user")) {
-Cell want = history.lastWrite(name, have);
-Cell got = store.only(UserCell.KIND, bare).orElse(null);
-Violation.unless(Objects.equals(got, want), "I3/I4 %s of %s is %s, want %s", name, node.id(), got, want);
-} else if (name.startsWith("maximum")) {
+        Cell want = history.lastWrite(name, have);
+        Cell got = store.only(UserCell.KIND, bare).orElse(null);
+        Violation.unless(
+            Objects.equals(got, want), "I3/I4 %s of %s is %s, want %s", name, node.id(), got, want);
+      } else if (name.startsWith("maximum")) {
         Optional<MaxCell> want = history.maximum(bare, have);
         Optional<MaxCell> got = store.only(MaxCell.KIND, bare);
         Violation.unless(

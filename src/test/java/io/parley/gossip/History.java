@@ -1,6 +1,5 @@
 package io.parley.gossip;
 
-import io.parley.replica.UserCell;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Cell;
@@ -9,6 +8,7 @@ import io.parley.replica.CounterCell;
 import io.parley.replica.Entry;
 import io.parley.replica.MaxCell;
 import io.parley.replica.RegisterCell;
+import io.parley.replica.UserCell;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -37,7 +37,8 @@ final class History {
     private final Map<String, TreeMap<Long, Cell>> byName = new TreeMap<>();
   }
 
-  private static final Comparator<Cell> STAMP = Comparator.comparingLong(Cell::timestamp)
+  private static final Comparator<Cell> STAMP =
+      Comparator.comparingLong(Cell::timestamp)
           .thenComparing(cell -> cell.origin().node())
           .thenComparing(cell -> cell.origin().incarnation(), Long::compareUnsigned);
 
@@ -128,8 +129,10 @@ final class History {
     if (cell instanceof CounterCell counter) {
       return "counter " + counter.name();
     }
-    if (cell instanceof UserCell user) { return "user " + user.name(); }
-if (cell instanceof MaxCell max) {
+    if (cell instanceof UserCell user) {
+      return "user " + user.name();
+    }
+    if (cell instanceof MaxCell max) {
       return "maximum " + max.name();
     }
     return cell instanceof RegisterCell register ? "register " + register.name() : null;
@@ -196,11 +199,11 @@ if (cell instanceof MaxCell max) {
   /** The winning write of a register among all that {@code have} covers; null if there is none. */
   RegisterCell winner(String name, VersionVector have) {
     return (RegisterCell) lastWrite("register " + name, have);
-}
+  }
 
-/** As {@link #winner}, for one of {@link #names}. */
-Cell lastWrite(String name, VersionVector have) {
-Cell winner = null;
+  /** As {@link #winner}, for one of {@link #names}. */
+  Cell lastWrite(String name, VersionVector have) {
+    Cell winner = null;
     for (Map.Entry<Origin, Long> one : have.asMap().entrySet()) {
       Cell last = last(name, one.getKey(), one.getValue());
       if (last != null && (winner == null || STAMP.compare(last, winner) > 0)) {

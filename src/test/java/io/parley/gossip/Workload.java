@@ -1,6 +1,5 @@
 package io.parley.gossip;
 
-import io.parley.replica.UserCell;
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
 import io.parley.crdt.VersionVector;
@@ -10,6 +9,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.MaxCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.UnknownKindException;
+import io.parley.replica.UserCell;
 import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Random;
@@ -82,8 +82,9 @@ final class Workload implements Request {
   /** Writes a register instead while any node lacks support for the kind. */
   private static Cell newerKind(WriteBatch batch, String name, int value) {
     try {
-      return value <= 3 ? batch.write(stamp -> new MaxCell(stamp, name, value))
- : batch.write(stamp -> new UserCell(stamp, name, value == 4 ? "hash" : null, List.of()));
+      return value <= 3
+          ? batch.write(stamp -> new MaxCell(stamp, name, value))
+          : batch.write(stamp -> new UserCell(stamp, name, value == 4 ? "hash" : null, List.of()));
     } catch (UnknownKindException e) {
       return batch.delete(name);
     }

@@ -8,7 +8,6 @@ import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonString;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
@@ -99,8 +98,13 @@ class CanonicalTest {
             deleted ? null : vector.getString("mediaType"),
             deleted ? null : HexFormat.of().parseHex(vector.getString("value")));
       }
-      case "user" -> new UserCell(new Stamp(origin, version, timestamp), vector.getString("name"), vector.getString("passwordHash", null), vector.getJsonArray("roles").getValuesAs(JsonString::getString));
-case "maximum" ->
+      case "user" ->
+          new UserCell(
+              new Stamp(origin, version, timestamp),
+              vector.getString("name"),
+              vector.getString("passwordHash", null),
+              vector.getJsonArray("roles").getValuesAs(JsonString::getString));
+      case "maximum" ->
           new MaxCell(
               new Stamp(origin, version, timestamp),
               vector.getString("name"),

@@ -1,6 +1,7 @@
 package io.parley.node.admin;
 
 import io.parley.access.Authenticator;
+import io.parley.access.PasswordHash;
 import io.parley.access.Quotas;
 import io.parley.access.Role;
 import io.parley.access.User;
@@ -54,7 +55,8 @@ public final class Access {
    *
    * @throws IllegalArgumentException naming a setting or file and what would be right
    */
-  public static Access open(Settings settings, StoredUsers stored, ClusterUsers cluster, InstantSource clock) {
+  public static Access open(
+      Settings settings, StoredUsers stored, ClusterUsers cluster, InstantSource clock) {
     Optional<Path> file = settings.get(AccessSettings.USERS_FILE);
     Optional<Path> password = settings.get(AccessSettings.ADMIN_PASSWORD_FILE);
     if (file.isPresent() && password.isPresent()) {
@@ -92,7 +94,10 @@ public final class Access {
               .anyMatch(u -> !u.name().equals(ADMIN) && u.roles().contains(Role.ADMIN));
       if (admin.isEmpty() && others) {
         LOG.log(Level.INFO, "{0} was removed by another administrator, and stays removed", ADMIN);
-      } else if (admin.filter(a -> others || Accounts.isAdministrator(a)).filter(a -> a.password().matches(password)).isEmpty()) {
+      } else if (admin
+          .filter(a -> others || Accounts.isAdministrator(a))
+          .filter(a -> a.password().matches(password))
+          .isEmpty()) {
         // Its roles may have been taken away by another administrator, too.
         accounts.put(
             ADMIN, password, admin.filter(a -> others).map(User::roles).orElse(Set.of(Role.ADMIN)));
@@ -119,7 +124,7 @@ public final class Access {
     if (lines.size() != 1) {
       throw file.refused("has " + lines.size() + " lines, want one");
     }
-    return lines.get(0);
+    return PasswordHash.passwordIn(file.credentials().get(0));
   }
 
   private static Path ownFile() {

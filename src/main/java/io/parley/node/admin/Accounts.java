@@ -1,6 +1,5 @@
 package io.parley.node.admin;
 
-import java.util.TreeMap;
 import io.parley.access.PasswordHash;
 import io.parley.access.Role;
 import io.parley.access.User;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
@@ -114,7 +114,9 @@ public final class Accounts implements Users {
    */
   public synchronized void remove(String name, User.Scope scope) {
     Optional<User> remaining =
-        find(User.requireName(name), scope == User.Scope.NODE ? User.Scope.CLUSTER : User.Scope.NODE);
+        find(
+            User.requireName(name),
+            scope == User.Scope.NODE ? User.Scope.CLUSTER : User.Scope.NODE);
     if (find(name, scope).isEmpty()) {
       throw new UnknownNameException(
           "user: got \"%s\", which this node does not know%s"
@@ -138,7 +140,11 @@ public final class Accounts implements Users {
   /** Refuses to replace this node's last administrator by {@code next}, unless that is one too. */
   private void requireAdministrator(String name, Optional<User> next) {
     if (next.filter(Accounts::isAdministrator).isEmpty()
-        && all().stream().filter(Accounts::isAdministrator).map(User::name).toList().equals(List.of(name))) {
+        && all().stream()
+            .filter(Accounts::isAdministrator)
+            .map(User::name)
+            .toList()
+            .equals(List.of(name))) {
       throw new MergeConflictException(
           "user %s: is the only administrator, want another one first".formatted(name));
     }

@@ -1,24 +1,25 @@
 package io.parley.node.admin;
 
+import io.parley.access.PasswordHash;
 import io.parley.access.Role;
-import java.util.function.Function;
-import io.parley.replica.StoreException;
-import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
-import io.parley.replica.DamagedException;
-import io.parley.access.Users;
-import io.parley.replica.UserCell;
-import java.util.Set;
 import io.parley.access.User;
-import io.parley.replica.Stamp;
+import io.parley.access.Users;
+import io.parley.replica.Changes;
+import io.parley.replica.DamagedException;
 import io.parley.replica.NamedCell;
+import io.parley.replica.Stamp;
+import io.parley.replica.StoreException;
+import io.parley.replica.UserCell;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import io.parley.access.PasswordHash;
-import io.parley.replica.Changes;
-import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+
 /** The replicated users, cached because every request needs one. Thread-safe. */
 public final class ClusterUsers implements Users {
   private static final System.Logger LOG = System.getLogger(ClusterUsers.class.getName());
@@ -52,7 +53,8 @@ public final class ClusterUsers implements Users {
 
   void put(User user) {
     List<String> roles = user.roles().stream().map(Role::label).sorted().toList();
-    writer.write(user.name(), stamp -> new UserCell(stamp, user.name(), user.password().encoded(), roles));
+    writer.write(
+        user.name(), stamp -> new UserCell(stamp, user.name(), user.password().encoded(), roles));
   }
 
   void remove(String name) {
@@ -98,17 +100,21 @@ public final class ClusterUsers implements Users {
 
   /** Keeps an unchanged user's object, because a new one ends that user's open requests. */
   private synchronized void cache(UserCell cell) {
-    user(cell).ifPresentOrElse(
-        user -> users.merge(user.name(), user, (old, next) -> isUnchanged(old, next) ? old : next),
-        () -> users.remove(cell.name()));
+    user(cell)
+        .ifPresentOrElse(
+            user ->
+                users.merge(user.name(), user, (old, next) -> isUnchanged(old, next) ? old : next),
+            () -> users.remove(cell.name()));
   }
 
   private static boolean isUnchanged(User old, User next) {
-    return old.roles().equals(next.roles()) && old.password().encoded().equals(next.password().encoded());
+    return old.roles().equals(next.roles())
+        && old.password().encoded().equals(next.password().encoded());
   }
 
   private static Optional<User> user(UserCell cell) {
-    Set<Role> roles = cell.roles().stream().map(Role::of).flatMap(Optional::stream).collect(Collectors.toSet());
+    Set<Role> roles =
+        cell.roles().stream().map(Role::of).flatMap(Optional::stream).collect(Collectors.toSet());
     try {
       return Optional.ofNullable(cell.passwordHash())
           .map(hash -> new User(cell.name(), roles, PasswordHash.parse(hash), User.Scope.CLUSTER));

@@ -1,8 +1,5 @@
 package io.parley.node.state;
 
-import java.util.concurrent.CompletionException;
-import java.util.function.Function;
-import io.parley.replica.Stamp;
 import io.parley.crdt.Origin;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.ReplicationException;
@@ -13,10 +10,13 @@ import io.parley.node.writer.Writes;
 import io.parley.replica.CellKind;
 import io.parley.replica.NamedCell;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 
 /**
  * Reads and writes named cells of any kind. A kind without special rules for callers needs no other
@@ -77,7 +77,8 @@ public final class CellService {
   }
 
   /** Writes one cell and blocks until it is committed. Fails like {@link #writing}. */
-  public <C extends NamedCell> void writeAndWait(CellKind<C> kind, String name, Function<Stamp, C> cell) {
+  public <C extends NamedCell> void writeAndWait(
+      CellKind<C> kind, String name, Function<Stamp, C> cell) {
     Write<C> write = writing(kind, name, batch -> batch.write(cell));
     try {
       writer.submit(write.operation(), write.bytes()).join();

@@ -1,6 +1,5 @@
 package io.parley.node.admin;
 
-import io.parley.node.error.UnknownNameException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,6 +12,7 @@ import io.parley.access.User;
 import io.parley.node.config.Settings;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
+import io.parley.node.error.UnknownNameException;
 import io.parley.persistence.Database;
 import io.parley.persistence.LocalTransactions;
 import io.parley.persistence.admin.StoredUsers;
@@ -42,11 +42,12 @@ class AccessTest {
 
   private final UserReplica cluster = new UserReplica();
 
-private Access start(Database database, Map<String, String> values) {
+  private Access start(Database database, Map<String, String> values) {
     return Access.open(
         Settings.read(name -> Optional.ofNullable(values.get(name)), "n1"),
         new StoredUsers(database.factory(), new LocalTransactions(database.factory())),
-        cluster.users, InstantSource.system());
+        cluster.users,
+        InstantSource.system());
   }
 
   private Map<String, String> file(String setting, String line) throws IOException {
@@ -123,8 +124,10 @@ private Access start(Database database, Map<String, String> values) {
   @Test
   void whereAFileHasTheUsersThereAreNoOthersAndNoneIsMadeElsewhere() throws Exception {
     try (Database database = Database.h2(folder)) {
-      start(database, file("parley.admin-password-file", PASSWORD)).accounts().put("bob", PASSWORD, Set.of(), User.Scope.CLUSTER);
-String hash = PasswordHash.of(PASSWORD, new SecureRandom()).encoded();
+      start(database, file("parley.admin-password-file", PASSWORD))
+          .accounts()
+          .put("bob", PASSWORD, Set.of(), User.Scope.CLUSTER);
+      String hash = PasswordHash.of(PASSWORD, new SecureRandom()).encoded();
       Access access = start(database, file("parley.users-file", "ann parley-admin " + hash));
       assertEquals(List.of("ann"), names(access));
       assertEquals(
@@ -151,39 +154,50 @@ String hash = PasswordHash.of(PASSWORD, new SecureRandom()).encoded();
     }
   }
 
-@Test
-void aUserOfTheNodeOverridesTheClustersAndCanBecomeOne() throws Exception {
-try (Database database = Database.h2(folder)) {
-Map<String, String> given = file("parley.admin-password-file", PASSWORD);
-Accounts accounts = start(database, given).accounts();
-accounts.put("ann", PASSWORD, Set.of(Role.WRITER));
-assertFalse(accounts.put("ann", null, null, User.Scope.CLUSTER).created());
-assertTrue(cluster.users.find("ann").orElseThrow().password().matches(PASSWORD));
-assertEquals(User.Scope.CLUSTER, start(database, given).accounts().scopeOf("ann"));
+  @Test
+  void aUserOfTheNodeOverridesTheClustersAndCanBecomeOne() throws Exception {
+    try (Database database = Database.h2(folder)) {
+      Map<String, String> given = file("parley.admin-password-file", PASSWORD);
+      Accounts accounts = start(database, given).accounts();
+      accounts.put("ann", PASSWORD, Set.of(Role.WRITER));
+      assertFalse(accounts.put("ann", null, null, User.Scope.CLUSTER).created());
+      assertTrue(cluster.users.find("ann").orElseThrow().password().matches(PASSWORD));
+      assertEquals(User.Scope.CLUSTER, start(database, given).accounts().scopeOf("ann"));
 
-accounts.put("ann", null, Set.of(Role.READER), User.Scope.NODE);
-assertEquals(Set.of(Role.READER), accounts.find("ann").orElseThrow().roles());
-assertEquals(2, accounts.all().size());
-accounts.remove("ann", User.Scope.NODE);
-assertEquals(Set.of(Role.WRITER), accounts.find("ann").orElseThrow().roles());
-assertThrows(UnknownNameException.class, () -> accounts.remove("ann", User.Scope.NODE));
-}
-}
+      accounts.put("ann", null, Set.of(Role.READER), User.Scope.NODE);
+      assertEquals(Set.of(Role.READER), accounts.find("ann").orElseThrow().roles());
+      assertEquals(2, accounts.all().size());
+      accounts.remove("ann", User.Scope.NODE);
+      assertEquals(Set.of(Role.WRITER), accounts.find("ann").orElseThrow().roles());
+      assertThrows(UnknownNameException.class, () -> accounts.remove("ann", User.Scope.NODE));
+    }
+  }
 
-@Test
-void aRestartBringsAdminBackOnlyIfNoAdministratorIsLeft() throws Exception {
-System.setProperty(SERVERS_FOLDER, folder.toString());
-try (Database database = Database.h2(folder)) {
-Accounts accounts = start(database, Map.of()).accounts();
-accounts.put("ann", PASSWORD, Set.of(Role.ADMIN), User.Scope.CLUSTER);
-accounts.put("bob", PASSWORD, Set.of(Role.READER));
-accounts.remove("admin", User.Scope.NODE);
-assertThrows(MergeConflictException.class, () -> accounts.remove("ann", User.Scope.CLUSTER));
-assertEquals(List.of("ann", "bob"), names(start(database, Map.of())));
+  @Test
+  void aRestartBringsAdminBackOnlyIfNoAdministratorIsLeft() throws Exception {
+    System.setProperty(SERVERS_FOLDER, folder.toString());
+    try (Database database = Database.h2(folder)) {
+      Accounts accounts = start(database, Map.of()).accounts();
+      accounts.put("ann", PASSWORD, Set.of(Role.ADMIN), User.Scope.CLUSTER);
+      accounts.put("bob", PASSWORD, Set.of(Role.READER));
+      accounts.remove("admin", User.Scope.NODE);
+      assertThrows(MergeConflictException.class, () -> accounts.remove("ann", User.Scope.CLUSTER));
+      assertEquals(List.of("ann", "bob"), names(start(database, Map.of())));
 
-// As another node would, which has an administrator of its own.
-cluster.users.remove("ann");
-assertEquals(List.of("admin", "bob"), names(start(database, Map.of())));
-}
-}
+      // As another node would, which has an administrator of its own.
+      cluster.users.remove("ann");
+      assertEquals(List.of("admin", "bob"), names(start(database, Map.of())));
+    }
+  }
+
+  @Test
+  void aPasswordFileSavedOnWindowsLogsInWithAndWithoutItsMark() throws Exception {
+    try (Database database = Database.h2(folder)) {
+      Access access =
+          start(database, file("parley.admin-password-file", "\uFEFF" + PASSWORD + " \r\n\r\n"));
+      User admin = access.users().find("admin").orElseThrow();
+      assertTrue(admin.password().matches(PASSWORD));
+      assertTrue(admin.password().matches("\uFEFF" + PASSWORD));
+    }
+  }
 }

@@ -1,31 +1,36 @@
 package io.parley.node.admin;
 
-import io.parley.access.Role;
-import io.parley.replica.StoreException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertSame;
-import io.parley.replica.DamagedException;
-import io.parley.replica.UserCell;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import java.util.Set;
-import io.parley.access.User;
-import io.parley.replica.NamedCell;
-import java.util.function.Supplier;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
 import io.parley.access.PasswordHash;
-import org.junit.jupiter.api.Test;
-import io.parley.replica.Damage;
+import io.parley.access.Role;
+import io.parley.access.User;
 import io.parley.replica.Changes;
+import io.parley.replica.Damage;
+import io.parley.replica.DamagedException;
+import io.parley.replica.NamedCell;
+import io.parley.replica.StoreException;
+import io.parley.replica.UserCell;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
 class ClusterUsersTest {
-  private static final String HASH = PasswordHash.of("a good password", new SecureRandom()).encoded();
+  private static final String HASH =
+      PasswordHash.of("a good password", new SecureRandom()).encoded();
 
   private final UserReplica replica = new UserReplica();
   private Supplier<List<NamedCell>> stored = replica::live;
-  private final ClusterUsers users = new ClusterUsers(() -> stored.get(), (name, cell) -> replica.write(cell));
+  private final ClusterUsers users =
+      new ClusterUsers(() -> stored.get(), (name, cell) -> replica.write(cell));
 
   private Changes write(String name, String hash) {
-    return replica.write(stamp -> new UserCell(stamp, name, hash, List.of("parley-reader", "unknown-role")));
+    return replica.write(
+        stamp -> new UserCell(stamp, name, hash, List.of("parley-reader", "unknown-role")));
   }
 
   private List<String> names() {
@@ -49,11 +54,12 @@ class ClusterUsersTest {
   @Test
   void aRemovalDuringAReloadWins() {
     users.committed(write("ann", HASH));
-    stored = () -> {
-      List<NamedCell> outdated = replica.live();
-      users.committed(write("ann", null));
-      return outdated;
-    };
+    stored =
+        () -> {
+          List<NamedCell> outdated = replica.live();
+          users.committed(write("ann", null));
+          return outdated;
+        };
     users.reload();
     assertEquals(List.of(), names());
   }
@@ -62,12 +68,18 @@ class ClusterUsersTest {
   void anOutageLocksOutNoUserAndDamageOnlyItsOwn() {
     users.committed(write("ann", HASH));
     users.committed(write("bob", HASH));
-    stored = () -> { throw new StoreException("unreachable", null); };
+    stored =
+        () -> {
+          throw new StoreException("unreachable", null);
+        };
     users.reload();
     assertEquals(List.of("ann", "bob"), names());
 
     NamedCell ann = replica.live().get(0);
-    stored = () -> { throw new DamagedException(List.of(Damage.cell(ann.origin(), 2)), List.of(ann)); };
+    stored =
+        () -> {
+          throw new DamagedException(List.of(Damage.cell(ann.origin(), 2)), List.of(ann));
+        };
     users.reload();
     assertEquals(List.of("ann"), names());
   }
