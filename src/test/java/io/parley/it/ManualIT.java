@@ -53,7 +53,7 @@ class ManualIT {
       @jakarta.enterprise.context.ApplicationScoped
       public class Latecomer {
         @jakarta.inject.Inject @jakarta.inject.Named("shop.page") io.parley.client.Maximum page;
-        @io.parley.client.cdi.Consumes(group = "late", fromNow = true)
+        @io.parley.client.cdi.Consumes(group = "late") @io.parley.client.cdi.FromNow
         public void take(java.util.List<io.parley.client.Entry> entries) {
           page.raise(entries.size());
           entries.forEach(entry -> System.out.println("Late " + new String(entry.bytes())));

@@ -21,7 +21,4 @@ public @interface Consumes {
 
   /** The JNDI name of the database that the method writes to. */
   String dataSource() default "java:comp/DefaultDataSource";
-
-  /** Whether a group without a stored cursor starts at the end of the log, not at its beginning. */
-  boolean fromNow() default false;
 }

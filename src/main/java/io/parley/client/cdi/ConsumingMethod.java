@@ -42,7 +42,7 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
     this.method = method;
     method.setAccessible(true); // Its class may be the application's own.
     Consumes how = method.getAnnotation(Consumes.class);
-    needsEnd = how.fromNow();
+    needsEnd = method.isAnnotationPresent(FromNow.class);
     DataSource database;
     try {
       database = InitialContext.doLookup(how.dataSource());
