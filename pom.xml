@@ -1187,6 +1187,10 @@
             <configuration>
               <oldVersion><file><path>${released}/parley-core.jar</path></file></oldVersion>
               <newVersion><file><path>${project.build.directory}/parley-core.jar</path></file></newVersion>
+              <parameter>
+                <!-- Not in the released jar. japicmp reports the methods that it inherits as added abstract ones. -->
+                <excludes combine.children="append"><exclude>io.parley.replica.UserCell</exclude></excludes>
+              </parameter>
             </configuration>
           </execution>
         </executions>
