@@ -150,7 +150,9 @@ class WarIT {
     urls.add(Files.createDirectories(folder.resolve("WEB-INF/classes")).toUri().toURL());
     try (ZipFile war = new ZipFile(WAR.toFile())) {
       for (ZipEntry entry : war.stream().filter(e -> !e.isDirectory()).toList()) {
-        if (entry.getName().matches("WEB-INF/(classes/io/parley/identity/.*|lib/bouncy.*)")) {
+        if (entry
+            .getName()
+            .matches("WEB-INF/(classes/io/parley/(identity|text)/.*|lib/bouncy.*)")) {
           Path file = folder.resolve(entry.getName());
           Files.createDirectories(file.getParent());
           Files.copy(war.getInputStream(entry), file);
