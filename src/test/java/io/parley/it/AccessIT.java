@@ -222,7 +222,7 @@ class AccessIT extends ApiTest {
     assertEquals(200, as(ann, "GET", "/stats").status());
     assertEquals(403, as(ann, "POST", "/log/entries").status());
     String shown = api.get("/users/ann").is(200).text();
-    assertEquals("{\"name\":\"ann\",\"roles\":[\"parley-reader\"]}", shown);
+    assertEquals("{\"name\":\"ann\",\"roles\":[\"parley-reader\"],\"scope\":\"node\"}", shown);
     assertTrue(api.get("/users?limit=1000").is(200).text().contains(shown));
 
     HttpResponse<InputStream> stream = api.stream("/log/events", Admin.HEADER, ann);
