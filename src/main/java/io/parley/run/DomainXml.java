@@ -67,7 +67,7 @@ final class DomainXml {
 
   /**
    * Binds every listener to loopback, whatever the server's defaults are. Disables the data grid
-   * and the message broker, which cannot be bound that way.
+   * and the message broker, which cannot be bound that way, and the server's usage reports.
    */
   void listenLocally() throws IOException {
     for (String kind : List.of("network-listener", "iiop-listener", "jmx-connector")) {
@@ -85,6 +85,9 @@ final class DomainXml {
     host.setAttribute("port", "${JMS_PROVIDER_PORT}");
     broker.appendChild(host);
     only("network-config").getParentNode().appendChild(broker);
+    Element reports = document.createElement("phone-home-runtime-configuration");
+    reports.setAttribute("enabled", "false");
+    broker.getParentNode().appendChild(reports);
   }
 
   /** Replaces the server's default port numbers wherever they are configurable. */
