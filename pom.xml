@@ -472,6 +472,25 @@
     </pluginManagement>
 
     <plugins>
+      <!-- The launcher of local clusters, which the tests use too. It is not in the WAR. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>launcher</id>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>src/run/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
       <plugin>
         <groupId>org.xolstice.maven.plugins</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
@@ -1039,7 +1058,7 @@
                   <exclude name="io/parley/client/*.*"/>
                   <exclude name="io/parley/client/cdi/**"/>
                   <exclude name="io/parley/hazelcast/tls/**"/>
-                  <exclude name="io/parley/hazelcast/wire/**"/>
+                  <exclude name="io/parley/wire/**"/>
                   <exclude name="io/parley/run/**"/>
                   <exclude name="io/parley/stock/**"/>
                   <exclude name="io/parley/text/**"/>

@@ -34,7 +34,7 @@ start_nodes -Dparley.run.server="$server"
 write_scripts
 n2=$(victim 2)
 n3=$(victim 3)
-coproc java -XX:+UseSerialGC -cp 'target/parley/WEB-INF/classes:target/parley/WEB-INF/lib/*' src/test/java/io/parley/it/Forger.java \
+coproc java -XX:+UseSerialGC -cp 'target/parley/WEB-INF/classes:target/parley/WEB-INF/lib/*' src/test/java/io/parley/it/security/Forger.java \
   "$cluster/secret" 15704 127.0.0.1:15701 n1 "$n2" 1 n2 "$n3" 1 n3 "$n2" 1 2> "$scratch/forger.log"
 started+=("$COPROC_PID")
 exec {from_forger}<&"${COPROC[0]}" {to_forger}>&"${COPROC[1]}"

@@ -36,7 +36,7 @@
   </filter>
   <filter>
     <filter-name>pending-responses</filter-name>
-    <filter-class>io.parley.api.guard.PendingResponses</filter-class>
+    <filter-class>io.parley.api.response.PendingResponses</filter-class>
     <async-supported>true</async-supported>
   </filter>
   <filter>

@@ -1,7 +1,21 @@
 package io.parley.api;
 
+import io.parley.api.admin.DiscoveryJson;
+import io.parley.api.admin.ReplicaResource;
+import io.parley.api.batch.BatchResource;
+import io.parley.api.checkpoint.CheckpointJson;
+import io.parley.api.checkpoint.CheckpointPage;
+import io.parley.api.checkpoint.CheckpointResource;
+import io.parley.api.data.CounterJson;
+import io.parley.api.data.MaximumResource;
+import io.parley.api.data.NamedList;
+import io.parley.api.data.RegisterResource;
+import io.parley.api.data.WatchQuery;
+import io.parley.api.data.WatchedCounters;
+import io.parley.api.data.WatchedRegisters;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.Paging;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.stream.CellEvents;
 import io.parley.api.stream.EventSource;
 import io.parley.api.stream.WatchFilter;

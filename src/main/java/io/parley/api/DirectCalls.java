@@ -1,10 +1,13 @@
 package io.parley.api;
 
+import io.parley.api.admin.ReplicaResource;
+import io.parley.api.batch.BatchResource;
 import io.parley.api.http.AcceptHeader;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Paths;
 import io.parley.api.http.RequestBody;
 import io.parley.api.http.ServletResponses;
+import io.parley.api.log.LogResource;
 import io.parley.api.problem.Problems;
 import jakarta.inject.Inject;
 import jakarta.servlet.FilterChain;

@@ -2,6 +2,7 @@ package io.parley.api;
 
 import io.parley.access.Caller;
 import io.parley.api.guard.AccessControl;
+import io.parley.api.response.Responses;
 import io.parley.api.text.Json;
 import io.parley.node.Node;
 import io.parley.node.config.AccessSettings;

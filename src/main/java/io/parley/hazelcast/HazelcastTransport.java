@@ -10,6 +10,7 @@ import io.parley.gossip.ProtocolVersions;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.Transport;
 import io.parley.identity.MemberIdentity;
+import io.parley.wire.WireCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

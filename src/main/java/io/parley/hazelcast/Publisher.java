@@ -3,6 +3,7 @@ package io.parley.hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.topic.ITopic;
 import io.parley.crdt.Origin;
+import io.parley.wire.WireCodec;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;

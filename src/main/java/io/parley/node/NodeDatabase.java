@@ -2,10 +2,10 @@ package io.parley.node;
 
 import io.parley.node.writer.WriteFailure;
 import io.parley.persistence.JpaStore;
-import io.parley.persistence.Migration;
+import io.parley.persistence.h2.EmbeddedDatabase;
+import io.parley.persistence.h2.H2Transactions;
+import io.parley.persistence.schema.Migration;
 import io.parley.persistence.transaction.DatabaseHealth;
-import io.parley.persistence.transaction.EmbeddedDatabase;
-import io.parley.persistence.transaction.H2Transactions;
 import io.parley.persistence.transaction.JtaTransactions;
 import io.parley.persistence.transaction.PostgresDatabase;
 import io.parley.persistence.transaction.PostgresLease;

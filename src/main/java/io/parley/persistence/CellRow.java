@@ -22,37 +22,37 @@ import org.jspecify.annotations.Nullable;
 /** A register, a share of a counter, or any other cell but a log entry. */
 @Entity
 @Table(name = "parley_cell")
-class CellRow {
+public class CellRow {
   /** What {@link #cell} needs. */
-  static final String COLUMNS = "id, kind, name, stamp, content, size_bytes, checksum";
+  public static final String COLUMNS = "id, kind, name, stamp, content, size_bytes, checksum";
 
   /** {@link OriginKey} with the version. */
-  @Id long id;
+  @Id public long id;
 
   /** The tag of its {@link io.parley.replica.CellKind}. */
   @Column(nullable = false)
-  int kind;
+  public int kind;
 
   @Column(nullable = false)
-  String name;
+  public String name;
 
   @Column(nullable = false)
-  long stamp;
+  public long stamp;
 
   /** The size of the content; null for a tombstone. */
   @Column(name = "size_bytes")
-  Integer sizeBytes;
+  public Integer sizeBytes;
 
   @Column(nullable = false)
-  byte[] content;
+  public byte[] content;
 
   /** A {@link CellChecksum}; null if the origin was damaged before there were checksums. */
-  byte @Nullable [] checksum;
+  public byte @Nullable [] checksum;
 
   protected CellRow() {}
 
   /** A row that is read without a persistence context, in the order of {@link #COLUMNS}. */
-  CellRow(ResultSet row) throws SQLException {
+  public CellRow(ResultSet row) throws SQLException {
     id = row.getLong(1);
     kind = row.getInt(2);
     name = row.getString(3);
@@ -62,7 +62,7 @@ class CellRow {
     checksum = row.getBytes(7);
   }
 
-  CellRow(int originNo, NamedCell cell) {
+  public CellRow(int originNo, NamedCell cell) {
     id = OriginKey.of(originNo, cell.version());
     kind = cell.kind().tag();
     name = cell.name();
@@ -107,7 +107,7 @@ class CellRow {
   }
 
   /** What the row decodes to, if that agrees with its kind and name. It may be damaged. */
-  Optional<NamedCell> unchecked(Origin origin) {
+  public Optional<NamedCell> unchecked(Origin origin) {
     try {
       return Optional.of(CellKinds.read(new Stamp(origin, OriginKey.number(id), stamp), content))
           .filter(cell -> cell.kind().tag() == kind && cell.name().equals(name));

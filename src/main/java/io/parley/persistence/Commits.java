@@ -2,11 +2,11 @@ package io.parley.persistence;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.SetHash;
+import io.parley.persistence.h2.H2Transactions;
+import io.parley.persistence.h2.RedoLog;
 import io.parley.persistence.transaction.CommitCounter;
 import io.parley.persistence.transaction.DirectCommits;
 import io.parley.persistence.transaction.Durability;
-import io.parley.persistence.transaction.H2Transactions;
-import io.parley.persistence.transaction.RedoLog;
 import io.parley.persistence.transaction.StoreFailure;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.NamedCell;

@@ -1,9 +1,10 @@
 package io.parley.persistence;
 
 import io.parley.crdt.Origin;
+import io.parley.persistence.h2.H2Transactions;
+import io.parley.persistence.schema.Migration;
 import io.parley.persistence.transaction.CommitCounter;
 import io.parley.persistence.transaction.DatabaseHealth;
-import io.parley.persistence.transaction.H2Transactions;
 import io.parley.persistence.transaction.Reads;
 import io.parley.persistence.transaction.SettingRow;
 import io.parley.persistence.transaction.StoreFailure;

@@ -6,17 +6,17 @@ import io.parley.replica.Limits;
  * A row's key: an origin's number, then a version or a sequence. So the rows of one origin lie
  * together, in order, and a new one comes at their end; no other index is needed for that.
  */
-final class OriginKey {
+public final class OriginKey {
   private OriginKey() {}
 
   /**
    * @param number 0 to {@link Limits#MAX_VERSION}; larger numbers are clamped
    */
-  static long of(int originNo, long number) {
+  public static long of(int originNo, long number) {
     return (long) originNo << Limits.VERSION_BITS | Math.min(number, Limits.MAX_VERSION);
   }
 
-  static int originNo(long key) {
+  public static int originNo(long key) {
     return (int) (key >>> Limits.VERSION_BITS);
   }
 

@@ -16,11 +16,11 @@ import java.util.List;
  */
 @Entity
 @Table(name = "parley_tile")
-class TileRow {
-  static final int WIDTH = 256;
+public class TileRow {
+  public static final int WIDTH = 256;
 
   /** Native, because an entity costs more than hashing the tile's entries. */
-  static final String INSERT = "insert into parley_tile (id, hashes) values (?, ?)";
+  public static final String INSERT = "insert into parley_tile (id, hashes) values (?, ?)";
 
   /** Bits of a tile's number within its level; enough for the longest log. */
   private static final int INDEX_BITS = 37;
@@ -33,7 +33,7 @@ class TileRow {
   protected TileRow() {}
 
   /** The column {@code hashes} of the tile with this key. */
-  static byte[] encode(long id, List<Hash> hashes) {
+  public static byte[] encode(long id, List<Hash> hashes) {
     if (hashes.size() != WIDTH) {
       throw new IllegalStateException(
           "tile " + id + ": got " + hashes.size() + " hashes, want " + WIDTH);
@@ -51,7 +51,7 @@ class TileRow {
    * @param level 0: over entries
    * @param index from 0, from left to right
    */
-  static long id(int originNo, int level, long index) {
+  public static long id(int originNo, int level, long index) {
     return OriginKey.of(originNo, (long) level << INDEX_BITS | index);
   }
 

@@ -12,7 +12,7 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.KeySourceException;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.sun.net.httpserver.HttpServer;
-import io.parley.it.Eventually;
+import io.parley.it.support.Eventually;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

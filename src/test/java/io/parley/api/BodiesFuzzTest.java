@@ -3,6 +3,12 @@ package io.parley.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.parley.api.admin.GossipResource;
+import io.parley.api.admin.UserResource;
+import io.parley.api.checkpoint.CheckpointPolicyResource;
+import io.parley.api.checkpoint.CheckpointResource;
+import io.parley.api.data.CounterResource;
+import io.parley.api.data.MaximumResource;
 import io.parley.api.http.JsonFields;
 import io.parley.api.problem.Problems;
 import java.util.List;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.it.Eventually;
+import io.parley.it.support.Eventually;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import io.parley.replica.InDoubtException;

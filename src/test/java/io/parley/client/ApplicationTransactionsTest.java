@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.it.Eventually;
-import io.parley.it.Ports;
+import io.parley.it.server.Ports;
+import io.parley.it.support.Eventually;
 import jakarta.transaction.UserTransaction;
 import java.net.URI;
 import java.sql.Connection;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.parley.client.UnreliableNode.Fault;
-import io.parley.it.Eventually;
 import io.parley.it.Tier;
+import io.parley.it.support.Eventually;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

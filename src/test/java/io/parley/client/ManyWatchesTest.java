@@ -2,7 +2,7 @@ package io.parley.client;
 
 import static io.parley.client.Selector.Kind.COUNTER;
 import static io.parley.client.Selector.Kind.REGISTER;
-import static io.parley.it.Eventually.eventually;
+import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -1,14 +1,14 @@
 package io.parley.client;
 
 import static io.parley.client.ParleyTest.connect;
-import static io.parley.it.Eventually.eventually;
+import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.parley.client.UnreliableNode.Fault;
-import io.parley.it.Ports;
+import io.parley.it.server.Ports;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package io.parley.client;
 
 import static io.parley.client.ParleyTest.connect;
-import static io.parley.it.Eventually.eventually;
+import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 

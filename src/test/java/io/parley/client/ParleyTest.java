@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.it.Eventually;
 import io.parley.it.Tier;
+import io.parley.it.support.Eventually;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.math.BigInteger;

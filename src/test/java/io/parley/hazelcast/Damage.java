@@ -1,15 +1,17 @@
 package io.parley.hazelcast;
 
+import io.parley.wire.RandomMessages;
+import io.parley.wire.WireCodec;
 import java.io.ByteArrayOutputStream;
 import java.util.Random;
 
 /** Damages a message in one to four places. The seed determines the damage. */
-final class Damage {
+public final class Damage {
   private static final byte[] EXTREMES = {0, 1, 0x7F, (byte) 0x80, (byte) 0xFF};
 
   private Damage() {}
 
-  static byte[] of(WireCodec codec, long seed) {
+  public static byte[] of(WireCodec codec, long seed) {
     RandomMessages messages = new RandomMessages(seed);
     return of(messages.encoded(codec), messages.encoded(codec), new Random(seed));
   }

@@ -16,6 +16,7 @@ import io.parley.concurrent.QueueBounds;
 import io.parley.gossip.Message;
 import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.TransportFixture.Seen;
+import io.parley.wire.WireCodec;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.Serializable;

@@ -17,6 +17,7 @@ import io.parley.replica.Replica;
 import io.parley.replica.Replicas;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
+import io.parley.wire.WireCodec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -15,6 +15,7 @@ import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.TransportFixture.Seen;
 import io.parley.identity.ClusterSecret;
 import io.parley.identity.MemberIdentity;
+import io.parley.wire.WireCodec;
 import java.lang.reflect.Constructor;
 import java.time.InstantSource;
 import java.util.List;

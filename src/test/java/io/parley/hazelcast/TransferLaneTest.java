@@ -17,6 +17,7 @@ import io.parley.crdt.Origin;
 import io.parley.hazelcast.TransportFixture.Seen;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
+import io.parley.wire.WireCodec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

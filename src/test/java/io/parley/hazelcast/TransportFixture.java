@@ -8,8 +8,8 @@ import io.parley.crdt.VersionVector;
 import io.parley.gossip.ProtocolVersions;
 import io.parley.gossip.PushMessage;
 import io.parley.identity.MemberIdentity;
-import io.parley.it.Eventually;
-import io.parley.it.Ports;
+import io.parley.it.server.Ports;
+import io.parley.it.support.Eventually;
 import io.parley.replica.Delta;
 import io.parley.replica.Entry;
 import io.parley.replica.Stamp;
@@ -28,8 +28,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Creates a cluster's transports on loopback and helps tests wait for them. */
-final class TransportFixture implements AutoCloseable {
-  static final int MAX_MESSAGE = 1 << 20;
+public final class TransportFixture implements AutoCloseable {
+  public static final int MAX_MESSAGE = 1 << 20;
 
   private static final QueueBounds BOUNDS = new QueueBounds(4096, 64 << 20);
 

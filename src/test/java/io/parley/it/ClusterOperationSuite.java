@@ -1,5 +1,6 @@
 package io.parley.it;
 
+import io.parley.it.server.Nodes;
 import org.junit.platform.suite.api.BeforeSuite;
 import org.junit.platform.suite.api.IncludeClassNamePatterns;
 import org.junit.platform.suite.api.IncludeEngines;
@@ -16,8 +17,8 @@ import org.junit.platform.suite.api.Suite;
 @IncludeEngines("junit-jupiter")
 @IncludeClassNamePatterns(".*IT")
 @IncludeTags(ClusterOperationSuite.TAG)
-class ClusterOperationSuite {
-  static final String TAG = "operation";
+public class ClusterOperationSuite {
+  public static final String TAG = "operation";
 
   @BeforeSuite
   static void begin() {

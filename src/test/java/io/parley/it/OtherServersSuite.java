@@ -1,5 +1,6 @@
 package io.parley.it;
 
+import io.parley.it.server.Nodes;
 import org.junit.platform.suite.api.BeforeSuite;
 import org.junit.platform.suite.api.ExcludeTags;
 import org.junit.platform.suite.api.IncludeClassNamePatterns;

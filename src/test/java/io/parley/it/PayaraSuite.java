@@ -1,5 +1,7 @@
 package io.parley.it;
 
+import io.parley.it.server.Nodes;
+import io.parley.it.server.ServerSetup;
 import org.junit.platform.suite.api.BeforeSuite;
 import org.junit.platform.suite.api.ExcludeTags;
 import org.junit.platform.suite.api.IncludeClassNamePatterns;
@@ -15,12 +17,12 @@ import org.junit.platform.suite.api.Suite;
 @IncludeClassNamePatterns(".*IT")
 @IncludeTags("product")
 @ExcludeTags(PayaraSuite.WILDFLY_ALONE)
-class PayaraSuite {
+public class PayaraSuite {
   /**
    * Tags tests that fill the node with a thousand items. Their results do not depend on the server,
    * so they run only on WildFly. So does a test whose situation Payara does not get into.
    */
-  static final String WILDFLY_ALONE = "wildfly-alone";
+  public static final String WILDFLY_ALONE = "wildfly-alone";
 
   @BeforeSuite
   static void begin() {

@@ -1,5 +1,7 @@
 package io.parley.it;
 
+import io.parley.it.api.ApiTest;
+import io.parley.it.cluster.ClusterTest;
 import java.util.Comparator;
 import org.junit.jupiter.api.ClassDescriptor;
 import org.junit.jupiter.api.ClassOrderer;
@@ -24,7 +26,7 @@ public final class ServersInTurn implements ClassOrderer {
                             .findAnnotation(Order.class)
                             .map(Order::value)
                             .orElse(Order.DEFAULT))
-                .thenComparing(descriptor -> descriptor.getTestClass().getName()));
+                .thenComparing(descriptor -> descriptor.getTestClass().getSimpleName()));
   }
 
   private static int turn(ClassDescriptor descriptor) {

@@ -1,5 +1,7 @@
 package io.parley.it;
 
+import io.parley.it.server.Nodes;
+import io.parley.it.server.ServerSetup;
 import org.junit.platform.suite.api.BeforeSuite;
 import org.junit.platform.suite.api.IncludeClassNamePatterns;
 import org.junit.platform.suite.api.IncludeEngines;

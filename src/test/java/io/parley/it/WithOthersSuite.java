@@ -1,5 +1,6 @@
 package io.parley.it;
 
+import io.parley.it.server.Nodes;
 import org.junit.platform.suite.api.BeforeSuite;
 import org.junit.platform.suite.api.IncludeClassNamePatterns;
 import org.junit.platform.suite.api.IncludeEngines;
@@ -13,8 +14,8 @@ import org.junit.platform.suite.api.Suite;
 @IncludeEngines("junit-jupiter")
 @IncludeClassNamePatterns(".*IT")
 @IncludeTags(WithOthersSuite.TAG)
-class WithOthersSuite {
-  static final String TAG = "with-others";
+public class WithOthersSuite {
+  public static final String TAG = "with-others";
 
   @BeforeSuite
   static void begin() {

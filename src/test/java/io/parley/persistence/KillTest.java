@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
-import io.parley.it.Eventually;
+import io.parley.it.support.Eventually;
 import io.parley.persistence.admin.StoredSettings;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Entry;

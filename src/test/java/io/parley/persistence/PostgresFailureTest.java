@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
-import io.parley.it.Eventually;
+import io.parley.it.support.Eventually;
 import io.parley.postgres.PostgresProxy;
 import io.parley.postgres.PostgresServer;
 import io.parley.postgres.SharedPostgres;

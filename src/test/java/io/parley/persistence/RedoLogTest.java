@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
-import io.parley.persistence.transaction.RedoFiles;
+import io.parley.persistence.h2.RedoFiles;
 import io.parley.replica.Changes;
 import io.parley.replica.Replica;
 import io.parley.replica.StoreException;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.crdt.Origin;
 import io.parley.gossip.Message;
 import io.parley.gossip.RepairMessage;
+import io.parley.persistence.schema.Migration;
 import io.parley.replica.Cell;
 import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;

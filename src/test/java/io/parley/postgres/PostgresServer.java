@@ -1,6 +1,6 @@
 package io.parley.postgres;
 
-import io.parley.it.Eventually;
+import io.parley.it.support.Eventually;
 import io.parley.run.PostgresBinaries;
 import java.io.Closeable;
 import java.io.IOException;

@@ -31,7 +31,7 @@ class ReleasedSettingsTest {
   /** These settings have no registry, so this searches the code that reads them. */
   @ParameterizedTest
   @CsvSource({
-    "src/main/java/io/parley/run, \"parley.run.%s\","
+    "src/run/java/io/parley/run, \"parley.run.%s\","
         + " server nodes http.port management.port port.step hazelcast.port deadline demo",
     "src/main/java/io/parley/client, \"parley.client.%s\", nodes user password password-file",
     "server-config/wildfly/needed, ${parley.db.%s:, url user password",

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.it.Eventually;
+import io.parley.it.support.Eventually;
 import jakarta.ejb.Timer;
 import jakarta.ejb.TimerService;
 import java.lang.reflect.Proxy;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.checkpoint.ProofJson;
 import io.parley.checkpoint.Submissions;
-import io.parley.it.Eventually;
+import io.parley.it.support.Eventually;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

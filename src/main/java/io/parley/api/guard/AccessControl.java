@@ -225,7 +225,7 @@ public class AccessControl {
         .orElse(Role.ADMIN);
   }
 
-  static Route route(HttpServletRequest request) {
+  public static Route route(HttpServletRequest request) {
     return Route.of(request.getMethod(), path(request).orElse(List.of()));
   }
 

@@ -1,10 +1,12 @@
 package io.parley.api.guard;
 
 import io.parley.access.Caller;
+import io.parley.api.body.BodyObserver;
 import io.parley.api.http.Framing;
 import io.parley.api.http.Queries;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
+import io.parley.api.server.AnsweredListener;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;

@@ -2,6 +2,8 @@ package io.parley.api.guard;
 
 import io.parley.api.grizzly.GrizzlyConnections;
 import io.parley.api.http.Payara;
+import io.parley.api.server.Scheduler;
+import io.parley.api.server.StreamEnds;
 import io.parley.node.Node;
 import io.parley.node.config.AccessSettings;
 import io.parley.node.config.LimitSettings;

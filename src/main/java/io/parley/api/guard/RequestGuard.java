@@ -1,6 +1,11 @@
 package io.parley.api.guard;
 
 import io.parley.access.Caller;
+import io.parley.api.body.BlockingBody;
+import io.parley.api.body.BodyBuffers;
+import io.parley.api.body.BodyObserver;
+import io.parley.api.body.BufferedBody;
+import io.parley.api.body.BufferedRequest;
 import io.parley.api.http.AcceptHeader;
 import io.parley.api.http.ContentCodings;
 import io.parley.api.http.Framing;
@@ -10,6 +15,7 @@ import io.parley.api.http.PercentEncoding;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.ServletProblems;
+import io.parley.api.server.AnsweredListener;
 import io.parley.api.text.Quoted;
 import jakarta.inject.Inject;
 import jakarta.servlet.AsyncContext;

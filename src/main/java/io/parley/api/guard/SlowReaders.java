@@ -3,6 +3,7 @@ package io.parley.api.guard;
 import io.parley.api.http.Pace;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
+import io.parley.api.server.Scheduler;
 import io.parley.node.Node;
 import io.parley.node.config.LimitSettings;
 import jakarta.annotation.PostConstruct;

@@ -1,8 +1,8 @@
 package io.parley.api.stream;
 
 import io.parley.access.Caller;
-import io.parley.api.guard.ServerCalls;
-import io.parley.api.guard.UndertowConnection;
+import io.parley.api.server.ServerCalls;
+import io.parley.api.server.UndertowConnection;
 import io.parley.concurrent.SerialTask;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.sse.OutboundSseEvent;

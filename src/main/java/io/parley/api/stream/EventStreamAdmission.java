@@ -1,6 +1,7 @@
 package io.parley.api.stream;
 
 import io.parley.api.guard.AccessControl;
+import io.parley.api.log.FeedResource;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.NameBinding;

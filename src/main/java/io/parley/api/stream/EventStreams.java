@@ -2,10 +2,10 @@ package io.parley.api.stream;
 
 import io.parley.access.Caller;
 import io.parley.api.guard.AccessControl;
-import io.parley.api.guard.AfterCall;
-import io.parley.api.guard.Scheduler;
-import io.parley.api.guard.StreamEnds;
-import io.parley.api.guard.UndertowConnection;
+import io.parley.api.server.AfterCall;
+import io.parley.api.server.Scheduler;
+import io.parley.api.server.StreamEnds;
+import io.parley.api.server.UndertowConnection;
 import io.parley.crdt.VersionVector;
 import io.parley.node.Node;
 import io.parley.node.config.LimitSettings;
@@ -147,7 +147,7 @@ public class EventStreams {
   }
 
   /** Opens a stream of entries that lasts while the caller's login is valid. */
-  void openLog(SseEventSink sink, Sse sse, VersionVector after, HttpServletRequest request) {
+  public void openLog(SseEventSink sink, Sse sse, VersionVector after, HttpServletRequest request) {
     open(sink, sse, new LogEvents(node.log(), after), false, request);
   }
 

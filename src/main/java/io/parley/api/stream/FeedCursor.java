@@ -30,7 +30,7 @@ public final class FeedCursor {
       4 + Limits.MAX_ORIGINS * (1 + Origin.MAX_NODE_ID_LENGTH + Long.BYTES + 9) * 4 / 3;
 
   /** An origin takes at least ten bytes. */
-  static final int MIN_ORIGIN_CHARS = 13;
+  public static final int MIN_ORIGIN_CHARS = 13;
 
   private FeedCursor() {}
 

@@ -22,7 +22,7 @@ public final class CommitCounter {
    *     replayed here
    * @param number how many commits it has had
    */
-  record Position(String secret, long number) {
+  public record Position(String secret, long number) {
     private static final int SECRET_BYTES = 32;
 
     static Position first() {
@@ -36,11 +36,11 @@ public final class CommitCounter {
       return new Position(parts[0], Long.parseLong(parts[1]));
     }
 
-    Position next() {
+    public Position next() {
       return new Position(secret, number + 1);
     }
 
-    byte[] key() {
+    public byte[] key() {
       return HexFormat.of().parseHex(secret);
     }
 
@@ -69,7 +69,7 @@ public final class CommitCounter {
   }
 
   /** Waits for a commit that is still under way. */
-  static Position find(EntityManager em) {
+  public static Position find(EntityManager em) {
     SettingRow row = em.find(SettingRow.class, SettingRow.COMMIT, LockModeType.PESSIMISTIC_WRITE);
     if (row == null) {
       row = new SettingRow(SettingRow.COMMIT, Position.first().text());
@@ -79,7 +79,7 @@ public final class CommitCounter {
   }
 
   /** Counts a commit, which fails unless the database is where the writer left it. */
-  static void advance(EntityManager em, Position from) {
+  public static void advance(EntityManager em, Position from) {
     int updated =
         Statements.update(
             em,
@@ -96,12 +96,12 @@ public final class CommitCounter {
     }
   }
 
-  void acknowledge(Position position) {
+  public void acknowledge(Position position) {
     acknowledged = position.number();
   }
 
   /** Keeps readers out during a recovery, and continues from the position that it returns. */
-  Position recover(Supplier<Position> recovery) {
+  public Position recover(Supplier<Position> recovery) {
     recoveries.incrementAndGet();
     try {
       Position found = recovery.get();
@@ -114,7 +114,7 @@ public final class CommitCounter {
   }
 
   /** How many acknowledged commits a database at this position lacks. */
-  long missingAt(Position position) {
+  public long missingAt(Position position) {
     return Math.max(0, acknowledged - position.number());
   }
 
@@ -124,7 +124,7 @@ public final class CommitCounter {
   }
 
   /** Reports a loss, and ends the incarnation so that no number is issued twice (I7). */
-  void lost(EntityManager em, String cause) {
+  public void lost(EntityManager em, String cause) {
     SettingRow.delete(em, SettingRow.CURRENT_ORIGIN);
     health.lost(
         cause
@@ -148,7 +148,7 @@ public final class CommitCounter {
   }
 
   /** Throws a {@link StoreException} unless the database has all acknowledged commits. */
-  void check(EntityManager em) {
+  public void check(EntityManager em) {
     // Read this before the query, because more commits may arrive meanwhile.
     long last = acknowledged;
     long number =

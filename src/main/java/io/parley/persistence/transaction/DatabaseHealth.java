@@ -15,20 +15,20 @@ public final class DatabaseHealth {
   private final AtomicLong losses = new AtomicLong();
 
   /** Makes the node not ready until the subject is {@link #solved}. */
-  void problem(String subject, String text) {
+  public void problem(String subject, String text) {
     report(problems, Level.ERROR, subject, text);
   }
 
-  boolean hasProblem(String subject) {
+  public boolean hasProblem(String subject) {
     return problems.containsKey(subject);
   }
 
-  void solved(String subject) {
+  public void solved(String subject) {
     problems.remove(subject);
   }
 
   /** Adds a warning, which stays until the node stops. */
-  void warn(String subject, String text) {
+  public void warn(String subject, String text) {
     report(warnings, Level.WARNING, subject, text);
   }
 

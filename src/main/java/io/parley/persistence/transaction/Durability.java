@@ -8,7 +8,7 @@ import java.util.function.Supplier;
  * Makes the writer's commits durable, and notices when the database has lost some. Only the writer
  * may call it, except {@link #relieve}.
  */
-public sealed interface Durability permits DirectCommits, RedoLog {
+public interface Durability {
   /** Restores lost commits, or reports them. Call it before any read and after each failure. */
   void recover();
 

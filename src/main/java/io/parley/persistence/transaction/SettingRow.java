@@ -1,5 +1,7 @@
 package io.parley.persistence.transaction;
 
+import io.parley.persistence.h2.H2Transactions;
+import io.parley.persistence.h2.RedoLog;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
@@ -22,10 +24,10 @@ public class SettingRow {
   static final String COMMIT = "commit.number";
 
   /** A random mark that {@link H2Transactions} changes whenever it has the file written. */
-  static final String STORED = "file.stored";
+  public static final String STORED = "file.stored";
 
   /** Present from the start of a {@link RedoLog} to its clean end. */
-  static final String REDO_OPEN = "redo.open";
+  public static final String REDO_OPEN = "redo.open";
 
   /** The {@link PostgresLease}. */
   static final String LEASE = "node.lease";
@@ -55,7 +57,7 @@ public class SettingRow {
   }
 
   /** Deletes a setting, and returns whether it existed. */
-  static boolean delete(EntityManager em, String name) {
+  public static boolean delete(EntityManager em, String name) {
     return Statements.update(em, "delete from parley_setting where name = ?", name) > 0;
   }
 }

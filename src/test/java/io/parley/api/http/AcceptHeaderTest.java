@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.api.problem.RequestException;
-import io.parley.it.Eventually;
+import io.parley.it.support.Eventually;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
-import io.parley.it.Eventually;
+import io.parley.it.support.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.parley.api.stream;
 
-import static io.parley.it.Eventually.eventually;
+import static io.parley.it.support.Eventually.eventually;
 
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import java.util.concurrent.CompletableFuture;

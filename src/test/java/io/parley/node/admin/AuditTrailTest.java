@@ -1,11 +1,11 @@
 package io.parley.node.admin;
 
-import static io.parley.it.Eventually.eventually;
+import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.it.Eventually;
+import io.parley.it.support.Eventually;
 import io.parley.persistence.Database;
 import io.parley.persistence.LocalTransactions;
 import io.parley.persistence.admin.StoredAudit;

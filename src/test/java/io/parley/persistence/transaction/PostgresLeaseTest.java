@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.zaxxer.hikari.HikariDataSource;
 import io.parley.persistence.Address;
 import io.parley.persistence.Database;
-import io.parley.persistence.Migration;
+import io.parley.persistence.schema.Migration;
 import io.parley.postgres.PostgresServer;
 import io.parley.postgres.SharedPostgres;
 import io.parley.replica.StoreException;

@@ -1,0 +1,27 @@
+package io.parley.api.admin;
+
+import io.parley.api.text.Json;
+import io.parley.node.Node;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObjectBuilder;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** The part of the status that tells a client what this node offers, and where the others are. */
+@NullMarked
+public final class DiscoveryJson {
+  private DiscoveryJson() {}
+
+  public static JsonObjectBuilder of(Node node) {
+    Map<String, String> addresses = node.httpAddresses();
+    JsonArrayBuilder nodes = Json.array();
+    addresses.forEach((id, address) -> nodes.add(with(address, Json.object().add("node", id))));
+    return with(addresses.getOrDefault(node.state().current().node(), ""), Json.object())
+        .add("nodes", nodes)
+        .add("features", Json.array().add("keys").add("target").add("watch-markers"));
+  }
+
+  private static JsonObjectBuilder with(String address, JsonObjectBuilder json) {
+    return address.isEmpty() ? json : json.add("address", address);
+  }
+}

@@ -1,0 +1,101 @@
+package io.parley.api.admin;
+
+import io.parley.api.http.Cursor;
+import io.parley.api.http.Paging;
+import io.parley.api.http.RequestBody;
+import io.parley.api.response.AsyncResponses;
+import io.parley.api.response.Responses;
+import io.parley.crdt.Origin;
+import io.parley.node.Node;
+import io.parley.node.admin.PeerView;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.UriInfo;
+import java.io.InputStream;
+import java.util.List;
+
+/** The nodes that this one talks to. */
+@Path("peers")
+@Produces(MediaType.APPLICATION_JSON)
+@ApplicationScoped
+public class PeerResource {
+  private static final char LIST = 'p';
+
+  @Inject private Node node;
+
+  @Inject private AsyncResponses responses;
+
+  /** All peers, by node id. */
+  @GET
+  public void list(
+      @QueryParam("limit") String limitText,
+      @QueryParam("after") String after,
+      @Context UriInfo uri) {
+    int limit = Paging.limit(limitText);
+    String last = after == null ? "" : Cursor.decode(LIST, after);
+    responses.when(
+        node.administration().peers(),
+        uri,
+        peers -> {
+          List<PeerView> behind =
+              peers.stream().filter(p -> p.peer().node().compareTo(last) > 0).toList();
+          return Responses.json(
+              Paging.page(
+                  behind.subList(0, Math.min(limit, behind.size())),
+                  behind.size() > limit,
+                  this::json,
+                  p -> Cursor.encode(LIST, p.peer().node())));
+        });
+  }
+
+  /** One peer. */
+  @GET
+  @Path("{node}")
+  public void peer(@PathParam("node") String id, @Context UriInfo uri) {
+    Origin.requireNodeId(id);
+    responses.when(node.administration().peer(id), uri, peer -> Responses.json(json(peer)));
+  }
+
+  /** Registers a peer, even if it was removed. */
+  @PUT
+  @Path("{node}")
+  public void register(
+      @PathParam("node") String id,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri) {
+    Origin.requireNodeId(id);
+    RequestBody.none(body, headers);
+    responses.when(node.administration().register(id), uri, peer -> Responses.json(json(peer)));
+  }
+
+  /** Removes a peer. */
+  @DELETE
+  @Path("{node}")
+  public void remove(@PathParam("node") String id, @Context UriInfo uri) {
+    Origin.requireNodeId(id);
+    responses.when(
+        node.administration().remove(id),
+        uri,
+        removal -> {
+          JsonObjectBuilder json = json(removal.peer());
+          removal.warning().ifPresent(warning -> json.add("warning", warning));
+          return Responses.json(json);
+        });
+  }
+
+  private JsonObjectBuilder json(PeerView peer) {
+    return PeerJson.of(peer, node.monitor().nodes());
+  }
+}

@@ -1,0 +1,180 @@
+package io.parley.api.batch;
+
+import io.parley.api.body.BatchBudget;
+import io.parley.api.http.Lines;
+import io.parley.api.http.MediaTypes;
+import io.parley.api.http.QueryFlag;
+import io.parley.api.http.RequestBody;
+import io.parley.api.problem.LocatedException;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.api.response.AsyncResponses;
+import io.parley.api.response.DataWrite;
+import io.parley.api.response.Responses;
+import io.parley.api.session.IdempotencyKey;
+import io.parley.api.stream.EntryJson;
+import io.parley.api.text.Json;
+import io.parley.api.text.Quoted;
+import io.parley.node.Node;
+import io.parley.node.config.LimitSettings;
+import io.parley.node.config.Settings;
+import io.parley.node.state.Appended;
+import io.parley.node.state.Part;
+import io.parley.node.state.PartRefusedException;
+import io.parley.node.state.Value;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Many small writes of any kind in one request and one commit. */
+@Path("batch")
+@Produces(MediaType.APPLICATION_JSON)
+@ApplicationScoped
+public class BatchResource {
+  @Inject private Node node;
+
+  @Inject private AsyncResponses responses;
+  @Inject private BatchBudget budget;
+
+  /**
+   * Writes each line, or each item of an array; with {@code atomic=true}, all lines or none. A
+   * batch with an idempotency key is written in one commit, and only once.
+   */
+  @POST
+  public void write(
+      @QueryParam("atomic") String atomic, InputStream body, @Context HttpServletRequest request) {
+
+    boolean all = QueryFlag.of("atomic", atomic);
+    String mediaType = MediaTypes.ofBody(request.getHeader(HttpHeaders.CONTENT_TYPE));
+    boolean array = MediaTypes.essence(mediaType).equals(MediaTypes.JSON);
+    if (!array && !MediaTypes.isLines(mediaType)) {
+      throw new RequestException(
+          ProblemKind.UNSUPPORTED_MEDIA_TYPE,
+          "Content-Type: got %s, want %s, or an array as %s"
+              .formatted(Quoted.of(mediaType), MediaTypes.LINES, MediaTypes.JSON));
+    }
+    String key = IdempotencyKey.of(request);
+    byte[] bytes =
+        RequestBody.read(
+            body,
+            request,
+            node.settings().get(LimitSettings.MAX_LINES_BYTES),
+            "parley.max-lines-bytes");
+    int maxLines = node.settings().get(LimitSettings.MAX_LINES);
+    budget.reserve(request, bytes, maxLines);
+    List<Lines.Line> source =
+        array ? Lines.ofArray(bytes, maxLines) : split(node.settings(), bytes);
+    responses.when(
+        write(node, bytes, source, key, all, request.getRequestURI()),
+        request,
+        answer -> Responses.json(answer.get()));
+  }
+
+  /** Writes a batch. The result builds the answer, so that the caller's thread does that work. */
+  public static CompletionStage<Supplier<JsonObjectBuilder>> write(
+      Node node, byte[] body, @Nullable String key, boolean atomic, String instance) {
+
+    return write(node, body, split(node.settings(), body), key, atomic, instance);
+  }
+
+  private static CompletionStage<Supplier<JsonObjectBuilder>> write(
+      Node node,
+      byte[] body,
+      List<Lines.Line> source,
+      @Nullable String key,
+      boolean atomic,
+      String instance) {
+    // Only the numbers are kept, so that the lines' bytes are freed while the batch waits.
+    String unit = source.get(0).unit();
+    int[] numbers = source.stream().mapToInt(Lines.Line::number).toArray();
+    return commit(node, body, parse(source, node), key, atomic, instance)
+        .exceptionally(
+            failure -> {
+              Throwable cause =
+                  failure instanceof CompletionException ? failure.getCause() : failure;
+              if (cause instanceof PartRefusedException part && part.getCause() != null) {
+                throw new LocatedException(unit + " " + numbers[part.index()], part.getCause());
+              }
+              throw new CompletionException(cause);
+            });
+  }
+
+  private static CompletionStage<Supplier<JsonObjectBuilder>> commit(
+      Node node,
+      byte[] body,
+      List<BatchLine<?>> lines,
+      @Nullable String key,
+      boolean atomic,
+      String instance) {
+    if (key != null && lines.stream().allMatch(line -> line.payload().isPresent())) {
+      // One range of entries is far smaller to remember than a response for each line.
+      List<Value> payloads = lines.stream().map(line -> line.payload().orElseThrow()).toList();
+      return node.log().append(payloads, key).thenApply(appended -> () -> answer(appended));
+    }
+    List<Part<?>> parts = new ArrayList<>();
+    lines.forEach(line -> parts.add(line.part()));
+    if (key != null) {
+      return new DataWrite<>(
+              node.batches().inOneCommit(parts, atomic),
+              done -> answer(lines, instance),
+              List.of("batch", atomic, body))
+          .commit(key, node);
+    }
+    return (atomic ? node.batches().writeAll(parts) : node.batches().write(parts))
+        .thenApply(done -> () -> answer(lines, instance));
+  }
+
+  private static List<Lines.Line> split(Settings settings, byte[] body) {
+    return Lines.split(
+        body, settings.get(LimitSettings.MAX_LINES), settings.get(LimitSettings.MAX_LINES_BYTES));
+  }
+
+  /** Parses all lines first, so nothing is written if one is invalid. */
+  private static List<BatchLine<?>> parse(List<Lines.Line> source, Node node) {
+    List<BatchLine<?>> lines = new ArrayList<>();
+    for (Lines.Line line : source) {
+      try {
+        lines.add(BatchLine.read(line.json(), node));
+      } catch (RequestException e) {
+        throw new RequestException(e.kind(), line.place() + ": " + e.getMessage());
+      }
+    }
+    return lines;
+  }
+
+  private static JsonObjectBuilder answer(Appended appended) {
+    JsonArrayBuilder items = Json.array();
+    appended
+        .each()
+        .forEach(
+            one ->
+                items.add(
+                    Json.object()
+                        .add("status", Response.Status.CREATED.getStatusCode())
+                        .add("body", EntryJson.one(one))));
+    return Json.object().add("items", items);
+  }
+
+  private static JsonObjectBuilder answer(List<BatchLine<?>> lines, String instance) {
+    JsonArrayBuilder items = Json.array();
+    lines.forEach(line -> items.add(line.answer(instance)));
+    return Json.object().add("items", items);
+  }
+}

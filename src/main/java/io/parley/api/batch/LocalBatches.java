@@ -1,0 +1,179 @@
+package io.parley.api.batch;
+
+import io.parley.access.Login;
+import io.parley.access.Permissions;
+import io.parley.api.body.BatchBudget;
+import io.parley.api.http.MediaTypes;
+import io.parley.api.problem.Problem;
+import io.parley.api.problem.Problems;
+import io.parley.api.response.AsyncResponses;
+import io.parley.api.response.Replication;
+import io.parley.api.session.IdempotencyKey;
+import io.parley.api.session.ReplicationLevel;
+import io.parley.api.session.Sessions;
+import io.parley.api.session.Target;
+import io.parley.api.text.Json;
+import io.parley.node.Node;
+import io.parley.node.admin.Access;
+import io.parley.node.config.LimitSettings;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.error.UnconfirmedException;
+import jakarta.ejb.ConcurrencyManagement;
+import jakarta.ejb.ConcurrencyManagementType;
+import jakarta.ejb.Singleton;
+import jakarta.ejb.TransactionManagement;
+import jakarta.ejb.TransactionManagementType;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObjectBuilder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code POST /batch} for the client in another application of the same server, at {@code
+ * java:global/parley/LocalBatches}. The view is local, so no network port leads here. Only maps of
+ * strings cross it, so the applications share no class.
+ *
+ * <p>A call has {@code origin}, {@code authorization}, {@code body} and perhaps {@code key}, {@code
+ * target}, {@code nodes} and {@code prefer}, which are as the headers. The answer has {@code
+ * status}, {@code mediaType}, {@code cursor}, {@code servedBy}, {@code body} and, for a level,
+ * {@code nodes}. It is empty if the call is for another node or is not admitted. The client then
+ * uses HTTP, where a refusal is explained.
+ */
+@Singleton
+@ConcurrencyManagement(ConcurrencyManagementType.BEAN)
+@TransactionManagement(TransactionManagementType.BEAN)
+public class LocalBatches {
+  private static final String INSTANCE = "/parley/api/v1/batch";
+
+  /** Not an address, so that guesses over HTTP cannot slow these callers. */
+  private static final String FROM = "local";
+
+  @Inject private Node node;
+
+  @Inject private Sessions sessions;
+  @Inject private BatchBudget budget;
+  @Inject private Replication replication;
+
+  /** Writes a batch, and waits for its commit. The caller's transaction has no part in it. */
+  public Map<String, String> write(Map<?, ?> call) {
+    if (!(call.get("authorization") instanceof String authorization
+        && call.get("body") instanceof String text)) {
+      return Map.of();
+    }
+    byte[] body = text.getBytes(StandardCharsets.UTF_8);
+    Optional<Runnable> leave = admit(call, authorization, body);
+    if (leave.isEmpty()) {
+      return Map.of();
+    }
+    try {
+      return write(
+          body,
+          call.get("key") instanceof String key ? IdempotencyKey.require(key) : null,
+          ReplicationLevel.of(
+              call.get("nodes") instanceof String nodes ? nodes : null,
+              call.get("prefer") instanceof String prefer ? prefer : null));
+    } catch (RuntimeException e) {
+      Problem problem = Problems.of(e);
+      return answer(problem.status(), Problem.MEDIA_TYPE, problem.body(INSTANCE));
+    } finally {
+      leave.get().run();
+    }
+  }
+
+  /** The action that releases the call's quota and memory; empty if it is not admitted. */
+  private Optional<Runnable> admit(Map<?, ?> call, String authorization, byte[] body) {
+    try {
+      if (!node.state().current().toString().equals(call.get("origin"))
+          || (call.get("target") instanceof String target
+              && Target.problem(target, node).isPresent())
+          || body.length > node.settings().get(LimitSettings.MAX_LINES_BYTES)) {
+        return Optional.empty();
+      }
+      Access access = node.access();
+      Login outcome = access.authenticator().login(List.of(authorization), FROM);
+      if (outcome instanceof Login.Busy) {
+        return Optional.empty();
+      }
+      if (!(outcome instanceof Login.Accepted login)) {
+        return refused(
+            access.claimed(List.of(authorization)), outcome instanceof Login.TooMany ? 429 : 401);
+      }
+      String user = login.caller().name();
+      if (!login.caller().may(Permissions.needed("POST", List.of("batch")))) {
+        return refused(user, 403);
+      }
+      Runnable release = budget.reserve(user, body, node.settings().get(LimitSettings.MAX_LINES));
+      if (access.quotas().entered(user, System.nanoTime()).isPresent()) {
+        release.run();
+        return refused(user, 429);
+      }
+      return Optional.of(
+          () -> {
+            release.run();
+            access.quotas().left(user, System.nanoTime());
+          });
+    } catch (ReplicationException e) {
+      // The node has no room, has not started, or is stopping.
+      return Optional.empty();
+    }
+  }
+
+  private Optional<Runnable> refused(String user, int status) {
+    node.audit().refused(user, FROM, "POST", INSTANCE, status);
+    return Optional.empty();
+  }
+
+  private Map<String, String> write(
+      byte[] body, @Nullable String key, Optional<ReplicationLevel> level) {
+    node.metrics().counter("parley.local.batches").increment();
+    try {
+      JsonObjectBuilder answer =
+          BatchResource.write(node, body, key, false, INSTANCE)
+              .toCompletableFuture()
+              .get(AsyncResponses.WAIT.toSeconds(), TimeUnit.SECONDS)
+              .get();
+      if (level.isEmpty()) {
+        return answer(200, MediaTypes.JSON, Json.bytes(answer));
+      }
+      Replication.Holders holders =
+          replication
+              .of(level.get())
+              .toCompletableFuture()
+              .get(AsyncResponses.WAIT.toSeconds(), TimeUnit.SECONDS);
+      Map<String, String> response =
+          answer(holders.enough() ? 200 : 202, MediaTypes.JSON, Json.bytes(answer));
+      response.put("nodes", String.join(", ", holders.nodes()));
+      return response;
+    } catch (ExecutionException e) {
+      throw new CompletionException(e);
+    } catch (TimeoutException e) {
+      throw new UnconfirmedException("answer: got none within " + AsyncResponses.WAIT, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new UnconfirmedException("answer: the wait for it was interrupted", e);
+    }
+  }
+
+  private Map<String, String> answer(int status, String mediaType, byte[] body) {
+    Map<String, String> answer = new HashMap<>();
+    answer.put("status", Integer.toString(status));
+    answer.put("mediaType", mediaType);
+    answer.put("body", new String(body, StandardCharsets.UTF_8));
+    try {
+      answer.put("cursor", sessions.now(false));
+      answer.put("servedBy", node.state().current().toString());
+    } catch (ReplicationException e) {
+      // The node is stopping. That must not turn a committed write into a refusal.
+      answer.putIfAbsent("cursor", "");
+    }
+    return answer;
+  }
+}

@@ -1,0 +1,206 @@
+package io.parley.api.body;
+
+import io.parley.api.guard.AccessControl;
+import io.parley.api.http.Framing;
+import io.parley.api.http.Payara;
+import io.parley.api.http.RequestBody;
+import io.parley.api.problem.Problem;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.server.Scheduler;
+import io.parley.api.server.StreamEnds;
+import io.parley.node.Node;
+import io.parley.node.config.LimitSettings;
+import io.parley.node.error.ReplicationException;
+import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.AsyncContext;
+import jakarta.servlet.ServletInputStream;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.ws.rs.core.HttpHeaders;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+
+/**
+ * Buffers bodies that are still arriving when their call begins. This needs no server thread, so a
+ * slow client blocks nobody. Buffer memory is bounded. Thread-safe.
+ */
+@ApplicationScoped
+public class BodyBuffers {
+  /** The path of state uploads. A bounded number of threads streams them. */
+  private static final Pattern STATE = Pattern.compile(".*/checkpoints/[^/]+/nodes/[^/]+");
+
+  private static final String THREAD = BodyBuffers.class.getName() + ".thread";
+
+  private static final Duration LOOK_EVERY = Duration.ofMillis(500);
+
+  /** An eighth of the heap. The parsed bodies take the same amount again. */
+  private static final int SHARE = 8;
+
+  /** How many of Payara's 200 threads may wait for bodies. */
+  private static final int SENDER_THREADS = 180;
+
+  /**
+   * Under load, Payara sometimes answers a redispatched call with an empty 200. So on Payara the
+   * request thread reads the body, and slow clients hold some of the 200 threads.
+   */
+  private static final boolean DISPATCHED_WELL = !Payara.IS_SERVER;
+
+  @Inject private Node node;
+
+  @Inject private Scheduler scheduler;
+
+  @Inject private StreamEnds ends;
+
+  private final FairShares pieces =
+      new FairShares(Runtime.getRuntime().maxMemory() / SHARE / BufferedBody.PIECE);
+
+  private final Set<BufferedBody> waiting = ConcurrentHashMap.newKeySet();
+
+  private final LargeCalls large = new LargeCalls(System::nanoTime);
+
+  private final FairShares senders = new FairShares(SENDER_THREADS);
+
+  private Future<?> looks;
+
+  @PostConstruct
+  void start() {
+    looks = scheduler.every(LOOK_EVERY, this::look);
+  }
+
+  private void look() {
+    large.look();
+    waiting.stream().filter(BufferedBody::isSilent).forEach(one -> ends.execute(one::giveUp));
+  }
+
+  @PreDestroy
+  void stop() {
+    looks.cancel(false);
+  }
+
+  /**
+   * A buffer for a body that is still arriving. Empty if the call can read its body directly, has
+   * none, or streams a state.
+   */
+  public Optional<BufferedBody> of(HttpServletRequest request) throws IOException {
+    if (!DISPATCHED_WELL || !Framing.hasBody(request) || isState(request) || !node.started()) {
+      return Optional.empty();
+    }
+    ServletInputStream in = request.getInputStream();
+    long length = request.getContentLengthLong();
+    return length > 0 && in.available() >= length
+        ? Optional.empty()
+        : Optional.of(
+            new BufferedBody(
+                in,
+                max(),
+                pieces,
+                waiting,
+                large,
+                AccessControl.callerOf(request).name(),
+                System::nanoTime));
+  }
+
+  /**
+   * Reserves a slot if the request thread has to wait for its body. Returns a problem if the caller
+   * can get no slot. The body from {@link #blocking} releases the slot.
+   */
+  public Optional<Problem> crowd(HttpServletRequest request) throws IOException {
+    if (DISPATCHED_WELL || !Framing.hasBody(request) || isState(request) || !node.started()) {
+      return Optional.empty();
+    }
+    long length = request.getContentLengthLong();
+    if (length > 0 && request.getInputStream().available() >= length) {
+      return Optional.empty();
+    }
+    String caller = AccessControl.callerOf(request).name();
+    FairShares.Lease thread = senders.lease(caller);
+    if (thread.tryGrow(1)) {
+      request.setAttribute(THREAD, thread);
+      return Optional.empty();
+    }
+    String detail =
+        "bodies of %s: got one beside all that this server can wait for, want it sent at once, or"
+            + " later";
+    return Optional.of(
+        Problem.of(ProblemKind.TOO_MANY_REQUESTS, detail.formatted(caller))
+            .with(HttpHeaders.RETRY_AFTER, "1"));
+  }
+
+  /**
+   * Tracks a body that the request thread reads. Empty for a state, which is not kept in memory.
+   */
+  public Optional<BlockingBody> blocking(HttpServletRequest request) {
+    Runnable whole =
+        request.getAttribute(THREAD) instanceof FairShares.Lease thread
+            ? thread::release
+            : () -> {};
+    return isState(request)
+        ? Optional.empty()
+        : Optional.of(
+            new BlockingBody(large, AccessControl.callerOf(request).name(), pieces, whole));
+  }
+
+  /** The error for a body that does not fit in the buffers. */
+  static ReplicationException full() {
+    return new ReplicationException(
+        "body: unanswered requests fill this user's share of the heap; try again in a moment");
+  }
+
+  private int max() {
+    return Math.max(
+        node.settings().get(LimitSettings.MAX_VALUE),
+        node.settings().get(LimitSettings.MAX_LINES_BYTES));
+  }
+
+  /** Refuses a body before reading it if its declared length is too large for any call. */
+  public Optional<Problem> problem(HttpServletRequest request) {
+    long length = request.getContentLengthLong();
+    return !node.started() || isState(request) || length <= max()
+        ? Optional.empty()
+        : Optional.of(
+            Problem.of(
+                ProblemKind.TOO_LARGE,
+                "body: got %d bytes, want at most %d (%s)"
+                    .formatted(length, max(), LimitSettings.MAX_LINES_BYTES.name())));
+  }
+
+  /**
+   * Whether this server reads the rest of a refused call's body in the thread of the call, unless
+   * the connection ends with the answer.
+   */
+  public boolean holdThreads(HttpServletRequest request) {
+    return !DISPATCHED_WELL && Framing.hasBody(request);
+  }
+
+  /** Discards the rest of an answered call's body without blocking a thread. */
+  public void passOver(HttpServletRequest request, HttpServletResponse response)
+      throws IOException {
+    if (!DISPATCHED_WELL || request.isAsyncStarted() || !Framing.hasBody(request)) {
+      return;
+    }
+    ServletInputStream in = request.getInputStream();
+    if (in.isFinished()) {
+      return;
+    }
+    // Send the whole response first: the client may wait for it, or be cut off later.
+    response.getOutputStream().close();
+    RequestBody.passOver(in);
+    if (!in.isFinished()) {
+      AsyncContext rest = request.startAsync();
+      rest.setTimeout(0);
+      in.setReadListener(new UnwantedBody(in, rest));
+    }
+  }
+
+  private static boolean isState(HttpServletRequest request) {
+    return request.getMethod().equals("PUT") && STATE.matcher(request.getRequestURI()).matches();
+  }
+}

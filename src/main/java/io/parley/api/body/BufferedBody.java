@@ -1,0 +1,285 @@
+package io.parley.api.body;
+
+import io.parley.api.http.LimitedBody;
+import io.parley.api.http.Pace;
+import io.parley.api.server.AnsweredListener;
+import jakarta.servlet.AsyncContext;
+import jakarta.servlet.ReadListener;
+import jakarta.servlet.ServletInputStream;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A body that is still arriving. The call resumes when the body is complete or has failed. After a
+ * failure, the reader gets the error at the end of the stream. Thread-safe.
+ */
+public final class BufferedBody implements ReadListener {
+  private static final System.Logger LOG = System.getLogger(BufferedBody.class.getName());
+
+  /** The unit of the shared memory limit, in bytes. The first piece of a body is free. */
+  static final int PIECE = 16 * 1024;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  /**
+   * A fallback timeout, in case the server does not drop a silent client after {@link #PATIENCE}.
+   */
+  private static final Duration SILENCE = PATIENCE.multipliedBy(2);
+
+  /** What a read does after the last received byte. */
+  private interface End {
+    int read() throws IOException;
+  }
+
+  private final ServletInputStream in;
+  private final int max;
+  private final FairShares.Lease pieces;
+  private final Set<BufferedBody> waiting;
+  private final LongSupplier nanos;
+  private final LargeCalls.Ticket turn;
+  private final Pace pace = new Pace(PATIENCE);
+  private final List<byte[]> arrived = new ArrayList<>();
+  private @Nullable AsyncContext call;
+  private long since;
+  private long length;
+  private int held;
+  private @Nullable RuntimeException refusal;
+  private @Nullable End end;
+
+  /**
+   * @param max the size limit; a longer body is not kept, and reading it fails
+   * @param pieces the memory limit for all bodies, in {@link #PIECE}s
+   * @param waiting holds this body while it waits for its client
+   * @param large schedules the call if the body is large
+   * @param caller the caller whose turn a large body uses
+   * @param nanos a monotonic clock
+   */
+  BufferedBody(
+      ServletInputStream in,
+      int max,
+      FairShares pieces,
+      Set<BufferedBody> waiting,
+      LargeCalls large,
+      String caller,
+      LongSupplier nanos) {
+    this.in = in;
+    this.max = max;
+    this.pieces = pieces.lease(caller);
+    this.waiting = waiting;
+    this.nanos = nanos;
+    this.turn = large.turn(caller, this::goOn, this::refuseLate);
+  }
+
+  /** Starts receiving the body. The call is dispatched again when that ends. */
+  public void await(AsyncContext asynchronous) {
+    synchronized (this) {
+      call = asynchronous;
+      since = nanos.getAsLong();
+    }
+    // No timeout: the pace check drops slow clients.
+    asynchronous.setTimeout(0);
+    asynchronous.addListener(new AnsweredListener(this::answered));
+    waiting.add(this);
+    in.setReadListener(this);
+  }
+
+  @Override
+  public void onDataAvailable() throws IOException {
+    while (in.isReady() && !in.isFinished()) {
+      byte[] piece = new byte[PIECE];
+      int n = in.read(piece);
+      if (n > 0) {
+        take(piece, n);
+      }
+      if (isTooSlow()) {
+        // This makes the server close the connection. A response would wait for the whole body.
+        throw new IOException("A client that sent " + pace + " was cut off");
+      }
+    }
+  }
+
+  /** Whether the client is too slow, or keeps sending far beyond the limit. */
+  private synchronized boolean isTooSlow() {
+    return end == null && (pace.tooSlow(0) || length > 2L * max);
+  }
+
+  /** Buffers received bytes. A refused body is still read to its end, but discarded. */
+  private synchronized void take(byte[] piece, int n) {
+    long now = nanos.getAsLong();
+    pace.passed(now - since, n);
+    since = now;
+    if (refusal == null && length + n > max) {
+      refuse(LimitedBody.tooLarge("more than " + max + " bytes", max, "the greatest body"));
+    } else if (refusal == null && !keep(piece, n)) {
+      refuse(BodyBuffers.full());
+    }
+    length += n;
+  }
+
+  private void refuse(RuntimeException why) {
+    refusal = why;
+    letGo();
+  }
+
+  /** Small pieces are put together, so that a body costs no more than its length. */
+  private boolean keep(byte[] piece, int n) {
+    int free = held * PIECE - (int) length;
+    int before = Math.min(free, n);
+    if (before > 0) {
+      System.arraycopy(piece, 0, arrived.get(held - 1), PIECE - free, before);
+    }
+    if (before < n) {
+      if (held > 0 && !pieces.tryGrow(1)) {
+        return false;
+      }
+      held++;
+      System.arraycopy(piece, before, piece, 0, n - before);
+      arrived.add(piece);
+    }
+    return true;
+  }
+
+  @Override
+  public void onAllDataRead() {
+    if (ends(() -> -1)) {
+      if (isLarge()) {
+        turn.ask();
+      } else {
+        goOn();
+      }
+    }
+  }
+
+  private synchronized boolean isLarge() {
+    return refusal == null && length > LargeCalls.BYTES;
+  }
+
+  @Override
+  public void onError(Throwable failure) {
+    if (isTooSlow()) {
+      giveUp();
+    } else {
+      finish(
+          () -> {
+            throw new IOException("The body is incomplete", failure);
+          });
+    }
+  }
+
+  /** Whether the client has been silent for too long. */
+  synchronized boolean isSilent() {
+    return end == null && nanos.getAsLong() - since > SILENCE.toNanos();
+  }
+
+  /** Ends the call with an empty 408. The server may block on the client meanwhile. */
+  void giveUp() {
+    if (call != null && ends(() -> -1)) {
+      complete(HttpServletResponse.SC_REQUEST_TIMEOUT);
+    }
+  }
+
+  private void complete(int status) {
+    AsyncContext waits = Objects.requireNonNull(call);
+    try {
+      if (waits.getResponse() instanceof HttpServletResponse response) {
+        response.setStatus(status);
+        response.setHeader("Connection", "close");
+      }
+      waits.complete();
+    } catch (IllegalStateException e) {
+      LOG.log(System.Logger.Level.DEBUG, "A client has gone", e);
+    }
+  }
+
+  private void finish(End found) {
+    if (ends(found)) {
+      goOn();
+    }
+  }
+
+  private void refuseLate() {
+    synchronized (this) {
+      refuse(LargeCalls.late());
+    }
+    goOn();
+  }
+
+  private void goOn() {
+    try {
+      Objects.requireNonNull(call).dispatch();
+    } catch (RuntimeException e) {
+      // Its client has gone, or the application is ending.
+      LOG.log(System.Logger.Level.DEBUG, "A call cannot go on", e);
+      answered();
+      complete(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+    }
+  }
+
+  /** Records how the body ended. Returns false if it had already ended. */
+  private synchronized boolean ends(End found) {
+    waiting.remove(this);
+    if (end != null) {
+      return false;
+    }
+    end = found;
+    return true;
+  }
+
+  private void answered() {
+    waiting.remove(this);
+    synchronized (this) {
+      letGo();
+    }
+    turn.end();
+  }
+
+  private void letGo() {
+    pieces.release();
+    held = 0;
+    arrived.clear();
+  }
+
+  /**
+   * The received bytes, followed by the end of the stream or the error. Call it after the request
+   * resumes.
+   */
+  synchronized InputStream content() {
+    List<InputStream> parts = new ArrayList<>();
+    for (int i = 0; i < arrived.size(); i++) {
+      parts.add(
+          new ByteArrayInputStream(
+              arrived.get(i), 0, (int) Math.min(PIECE, length - (long) i * PIECE)));
+    }
+    RuntimeException refused = refusal;
+    End last =
+        refused == null
+            ? Objects.requireNonNull(end)
+            : () -> {
+              throw refused;
+            };
+    parts.add(
+        new InputStream() {
+          @Override
+          public int read() throws IOException {
+            return last.read();
+          }
+
+          @Override
+          public int read(byte[] target, int from, int count) throws IOException {
+            return last.read();
+          }
+        });
+    return new SequenceInputStream(Collections.enumeration(parts));
+  }
+}

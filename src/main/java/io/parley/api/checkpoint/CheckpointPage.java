@@ -1,0 +1,98 @@
+package io.parley.api.checkpoint;
+
+import io.parley.api.http.Cursor;
+import io.parley.api.http.Paging;
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Quoted;
+import io.parley.checkpoint.Checkpoint;
+import io.parley.node.checkpoint.CheckpointView;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Pages of checkpoints, the latest opened first. */
+public final class CheckpointPage {
+  private static final char LIST = 'k';
+  private static final Pattern PLACE = Pattern.compile("([0-9]{1,18}) ([A-Za-z0-9._-]{1,128})");
+
+  /** Limits the expected nodes on one page to about half a MiB. Another page is cheap. */
+  private static final int MAX_NODES = 2_048;
+
+  private CheckpointPage() {}
+
+  /** The position after a checkpoint. */
+  public record Position(long opened, String id) {
+    private static final Position FIRST = new Position(Long.MAX_VALUE, "");
+
+    private boolean isBefore(Checkpoint checkpoint) {
+      return checkpoint.openedAt() == opened
+          ? checkpoint.id().compareTo(id) > 0
+          : checkpoint.openedAt() < opened;
+    }
+  }
+
+  /** Parses a cursor; null means the beginning. */
+  public static Position place(@Nullable String after) {
+    if (after == null) {
+      return Position.FIRST;
+    }
+    Matcher place = PLACE.matcher(Cursor.decode(LIST, after));
+    if (!place.matches()) {
+      throw Cursor.notOne(after);
+    }
+    return new Position(Long.parseLong(place.group(1)), place.group(2));
+  }
+
+  private static String cursor(CheckpointView view) {
+    return Cursor.encode(
+        LIST, "%d %s".formatted(view.checkpoint().openedAt(), view.checkpoint().id()));
+  }
+
+  /** Parses a status filter; null means any status. */
+  public static Checkpoint.@Nullable Status status(@Nullable String text) {
+    if (text == null) {
+      return null;
+    }
+    List<Checkpoint.Status> all = List.of(Checkpoint.Status.values());
+    return all.stream()
+        .filter(status -> CheckpointJson.text(status).equals(text))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                RequestException.invalid(
+                    "status: got %s, want one of %s"
+                        .formatted(
+                            Quoted.of(text), all.stream().map(CheckpointJson::text).toList())));
+  }
+
+  /**
+   * A page.
+   *
+   * @param all all checkpoints, sorted
+   * @param status null for any status
+   */
+  public static JsonObjectBuilder of(
+      List<CheckpointView> all, Checkpoint.@Nullable Status status, int limit, Position after) {
+    List<CheckpointView> behind =
+        all.stream()
+            .filter(view -> status == null || view.status() == status)
+            .filter(view -> after.isBefore(view.checkpoint()))
+            .toList();
+    int shown = 0;
+    int nodes = 0;
+    while (shown < Math.min(limit, behind.size())) {
+      nodes += behind.get(shown).checkpoint().expected().size();
+      if (shown > 0 && nodes > MAX_NODES) {
+        break;
+      }
+      shown++;
+    }
+    return Paging.page(
+        behind.subList(0, shown),
+        behind.size() > shown,
+        CheckpointJson::of,
+        CheckpointPage::cursor);
+  }
+}

@@ -1,0 +1,187 @@
+package io.parley.api.checkpoint;
+
+import io.parley.api.http.JsonFields;
+import io.parley.api.http.Paging;
+import io.parley.api.http.Paths;
+import io.parley.api.http.RequestBody;
+import io.parley.api.problem.RequestException;
+import io.parley.api.response.AsyncResponses;
+import io.parley.api.response.DataWrite;
+import io.parley.api.response.DataWrites;
+import io.parley.api.response.PageBudget;
+import io.parley.api.response.Responses;
+import io.parley.api.text.Json;
+import io.parley.api.text.Quoted;
+import io.parley.checkpoint.Checkpoint;
+import io.parley.crdt.Origin;
+import io.parley.node.Node;
+import io.parley.node.checkpoint.CheckpointService;
+import io.parley.node.checkpoint.CheckpointView;
+import io.parley.node.error.UnknownNameException;
+import io.parley.replica.BarrierCell;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.json.JsonObject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.io.InputStream;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/** Opens, reads, verifies and ends global checkpoints. */
+@Path("checkpoints")
+@Produces(MediaType.APPLICATION_JSON)
+@ApplicationScoped
+public class CheckpointResource {
+  public static final List<String> FIELDS = List.of("id", "expectedNodes", "timeout", "automatic");
+
+  /** Room for the ids of the maximum number of expected nodes. */
+  private static final int MAX_OPENING_BYTES = 128 * 1024;
+
+  /** Reading large states takes minutes, and the caller expects to wait. */
+  private static final Duration VERIFICATION_WAIT = Duration.ofMinutes(10);
+
+  @Inject private Node node;
+
+  @Inject private PageBudget budget;
+
+  @Inject private AsyncResponses responses;
+  @Inject private DataWrites writes;
+
+  /** Opens a checkpoint. Repeating the request returns the existing checkpoint. */
+  @POST
+  public void open(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {
+    CheckpointService.OpeningRequest opening =
+        opening(RequestBody.fields(body, headers, FIELDS, MAX_OPENING_BYTES));
+    boolean known =
+        opening.id() != null && Checkpoint.of(node.state().checkpoints(), opening.id()).isPresent();
+    // Read this outside the callback: injected objects work only on the request thread.
+    URI base = uri.getBaseUri();
+    writes.respond(
+        new DataWrite<>(
+            node.checkpoints().service().opening(opening),
+            view -> Json.object().add("known", known).add("checkpoint", CheckpointJson.of(view)),
+            List.of(
+                "open",
+                Objects.toString(opening.id(), ""),
+                String.valueOf(opening.expected()),
+                String.valueOf(opening.timeout()),
+                String.valueOf(opening.automatic()))),
+        uri,
+        json -> opened(json.build(), base));
+  }
+
+  private static Response opened(JsonObject result, URI base) {
+    JsonObject checkpoint = result.getJsonObject("checkpoint");
+    return Responses.jsonBuilder(
+            result.getBoolean("known") ? Response.Status.OK : Response.Status.CREATED,
+            Json.PROVIDER.createObjectBuilder(checkpoint))
+        .location(Paths.under(base, "checkpoints", checkpoint.getString("id")))
+        .build();
+  }
+
+  public static CheckpointService.OpeningRequest opening(JsonFields fields) {
+    return new CheckpointService.OpeningRequest(
+        fields.text("id", "a checkpoint id in a string").map(BarrierCell::requireId).orElse(null),
+        fields.texts("expectedNodes", "node ids").map(CheckpointResource::expected).orElse(null),
+        fields.duration("timeout").orElse(null),
+        fields.flag("automatic").orElse(null));
+  }
+
+  private static List<String> expected(List<String> nodes) {
+    Set<String> seen = new HashSet<>();
+    for (String id : nodes) {
+      if (!seen.add(Origin.requireNodeId(id))) {
+        throw RequestException.invalid(
+            "expectedNodes: got %s twice, want each once".formatted(Quoted.of(id)));
+      }
+    }
+    return nodes;
+  }
+
+  /** A page, the latest opened first. */
+  @GET
+  public Response list(
+      @QueryParam("status") String status,
+      @QueryParam("limit") String limit,
+      @QueryParam("after") String after,
+      @Context HttpServletRequest request) {
+    return budget.page(
+        request,
+        () ->
+            Json.bytes(
+                CheckpointPage.of(
+                    node.checkpoints().service().all(),
+                    CheckpointPage.status(status),
+                    Paging.limit(limit),
+                    CheckpointPage.place(after))));
+  }
+
+  /** The most recently completed checkpoint. */
+  @GET
+  @Path("latest")
+  public Response latest() {
+    return Responses.json(
+        CheckpointJson.of(
+            node.checkpoints()
+                .service()
+                .latest()
+                .orElseThrow(
+                    () ->
+                        new UnknownNameException(
+                            "checkpoint: got \"latest\", and none is complete at this node"))));
+  }
+
+  /** One checkpoint. */
+  @GET
+  @Path("{id}")
+  public Response checkpoint(@PathParam("id") String id) {
+    CheckpointView view = node.checkpoints().service().find(BarrierCell.requireId(id));
+    return Responses.json(CheckpointJson.of(view));
+  }
+
+  /** Hashes the whole checkpoint again. */
+  @POST
+  @Path("{id}/verification")
+  public void verify(
+      @PathParam("id") String id,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri) {
+    BarrierCell.requireId(id);
+    RequestBody.none(body, headers);
+    responses.when(
+        node.checkpoints().verify(id),
+        uri,
+        VERIFICATION_WAIT,
+        report -> Responses.json(CheckpointJson.report(report)));
+  }
+
+  /** Aborts an open checkpoint, or removes a finished one. */
+  @DELETE
+  @Path("{id}")
+  public void end(@PathParam("id") String id, @Context UriInfo uri) {
+    BarrierCell.requireId(id);
+    writes.respond(
+        new DataWrite<>(
+            node.checkpoints().service().ending(id),
+            ended -> CheckpointJson.ended(id, ended),
+            List.of("end", id)),
+        uri);
+  }
+}

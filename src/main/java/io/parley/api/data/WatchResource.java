@@ -1,0 +1,82 @@
+package io.parley.api.data;
+
+import io.parley.api.log.FeedResource;
+import io.parley.api.stream.EventStreamAdmission;
+import io.parley.api.stream.EventStreams;
+import io.parley.api.stream.WatchFilter;
+import io.parley.crdt.VersionVector;
+import io.parley.node.Node;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.HEAD;
+import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import jakarta.ws.rs.sse.Sse;
+import jakarta.ws.rs.sse.SseEventSink;
+import java.util.List;
+import java.util.Optional;
+
+/** Streams the current values of counters and registers, and their changes. */
+@Path("watch")
+@Produces(MediaType.SERVER_SENT_EVENTS)
+@ApplicationScoped
+public class WatchResource {
+  @Inject private Node node;
+
+  @Inject private EventStreams streams;
+
+  /** Sends an event for each existing item, and another whenever an item changes. */
+  @GET
+  @EventStreamAdmission.Required
+  @WatchAdmission.Required
+  public void watch(
+      @QueryParam(WatchQuery.COUNTER) List<String> counter,
+      @QueryParam(WatchQuery.COUNTERS) List<String> counters,
+      @QueryParam(WatchQuery.REGISTER) List<String> register,
+      @QueryParam(WatchQuery.REGISTERS) List<String> registers,
+      @QueryParam("after") String after,
+      @QueryParam(WatchQuery.SYNCED) String synced,
+      @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String lastEventId,
+      @Context SseEventSink sink,
+      @Context Sse sse,
+      @Context UriInfo uri,
+      @Context HttpServletRequest request) {
+    WatchQuery asked = WatchQuery.of(uri.getQueryParameters());
+    VersionVector seen = FeedResource.position(after, lastEventId);
+    streams.openWatch(
+        sink,
+        sse,
+        List.of(
+            new WatchFilter(new WatchedCounters(node), asked.counter(), asked.counters()),
+            new WatchFilter(new WatchedRegisters(node), asked.register(), asked.registers())),
+        after == null && (lastEventId == null || lastEventId.isEmpty())
+            ? Optional.empty()
+            : Optional.of(seen),
+        asked.synced(),
+        request);
+  }
+
+  /** Returns the headers of a GET without opening a stream. */
+  @HEAD
+  @WatchAdmission.Required
+  public Response head(
+      @QueryParam(WatchQuery.COUNTER) List<String> counter,
+      @QueryParam(WatchQuery.COUNTERS) List<String> counters,
+      @QueryParam(WatchQuery.REGISTER) List<String> register,
+      @QueryParam(WatchQuery.REGISTERS) List<String> registers,
+      @QueryParam("after") String after,
+      @QueryParam(WatchQuery.SYNCED) String synced,
+      @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String lastEventId) {
+    FeedResource.position(after, lastEventId);
+    return Response.ok().type(MediaType.SERVER_SENT_EVENTS_TYPE).build();
+  }
+}

@@ -1,0 +1,5 @@
+/** The routes of counters, registers and maxima. */
+@NullMarked
+package io.parley.api.data;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,81 @@
+package io.parley.api.response;
+
+import io.parley.api.DirectCalls;
+import io.parley.api.http.Paths;
+import io.parley.api.session.ReplicationLevel;
+import io.parley.checkpoint.StateHead;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * Answers calls that wait for a result. JAX-RS can suspend a call too, but on WildFly that costs as
+ * much as the commit that most calls wait for.
+ */
+@ApplicationScoped
+public class AsyncResponses {
+  /** Longer than a commit on a slow disk. Most clients have given up by then. */
+  public static final Duration WAIT = Duration.ofSeconds(30);
+
+  @Inject private HttpServletRequest current;
+
+  @Inject private Replication replication;
+
+  /**
+   * Answers this call with the stage's result. Sends a problem if the stage fails or takes longer
+   * than {@link #WAIT}. The resource method must return nothing.
+   */
+  public <T> void when(CompletionStage<T> stage, UriInfo uri, Function<T, Response> answer) {
+    when(stage, uri, WAIT, answer);
+  }
+
+  public <T> void when(
+      CompletionStage<T> stage, UriInfo uri, Duration wait, Function<T, Response> answer) {
+    when(stage, current, Paths.of(uri), wait, answer, done -> List.of());
+  }
+
+  /** For a write that a node holds only once it has the bytes of a state. */
+  public <T> void whenStored(
+      CompletionStage<T> stage,
+      UriInfo uri,
+      Function<T, Response> answer,
+      Function<T, StateHead> state) {
+    when(stage, current, Paths.of(uri), WAIT, answer, done -> List.of(state.apply(done)));
+  }
+
+  /** For {@link DirectCalls}, which have no JAX-RS context. */
+  public <T> void when(
+      CompletionStage<T> stage, HttpServletRequest request, Function<T, Response> answer) {
+    when(stage, request, request.getRequestURI(), WAIT, answer, done -> List.of());
+  }
+
+  private <T> void when(
+      CompletionStage<T> stage,
+      HttpServletRequest request,
+      String path,
+      Duration wait,
+      Function<T, Response> answer,
+      Function<T, List<StateHead>> states) {
+    // The level was validated before the call began.
+    Optional<ReplicationLevel> level = ReplicationLevel.of(request);
+    if (level.isEmpty() || request.getMethod().equals("GET")) {
+      new PendingResponse<>(stage, answer, path, wait, true).keep(request);
+      return;
+    }
+    // Only a request thread builds the answer: it can be large.
+    new PendingResponse<>(
+            stage.thenCompose(done -> replication.of(level.get(), states.apply(done))),
+            held -> held.in(answer.apply(stage.toCompletableFuture().join())),
+            path,
+            wait,
+            true)
+        .keep(request);
+  }
+}

@@ -1,0 +1,61 @@
+package io.parley.api.response;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.api.text.Json;
+import io.parley.merkle.Hash;
+import io.parley.node.Node;
+import io.parley.node.writer.Write;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonReader;
+import java.io.StringReader;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A write with the body of its response, so that both can be put under an idempotency key.
+ *
+ * @param request the operation's name and arguments, as bytes or with a stable {@code toString}.
+ *     Their hash is stored, so changing them turns a retry after an upgrade into a conflict
+ */
+@NullMarked
+public record DataWrite<T>(Write<T> write, Function<T, JsonObjectBuilder> json, List<?> request) {
+  /**
+   * The write to commit. Its result gives the body, so that the writer builds it only for a key.
+   */
+  public Write<Supplier<JsonObjectBuilder>> under(@Nullable String key, Node node) {
+    if (key == null) {
+      return map(write, result -> () -> json.apply(result));
+    }
+    Write<String> rendered =
+        map(write, result -> new String(Json.bytes(json.apply(result)), UTF_8));
+    return map(node.log().keys().once(key, fingerprint(), rendered), body -> () -> parse(body));
+  }
+
+  public CompletionStage<Supplier<JsonObjectBuilder>> commit(@Nullable String key, Node node) {
+    return node.batches().commit(under(key, node));
+  }
+
+  private static <A, B> Write<B> map(Write<A> write, Function<A, B> function) {
+    return new Write<>(batch -> function.apply(write.operation().stage(batch)), write.bytes());
+  }
+
+  /** An append's fingerprint begins with a media type, which no operation's name is. */
+  private Hash fingerprint() {
+    return Hash.sha256(
+        request.stream()
+            .map(part -> part instanceof byte[] bytes ? bytes : part.toString().getBytes(UTF_8))
+            .map(bytes -> Hash.sha256(bytes).bytes())
+            .toArray(byte[][]::new));
+  }
+
+  private static JsonObjectBuilder parse(String body) {
+    try (JsonReader reader = Json.PROVIDER.createReader(new StringReader(body))) {
+      return Json.PROVIDER.createObjectBuilder(reader.readObject());
+    }
+  }
+}

@@ -1,0 +1,205 @@
+package io.parley.api.response;
+
+import io.parley.api.guard.AccessControl;
+import io.parley.api.http.ServletResponses;
+import io.parley.api.problem.Problem;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.Problems;
+import io.parley.api.server.AnsweredListener;
+import io.parley.api.server.Scheduler;
+import io.parley.api.server.ServerCalls;
+import jakarta.servlet.AsyncContext;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.ws.rs.core.Response;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The response of a call that has returned but waits for a result, usually a commit. The request
+ * thread waits briefly, because that is cheaper than switching threads. Then the call waits without
+ * a thread, so a hanging store cannot starve other calls.
+ */
+public final class PendingResponse<T> {
+  private static final System.Logger LOG = System.getLogger(PendingResponse.class.getName());
+  private static final String ATTRIBUTE = PendingResponse.class.getName();
+
+  /** Longer than a commit takes under load, and short enough to hold a thread. */
+  private static final long SOON_MILLIS = 50;
+
+  /**
+   * Limits the threads that wait for a commit. Waiting is fastest with a few clients. With
+   * hundreds, the other threads must receive their writes.
+   */
+  private static final Semaphore WAITING =
+      new Semaphore(12 * Runtime.getRuntime().availableProcessors());
+
+  private final CompletableFuture<T> result;
+  private final Function<T, Response> answer;
+  private final String instance;
+  private final Duration wait;
+  private final boolean soon;
+
+  /**
+   * @param answer builds the response from the result; an exception becomes a problem
+   * @param instance the path of the call
+   * @param wait the timeout, after which the call gets a problem
+   * @param soon whether the result usually comes fast enough for a thread to wait
+   */
+  public PendingResponse(
+      CompletionStage<T> result,
+      Function<T, Response> answer,
+      String instance,
+      Duration wait,
+      boolean soon) {
+    this.result = result.toCompletableFuture();
+    this.answer = answer;
+    this.instance = instance;
+    this.wait = wait;
+    this.soon = soon;
+  }
+
+  /** Registers this response to be sent once the call has returned. */
+  public void keep(ServletRequest request) {
+    request.setAttribute(ATTRIBUTE, this);
+  }
+
+  /** Sends the call's pending response, if any. Waits only briefly for the result. */
+  static void send(HttpServletRequest request, HttpServletResponse response, Scheduler scheduler)
+      throws IOException {
+    if (request.getAttribute(ATTRIBUTE) instanceof PendingResponse<?> pending) {
+      request.removeAttribute(ATTRIBUTE);
+      boolean read = AccessControl.route(request).isRead();
+      if (pending.isSoon()) {
+        ServletResponses.write(response, request, pending.response(read));
+      } else {
+        pending.later(request, response, scheduler, read);
+      }
+    }
+  }
+
+  private boolean isSoon() {
+    if (result.isDone()) {
+      return true;
+    }
+    if (!soon || !WAITING.tryAcquire()) {
+      return false;
+    }
+    try {
+      var unused = result.get(SOON_MILLIS, TimeUnit.MILLISECONDS);
+      return true;
+    } catch (TimeoutException e) {
+      return false;
+    } catch (ExecutionException e) {
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    } finally {
+      WAITING.release();
+    }
+  }
+
+  /**
+   * Sends each response on its own server thread, so a client that does not read blocks neither
+   * other clients nor the writer.
+   */
+  private void later(
+      HttpServletRequest request, HttpServletResponse response, Scheduler scheduler, boolean read) {
+    AnsweredListener answered = AnsweredListener.of(request);
+    AsyncContext context = request.startAsync(request, response);
+    context.setTimeout(0);
+    answered.later();
+    AtomicBoolean sent = new AtomicBoolean();
+    Future<?> deadline =
+        scheduler.after(
+            wait, () -> start(context, () -> timeout(read).response(instance), answered, sent));
+    var unused =
+        result.whenComplete(
+            (done, failure) -> {
+              deadline.cancel(false);
+              start(context, () -> response(read), answered, sent);
+            });
+  }
+
+  private static void start(
+      AsyncContext context,
+      Supplier<Response> answer,
+      AnsweredListener answered,
+      AtomicBoolean sent) {
+    try {
+      ServerCalls.run(() -> context.start(() -> finish(context, answer, answered, sent)));
+    } catch (RuntimeException e) {
+      // Nothing else would release the call's quota and memory.
+      answered.answered();
+      LOG.log(System.Logger.Level.DEBUG, "A call cannot be answered", e);
+    }
+  }
+
+  private static void finish(
+      AsyncContext context,
+      Supplier<Response> answer,
+      AnsweredListener answered,
+      AtomicBoolean sent) {
+    if (!sent.compareAndSet(false, true)) {
+      return;
+    }
+    try {
+      ServletResponses.write(
+          (HttpServletResponse) context.getResponse(),
+          (HttpServletRequest) context.getRequest(),
+          answer.get());
+    } catch (IOException e) {
+      LOG.log(System.Logger.Level.DEBUG, "A client has gone", e);
+    } finally {
+      try {
+        ServerCalls.run(context::complete);
+      } finally {
+        answered.answered();
+      }
+    }
+  }
+
+  Problem timeout(boolean read) {
+    if (read) {
+      return Problem.of(
+          ProblemKind.REPLICATION, "answer: got none within %s; try again".formatted(wait));
+    }
+    return Problem.of(
+        ProblemKind.UNCONFIRMED,
+        "answer: got none within %s; the write may have taken effect: read first, or repeat it with the same Idempotency-Key"
+            .formatted(wait));
+  }
+
+  /** The response for the completed result or its failure. */
+  private Response response(boolean read) {
+    try {
+      return answer.apply(result.join());
+    } catch (RuntimeException e) {
+      return failure(e, read).response(instance);
+    }
+  }
+
+  /** A 503 says that nothing has changed, so none may follow a write that succeeded. */
+  Problem failure(RuntimeException e, boolean read) {
+    Problem problem = Problems.of(e);
+    return read
+            || result.isCompletedExceptionally()
+            || problem.status() != HttpServletResponse.SC_SERVICE_UNAVAILABLE
+        ? problem
+        : Problem.of(
+            ProblemKind.UNCONFIRMED,
+            "response: it failed after the request took effect: " + problem.detail());
+  }
+}

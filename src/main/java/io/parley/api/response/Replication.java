@@ -1,0 +1,69 @@
+package io.parley.api.response;
+
+import io.parley.api.server.Scheduler;
+import io.parley.api.session.ReplicationLevel;
+import io.parley.checkpoint.StateHead;
+import io.parley.node.Node;
+import io.parley.node.checkpoint.NodeCheckpoints;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.error.UnconfirmedException;
+import io.parley.node.writer.ReplicationWaits;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+
+/** Delays the response to a write until it has reached its replication level. Thread-safe. */
+@ApplicationScoped
+public class Replication {
+
+  /**
+   * The nodes that have a write.
+   *
+   * @param enough whether the requested number was reached
+   */
+  public record Holders(List<String> nodes, boolean enough) {
+    /** Adds the node names to the response. Sets status 202 if there are too few. */
+    Response in(Response answer) {
+      Response.ResponseBuilder response =
+          Response.fromResponse(answer).header(ReplicationLevel.HEADER, String.join(", ", nodes));
+      return enough ? response.build() : response.status(Response.Status.ACCEPTED).build();
+    }
+  }
+
+  @Inject private Node node;
+  @Inject private Scheduler scheduler;
+
+  /**
+   * The nodes that have all that this node has now. Completes when there are enough, or on timeout.
+   */
+  public CompletionStage<Holders> of(ReplicationLevel level) {
+    return of(level, List.of());
+  }
+
+  /** As {@link #of(ReplicationLevel)}, but a node must also hold the bytes of these states. */
+  CompletionStage<Holders> of(ReplicationLevel level, List<StateHead> states) {
+    try {
+      NodeCheckpoints checkpoints = node.checkpoints();
+      ReplicationWaits.Wait wait =
+          node.replication()
+              .await(
+                  node.state(),
+                  level.count(),
+                  () -> states.isEmpty() ? peer -> true : checkpoints.holders(states)::contains);
+      Future<?> timeout = scheduler.after(level.patience(), wait::timeout);
+      return wait.result()
+          .thenApply(
+              result -> {
+                timeout.cancel(false);
+                return new Holders(result.nodes(), result.enough());
+              });
+    } catch (ReplicationException | RejectedExecutionException e) {
+      // The write is committed, so the response must not invite a retry.
+      throw new UnconfirmedException("The node stopped before the write was replicated", e);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.parley.persistence.h2;
+
+import io.parley.persistence.transaction.DatabaseHealth;
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/**
+ * Keeps the file of an H2 database near the size of what it holds.
+ *
+ * <p>H2 writes its file in chunks, and reuses a chunk only when all its pages are replaced. A page
+ * of the log is never replaced, so it would keep its whole chunk. Compaction marks the pages of
+ * sparse chunks as changed, and the next store writes them together. H2 does this by itself only in
+ * the thread that {@link SynchronousStores} ends.
+ */
+final class Compaction {
+  /** Chunks that use at most this share, in percent, are emptied. */
+  private static final int SPARSE = 75;
+
+  /** What one step moves at most, while writes wait. A chunk that holds more stays as it is. */
+  private static final int MAX_BYTES = 2 << 20;
+
+  private static final H2Workaround REWRITE =
+      new H2Workaround("the database's file is not compacted", Compaction::rewrite);
+
+  private Compaction() {}
+
+  /** Takes one step. Nobody may write meanwhile. */
+  static void step(Connection connection, DatabaseHealth health) throws SQLException {
+    // The database may just have been reopened, and its threads would wait for the lock below.
+    SynchronousStores.require(connection, health);
+    REWRITE.apply(connection, health);
+  }
+
+  /** Whether the last step failed. An idle node must then try again, or it would stay not ready. */
+  static boolean hasFailed(DatabaseHealth health) {
+    return REWRITE.hasFailed(health);
+  }
+
+  private static void rewrite(H2Internals h2) throws ReflectiveOperationException {
+    // The public method would also move full chunks, again and again.
+    Method rewrite = h2.ofFile("rewriteChunks", int.class, int.class);
+    Runnable rewriting =
+        () -> {
+          try {
+            rewrite.invoke(h2.file(), MAX_BYTES, SPARSE);
+          } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+          }
+        };
+    h2.store()
+        .getClass()
+        .getMethod("executeFilestoreOperation", Runnable.class)
+        .invoke(h2.store(), rewriting);
+  }
+}

@@ -1,0 +1,212 @@
+package io.parley.persistence.h2;
+
+import io.parley.persistence.transaction.DatabaseHealth;
+import io.parley.persistence.transaction.SettingRow;
+import io.parley.persistence.transaction.Transactions;
+import io.parley.replica.InDoubtException;
+import io.parley.replica.StoreException;
+import jakarta.persistence.EntityManager;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * The transactions of an H2 database of this process, one at a time.
+ *
+ * <p>H2 stores one table after another, and writers may go on meanwhile. A process that is killed
+ * then leaves half of a transaction in the file. So here nobody writes while H2 stores, and it
+ * stores only when it is told to, or in the thread that writes.
+ */
+public final class H2Transactions implements Transactions {
+  /**
+   * The free disk space that a write requires. H2 closes itself when it cannot store, and loses
+   * data that was only in memory.
+   */
+  static final long RESERVED_BYTES = 64 << 20;
+
+  private final Transactions transactions;
+  private final EmbeddedDatabase database;
+  private final boolean forced;
+  private final LongSupplier free;
+  private final LongSupplier nanos;
+
+  /** Fair, so that a busy thread cannot starve the writer. */
+  private final ReentrantLock writing = new ReentrantLock(true);
+
+  /**
+   * @param transactions all writes to the database except its migration
+   * @param forced whether a transaction is on disk when it returns, so that it survives a power cut
+   */
+  public H2Transactions(Transactions transactions, EmbeddedDatabase database, boolean forced) {
+    this(
+        transactions, database, forced, database.file().toFile()::getUsableSpace, System::nanoTime);
+  }
+
+  /**
+   * @param free bytes that the disk has left
+   * @param nanos a clock that only goes forward
+   */
+  H2Transactions(
+      Transactions transactions,
+      EmbeddedDatabase database,
+      boolean forced,
+      LongSupplier free,
+      LongSupplier nanos) {
+    this.transactions = transactions;
+    this.database = database;
+    this.forced = forced;
+    this.free = free;
+    this.nanos = nanos;
+  }
+
+  /** Whether a redo log is needed: H2 delays its writes, or an earlier run left a log. */
+  public boolean isLogged() {
+    return database.delayed() || database.hasRedo();
+  }
+
+  RedoFiles redo() {
+    return new RedoFiles(database.redo(), forced);
+  }
+
+  /** What is wrong with the database. */
+  public DatabaseHealth health() {
+    return database.health();
+  }
+
+  boolean forced() {
+    return forced;
+  }
+
+  long nanoTime() {
+    return nanos.getAsLong();
+  }
+
+  /** {@inheritDoc} On return, the transaction is in the database's file. */
+  @Override
+  public void run(Consumer<EntityManager> work) {
+    requireRoom();
+    if (!database.delayed() && !forced) {
+      runInMemory(work);
+      return;
+    }
+    exclusively(
+        () -> {
+          String mark = nextMark();
+          runInMemory(
+              em -> {
+                work.accept(em);
+                mark(em, mark);
+              });
+          try {
+            store(em -> requireMark(em, mark), forced);
+          } catch (RuntimeException e) {
+            throw new InDoubtException(
+                "The database has not written its file: " + e.getMessage(), e);
+          }
+        });
+  }
+
+  /** Runs a transaction that H2 may keep in memory until the next {@link #store}. */
+  public void runInMemory(Consumer<EntityManager> work) {
+    exclusively(() -> transactions.run(work));
+  }
+
+  /**
+   * Makes H2 store in the writing thread, accept new connections and read no stale rows. Call it
+   * again whenever the database may have been reopened, outside any transaction.
+   */
+  public void prepare() {
+    database.prepare();
+  }
+
+  /**
+   * Makes H2 write its file.
+   *
+   * @param check throws if the database closed itself and was reopened without its in-memory data
+   * @param onDisk whether to force the file to disk
+   */
+  void store(Consumer<EntityManager> check, boolean onDisk) {
+    requireRoom();
+    exclusively(
+        () ->
+            transactions.run(
+                em -> {
+                  check.accept(em);
+                  // H2 waits for what it is already writing only if there is something new.
+                  mark(em, nextMark());
+                  em.createNativeQuery(onDisk ? "checkpoint sync" : "checkpoint").executeUpdate();
+                }));
+  }
+
+  /**
+   * Like {@link #store}, and takes a step of {@link Compaction}. The file is forced, so the moved
+   * pages are on disk before H2 can reuse their old place.
+   */
+  void storeCompacted(Consumer<EntityManager> check) {
+    requireRoom();
+    exclusively(
+        () -> {
+          database.compact();
+          store(check, true);
+        });
+  }
+
+  /** A mark that this database has never had. */
+  private static String nextMark() {
+    return UUID.randomUUID().toString();
+  }
+
+  /** Changes a row. */
+  private static void mark(EntityManager em, String mark) {
+    int updated =
+        em.createNativeQuery("update parley_setting set content = ?1 where name = ?2")
+            .setParameter(1, mark)
+            .setParameter(2, SettingRow.STORED)
+            .executeUpdate();
+    if (updated == 0) {
+      em.persist(new SettingRow(SettingRow.STORED, mark));
+      em.flush();
+    }
+  }
+
+  private static void requireMark(EntityManager em, String mark) {
+    if (!SettingRow.content(em, SettingRow.STORED).equals(Optional.of(mark))) {
+      throw new StoreException("the database has closed itself, and lacks what was written", null);
+    }
+  }
+
+  boolean hasRoom() {
+    // A file system that does not report its space has a total of 0.
+    return free.getAsLong() >= RESERVED_BYTES || database.file().toFile().getTotalSpace() == 0;
+  }
+
+  /** Fails while the disk is nearly full. */
+  void requireRoom() {
+    if (!hasRoom()) {
+      throw new StoreException(
+          "The disk of %s: got %d MiB free, want %d"
+              .formatted(database.file(), free.getAsLong() >> 20, RESERVED_BYTES >> 20),
+          null);
+    }
+  }
+
+  private void exclusively(Runnable work) {
+    try {
+      if (!writing.tryLock(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+        throw new StoreException(
+            "Another transaction has kept the database for " + TIMEOUT.toSeconds() + " s", null);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StoreException("Interrupted while another transaction was written", e);
+    }
+    try {
+      work.run();
+    } finally {
+      writing.unlock();
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package io.parley.persistence.h2;
+
+import io.parley.persistence.transaction.DatabaseHealth;
+import java.lang.reflect.InvocationTargetException;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/**
+ * Work on {@link H2Internals} that another release of H2 may not allow. The node is not ready while
+ * it fails. The work is still tried each time, because the failure may have had a passing cause.
+ * Thread-safe.
+ */
+final class H2Workaround {
+  interface Work {
+    void on(H2Internals h2) throws ReflectiveOperationException;
+  }
+
+  private final String otherwise;
+  private final Work work;
+
+  /**
+   * @param otherwise what the operator must expect without this work
+   */
+  H2Workaround(String otherwise, Work work) {
+    this.otherwise = otherwise;
+    this.work = work;
+  }
+
+  /**
+   * Does the work on a connection's database.
+   *
+   * @throws SQLException if H2 itself fails, as it does while the database is closing
+   */
+  void apply(Connection connection, DatabaseHealth health) throws SQLException {
+    try {
+      work.on(H2Internals.of(connection));
+      health.solved(otherwise);
+    } catch (InvocationTargetException e) {
+      throw new SQLException("H2 has failed: " + e.getCause(), e);
+    } catch (ReflectiveOperationException | RuntimeException e) {
+      health.problem(
+          otherwise,
+          "a workaround for H2 has failed, so %s. Use H2 2.2.224, embedded. Cause: %s"
+              .formatted(otherwise, e));
+    }
+  }
+
+  boolean hasFailed(DatabaseHealth health) {
+    return health.hasProblem(otherwise);
+  }
+}

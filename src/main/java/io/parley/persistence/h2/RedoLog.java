@@ -1,0 +1,293 @@
+package io.parley.persistence.h2;
+
+import io.parley.persistence.transaction.CommitCounter;
+import io.parley.persistence.transaction.CommitCounter.Position;
+import io.parley.persistence.transaction.Durability;
+import io.parley.persistence.transaction.SettingRow;
+import io.parley.persistence.transaction.Statements;
+import io.parley.replica.InDoubtException;
+import io.parley.replica.StoreException;
+import jakarta.persistence.EntityManager;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the writer's commits until an H2 database has them in its file, and replays them after a
+ * crash.
+ *
+ * <p>H2 writes some 20 KB for a commit that has to be in its file at once. So H2 delays its writes,
+ * and this log holds the commits meanwhile, at little more than their own size. The database holds
+ * the number of its last commit. That number shows which commits it lacks after a crash, or after
+ * it closed itself and was reopened.
+ *
+ * <p>The database also notes that a log is open, so a missing log is not taken for a clean stop.
+ */
+public final class RedoLog implements Durability {
+  /** The maximum age of the log's records. */
+  private static final long SHORTEN_NANOS = Duration.ofSeconds(10).toNanos();
+
+  /** About one second of replay. */
+  private static final long STORE_BYTES = 1 << 20;
+
+  /** Beyond this size H2 is not keeping up, so commits wait for it. */
+  private static final long MAX_BYTES = 256L << 20;
+
+  /** Linux changes it each time the machine starts. */
+  private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
+  /** In place of a boot id, if there is none or if every commit is forced to disk. */
+  private static final String ANY_BOOT = "any";
+
+  private final CommitCounter counter;
+  private final H2Transactions database;
+  private final RedoFiles files;
+  private final BiConsumer<EntityManager, byte[]> redo;
+
+  /** Null after a failure, when the position is unknown. */
+  private @Nullable Position position;
+
+  /** Whether the database has received all that can be replayed. */
+  private boolean replayed;
+
+  private volatile long shortened;
+
+  /** The size of the current log file when the database last wrote its own file. */
+  private volatile long stored;
+
+  /**
+   * @param redo replays a commit from its record
+   */
+  public RedoLog(
+      H2Transactions database, CommitCounter counter, BiConsumer<EntityManager, byte[]> redo) {
+    this.counter = counter;
+    this.database = database;
+    this.files = database.redo();
+    this.redo = redo;
+    this.shortened = database.nanoTime();
+  }
+
+  @Override
+  public void recover() {
+    position = null;
+    replayed = false;
+    files.close();
+    database.prepare();
+    position = counter.recover(this::replay);
+    replayed = true;
+    // On a full disk, the database at least stays readable.
+    if (database.hasRoom()) {
+      begin();
+    }
+  }
+
+  private Position replay() {
+    Position[] at = new Position[1];
+    database.runInMemory(em -> at[0] = CommitCounter.find(em));
+    RedoReplay replay =
+        new RedoReplay(
+            at[0].key(),
+            at[0].number(),
+            record -> {
+              database.runInMemory(
+                  em -> {
+                    redo.accept(em, record);
+                    CommitCounter.advance(em, at[0]);
+                  });
+              at[0] = at[0].next();
+            });
+    try {
+      files.read(replay);
+    } catch (IOException e) {
+      throw failure(e);
+    }
+    database.runInMemory(em -> reportLoss(em, replay, at[0]));
+    return at[0];
+  }
+
+  private void reportLoss(EntityManager em, RedoReplay replay, Position reached) {
+    Optional<String> openedIn = SettingRow.content(em, SettingRow.REDO_OPEN);
+    if (replay.damage().isPresent()) {
+      counter.lost(em, replay.damage().get() + "; it is kept as *.damaged-*");
+    } else if (openedIn.isPresent() && !replay.ended()) {
+      counter.lost(em, files.path() + " is missing, although the node did not stop cleanly");
+    } else if (counter.missingAt(reached) > 0) {
+      counter.lost(em, "it went back to " + reached + ", together with its redo log");
+    } else if (openedIn.filter(id -> !id.equals(ANY_BOOT) && !id.equals(bootId())).isPresent()) {
+      counter.lost(
+          em,
+          "the node did not stop cleanly, its machine has restarted or changed since, and"
+              + " parley.db.sync was off");
+    } else if (replay.torn()) {
+      // Most likely a kill during a write, which loses nothing. But it could be a truncation.
+      SettingRow.delete(em, SettingRow.CURRENT_ORIGIN);
+    }
+  }
+
+  private static String bootId() {
+    try {
+      return Files.readAllLines(BOOT_ID).stream().findFirst().orElse(ANY_BOOT);
+    } catch (IOException e) {
+      return ANY_BOOT;
+    }
+  }
+
+  @Override
+  public void commit(Consumer<EntityManager> work) {
+    database.run(
+        em -> {
+          counter.check(em);
+          work.accept(em);
+        });
+  }
+
+  @Override
+  public void commit(Consumer<EntityManager> work, Supplier<byte[]> described) {
+    byte[] record = described.get();
+    Position before = begin();
+    Position after = before.next();
+    position = null;
+    database.runInMemory(
+        em -> {
+          work.accept(em);
+          CommitCounter.advance(em, before);
+        });
+    try {
+      files.append(after.number(), record);
+      if (database.forced()) {
+        files.force();
+      }
+    } catch (IOException e) {
+      throw failure(e);
+    }
+    position = after;
+    counter.acknowledge(after);
+  }
+
+  /** Prepares the files for another commit. A failure here commits nothing. */
+  private Position begin() {
+    database.requireRoom();
+    if (position == null) {
+      recover();
+    }
+    Position at = Objects.requireNonNull(position);
+    if (!files.isOpen()) {
+      database.store(counter::check, true);
+      try {
+        files.begin(at.key(), at.number());
+        stored = 0;
+      } catch (IOException e) {
+        throw new StoreException("The redo log cannot be created: " + e.getMessage(), e);
+      }
+      markOpen();
+    } else if (files.bytes() > MAX_BYTES) {
+      shorten();
+    }
+    return at;
+  }
+
+  /** Runs once the file exists, and before it takes a record. */
+  private void markOpen() {
+    String boot = database.forced() ? ANY_BOOT : bootId();
+    try {
+      database.runInMemory(
+          em -> {
+            SettingRow.delete(em, SettingRow.REDO_OPEN);
+            Statements.update(
+                em,
+                "insert into parley_setting (name, content) values (?, ?)",
+                SettingRow.REDO_OPEN,
+                boot);
+          });
+      database.store(counter::check, true);
+    } catch (RuntimeException e) {
+      files.close();
+      throw e;
+    }
+  }
+
+  private static InDoubtException failure(IOException e) {
+    return new InDoubtException("The redo log beside the database: " + e.getMessage(), e);
+  }
+
+  /**
+   * Forces the log to disk and periodically makes the database write its file. This keeps the log
+   * and crash recovery short. Call it every second, from any thread.
+   *
+   * @throws StoreException if something could not be written, or if the database lacks commits
+   */
+  @Override
+  public void relieve() {
+    database.prepare();
+    if (files.isDeleted()) {
+      shorten();
+      database
+          .health()
+          .warn("redo", files.path() + " was deleted while in use, and has been replaced");
+    }
+    boolean open = files.isOpen();
+    if (open && files.isEmpty() && !Compaction.hasFailed(database.health())) {
+      return;
+    }
+    if (open && !database.forced()) {
+      try {
+        files.force();
+      } catch (IOException e) {
+        throw failure(e);
+      }
+    }
+    long bytes = files.bytes();
+    if (open && database.nanoTime() - shortened > SHORTEN_NANOS) {
+      shorten();
+    } else if (bytes - stored > STORE_BYTES) {
+      database.store(counter::check, false);
+      stored = bytes;
+    } else {
+      database.runInMemory(counter::check);
+    }
+  }
+
+  private synchronized void shorten() {
+    try {
+      files.turn();
+      database.storeCompacted(counter::check);
+      files.dropOlder();
+      stored = 0;
+      shortened = database.nanoTime();
+    } catch (IOException e) {
+      throw new StoreException("The redo log cannot be shortened: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Makes the database write its file and deletes the log. Keeps the log if commits are missing.
+   */
+  @Override
+  public void end() {
+    position = null;
+    if (!replayed) {
+      return;
+    }
+    try {
+      database.requireRoom();
+      database.runInMemory(
+          em -> {
+            counter.check(em);
+            SettingRow.delete(em, SettingRow.REDO_OPEN);
+          });
+      database.store(counter::check, true);
+      files.delete();
+    } catch (IOException e) {
+      throw new StoreException("The redo log cannot be deleted: " + e.getMessage(), e);
+    } finally {
+      files.close();
+    }
+  }
+}

@@ -1,0 +1,174 @@
+package io.parley.persistence.h2;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads each {@link RedoFile} in order, and passes on the records that continue the database
+ * without a gap. It reads past damage where it can: the database may already have that record.
+ */
+final class RedoReplay {
+  /** "Parley1\n": the earlier format, without padding or an end mark. */
+  private static final long UNMARKED_FORM = 0x5061726c6579310aL;
+
+  /** Larger than any commit. A greater length means a corrupt record. */
+  private static final int MAX_RECORD_BYTES = 256 << 20;
+
+  private final byte[] secret;
+  private final Consumer<byte[]> reader;
+  private long last;
+  private boolean ended;
+  private boolean torn;
+  private @Nullable String damage;
+
+  /**
+   * @param secret of the database whose records they must be
+   * @param after the database's last commit
+   * @param reader an exception from it ends the reading
+   */
+  RedoReplay(byte[] secret, long after, Consumer<byte[]> reader) {
+    this.secret = secret;
+    this.last = after;
+    this.reader = reader;
+  }
+
+  /** The first damage found. */
+  Optional<String> damage() {
+    return Optional.ofNullable(damage);
+  }
+
+  /** Whether the log's last file was read. */
+  boolean ended() {
+    return ended;
+  }
+
+  /** Whether a file of the earlier format ends within a record, after a kill or a truncation. */
+  boolean torn() {
+    return torn;
+  }
+
+  void read(Path path) throws IOException {
+    ended = true;
+    try (DataInputStream in =
+        new DataInputStream(new BufferedInputStream(Files.newInputStream(path)))) {
+      long form = in.readLong();
+      if (form != RedoFile.FORM && form != UNMARKED_FORM) {
+        damaged(path, "has a damaged header, or an unknown format");
+      }
+      RedoCipher cipher = new RedoCipher(secret, in.readNBytes(RedoCipher.SALT_BYTES));
+      byte[] proof = cipher.proof();
+      if (!Arrays.equals(in.readNBytes(proof.length), proof)) {
+        damaged(path, "has a damaged header, or belongs to another database");
+      }
+      if (form == UNMARKED_FORM) {
+        readUnmarked(path, in, cipher);
+      } else {
+        readMarked(path, in, cipher);
+      }
+    } catch (EOFException e) {
+      damaged(path, "is cut off after commit " + last);
+    }
+  }
+
+  private void readMarked(Path path, DataInputStream in, RedoCipher cipher) throws IOException {
+    in.skipNBytes(RedoFile.padding(RedoFile.HEADER_BYTES));
+    while (true) {
+      int length = in.readInt();
+      long number = in.readLong();
+      if (length == RedoFile.END || length == RedoFile.CONTINUED) {
+        ended = length == RedoFile.END;
+        checkGap(path, number);
+        return;
+      }
+      if (!checkLength(path, length)) {
+        return;
+      }
+      byte[] encrypted = in.readNBytes(length);
+      if (encrypted.length < length) {
+        throw new EOFException();
+      }
+      accept(path, number, cipher.decrypt(number, encrypted));
+      in.skipNBytes(RedoFile.padding(RedoFile.FRAME_BYTES + length));
+    }
+  }
+
+  private void readUnmarked(Path path, DataInputStream in, RedoCipher cipher) throws IOException {
+    while (true) {
+      ByteBuffer frame = ByteBuffer.wrap(in.readNBytes(RedoFile.FRAME_BYTES));
+      if (frame.remaining() < RedoFile.FRAME_BYTES) {
+        torn |= frame.hasRemaining();
+        return;
+      }
+      int length = frame.getInt();
+      long number = frame.getLong();
+      if (!checkLength(path, length)) {
+        return;
+      }
+      byte[] encrypted = in.readNBytes(length);
+      if (encrypted.length < length) {
+        torn = true;
+        if (holdsWholeRecord(encrypted, number, cipher)) {
+          damagedRecord(path);
+        }
+        return;
+      }
+      accept(path, number, cipher.decrypt(number, encrypted));
+    }
+  }
+
+  /** Tells a wrong length from a torn write: the rest is the record, or holds the next frame. */
+  private static boolean holdsWholeRecord(byte[] rest, long number, RedoCipher cipher) {
+    byte[] next = ByteBuffer.allocate(Long.BYTES).putLong(number + 1).array();
+    return new String(rest, ISO_8859_1).contains(new String(next, ISO_8859_1))
+        || (rest.length >= RedoCipher.TAG_BYTES && cipher.decrypt(number, rest).isPresent());
+  }
+
+  private boolean checkLength(Path path, int length) {
+    boolean valid = length >= RedoCipher.TAG_BYTES && length <= MAX_RECORD_BYTES;
+    if (!valid) {
+      damagedRecord(path);
+    }
+    return valid;
+  }
+
+  private void accept(Path path, long number, Optional<byte[]> record) {
+    if (record.isEmpty()) {
+      damagedRecord(path);
+    } else if (number == last + 1) {
+      reader.accept(record.get());
+      last = number;
+    } else {
+      checkGap(path, number);
+    }
+  }
+
+  private void checkGap(Path path, long number) {
+    if (number > last + 1) {
+      damaged(
+          path,
+          "follows commit %d, but the database ends with %d: it is an older copy, or a file is missing"
+              .formatted(number - 1, last));
+    }
+  }
+
+  private void damagedRecord(Path path) {
+    damaged(path, "has a damaged record");
+  }
+
+  private void damaged(Path path, String how) {
+    if (damage == null) {
+      damage = path + " " + how;
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.parley.persistence.h2;
+
+import io.parley.persistence.transaction.DatabaseHealth;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Keeps a clean stop soon after a kill from setting an H2 database back.
+ *
+ * <p>After a kill, H2 2.2 reuses the space of dead chunks at once, but lists them in the file for
+ * up to 45 s more. If it closes meanwhile, the next start finds them overwritten, and silently
+ * falls back to an older state or refuses the file. So they are taken off the list here.
+ *
+ * <p>The compaction that H2 runs while it closes can leave such a list too, so it is turned off.
+ */
+final class StaleChunks {
+  private static final H2Workaround DROP =
+      new H2Workaround(
+          "a stop soon after a kill may lose data",
+          h2 -> {
+            h2.locked(StaleChunks::unlist);
+            closeWithoutCompaction(h2);
+          });
+
+  private StaleChunks() {}
+
+  /** Call it after {@link SynchronousStores}, whenever the database may have been opened. */
+  static void drop(Connection connection, DatabaseHealth health) throws SQLException {
+    DROP.apply(connection, health);
+  }
+
+  private static void unlist(H2Internals h2) throws ReflectiveOperationException {
+    Method getChunks = h2.ofFile("getChunks");
+    Class<?> fileStore = getChunks.getDeclaringClass();
+    Class<?> type = Class.forName("org.h2.mvstore.Chunk", false, fileStore.getClassLoader());
+    Method allocated = type.getDeclaredMethod("isAllocated");
+    Method live = type.getDeclaredMethod("isLive");
+    Field layout = fileStore.getDeclaredField("layout");
+    List.of(allocated, live, layout).forEach(member -> member.setAccessible(true));
+    Map<?, ?> chunks = (Map<?, ?>) getChunks.invoke(h2.file());
+    for (var all = chunks.entrySet().iterator(); all.hasNext(); ) {
+      Map.Entry<?, ?> chunk = all.next();
+      if (!(boolean) allocated.invoke(chunk.getValue())
+          && !(boolean) live.invoke(chunk.getValue())) {
+        ((Map<?, ?>) layout.get(h2.file()))
+            .remove("chunk." + Integer.toHexString((Integer) chunk.getKey()));
+        all.remove();
+      }
+    }
+  }
+
+  /** Do not set MAX_COMPACT_TIME in the URL: without {@link #unlist}, that makes a loss likely. */
+  private static void closeWithoutCompaction(H2Internals h2) throws ReflectiveOperationException {
+    Object settings = h2.database().getClass().getMethod("getSettings").invoke(h2.database());
+    Field time = settings.getClass().getField("maxCompactTime");
+    time.setAccessible(true);
+    time.setInt(settings, 0);
+  }
+}

@@ -1,0 +1,92 @@
+package io.parley.api.batch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.parley.api.http.JsonFields;
+import io.parley.api.http.Lines;
+import io.parley.api.problem.RequestException;
+import io.parley.node.Node;
+import io.parley.node.config.Settings;
+import io.parley.node.state.CellService;
+import io.parley.node.state.CounterService;
+import io.parley.node.state.EventLog;
+import io.parley.node.state.RegisterService;
+import io.parley.node.state.Staging;
+import io.parley.node.state.StorageLimits;
+import io.parley.replica.Replicas;
+import io.parley.replica.WriteBatch;
+import jakarta.json.JsonObject;
+import java.util.Optional;
+
+/** Fuzzes batch lines. The node must write each line or refuse it for its content. */
+class BatchLineFuzzTest {
+  private static final Settings SETTINGS = Settings.read(name -> Optional.empty(), "n1");
+  private static final StorageLimits ROOM = StorageLimits.of(SETTINGS);
+
+  /** This node stages writes without a writer or a database. */
+  private static final Node NODE =
+      new Node() {
+        private final CellService cells = new CellService(null, null, ROOM);
+
+        @Override
+        public Settings settings() {
+          return SETTINGS;
+        }
+
+        @Override
+        public EventLog log() {
+          return new EventLog(null, null, ROOM);
+        }
+
+        @Override
+        public CellService cells() {
+          return cells;
+        }
+
+        @Override
+        public CounterService counters() {
+          return new CounterService(null, cells);
+        }
+
+        @Override
+        public RegisterService registers() {
+          return new RegisterService(null, null, ROOM);
+        }
+      };
+
+  @FuzzTest
+  void eachLineIsWrittenOrRefused(byte[] body) {
+    WriteBatch batch = Replicas.open("n1").begin(Replicas.NOW);
+    readOrRefused(
+        () -> {
+          for (Lines.Line line : Lines.split(body, 100, 10_000)) {
+            readOrRefused(() -> write(line.json(), batch));
+          }
+        });
+  }
+
+  private static void write(byte[] line, WriteBatch batch) {
+    BatchLine<?> read = BatchLine.read(line, NODE);
+    if (JsonFields.ofLine(line, "json").has("key")) {
+      return; // only the database can detect reuse
+    }
+    long before = batch.version(batch.current());
+    Staging.stage(read.part(), batch);
+    JsonObject answer = read.answer("/batch").build();
+    int status = answer.getInt("status");
+    boolean written = read.part().refusal().isEmpty();
+    assertTrue(written ? status < 300 : status >= 400 && status < 500, answer::toString);
+    assertEquals(written ? 1 : 0, batch.version(batch.current()) - before, answer::toString);
+  }
+
+  private static void readOrRefused(Runnable reading) {
+    try {
+      reading.run();
+    } catch (RequestException e) {
+      assertFalse(e.getMessage().isEmpty());
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.parley.api.body;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.parley.node.error.ReplicationException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class BlockingBodyTest {
+  private static final int PIECES = 100;
+
+  private final FairShares pieces = new FairShares(PIECES);
+  private final LargeCalls calls = new LargeCalls(System::nanoTime);
+  private final AtomicInteger ended = new AtomicInteger();
+
+  @Test
+  void whatAllOfThemHoldIsBoundedAndSmallOnesAreFree() {
+    List<BlockingBody> bodies = new ArrayList<>();
+    assertThrows(
+        ReplicationException.class,
+        () -> {
+          for (int i = 0; i <= PIECES; i++) {
+            BlockingBody body = new BlockingBody(calls, "user" + i, pieces, ended::incrementAndGet);
+            bodies.add(body);
+            for (int j = 0; j < 20; j++) {
+              body.arrived(BufferedBody.PIECE / 10);
+            }
+          }
+        });
+    assertEquals(PIECES + 1, bodies.size());
+    // The server reads the rest of the body.
+    bodies.get(PIECES).arrived(1_000_000);
+    bodies.get(PIECES).whole();
+    BlockingBody small = new BlockingBody(calls, "ann", pieces, ended::incrementAndGet);
+    small.arrived(BufferedBody.PIECE);
+    small.whole();
+    bodies.forEach(BlockingBody::end);
+    assertEquals(0, pieces.free(), "a call may wait for its answer");
+    bodies.forEach(BlockingBody::release);
+    bodies.forEach(BlockingBody::release);
+    assertEquals(PIECES, pieces.free());
+  }
+
+  @Test
+  void aLargeOneHasItsTurnWhateverItsLengthWasSaidToBe() {
+    BlockingBody first = new BlockingBody(calls, "ann", pieces, ended::incrementAndGet);
+    first.arrived(LargeCalls.BYTES + 1);
+    assertEquals(0, ended.get());
+    first.whole();
+    assertEquals(1, ended.get());
+    LargeCalls.Ticket next = calls.turn("ann", () -> {}, () -> {});
+    next.ask();
+    assertEquals(1, calls.waiting());
+    first.end();
+    assertEquals(0, calls.waiting());
+  }
+}

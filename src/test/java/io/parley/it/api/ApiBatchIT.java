@@ -1,0 +1,137 @@
+package io.parley.it.api;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.it.Tier;
+import jakarta.json.JsonObject;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Many writes in one request. */
+@Tag(Tier.DEFAULT)
+class ApiBatchIT extends ApiTest {
+  /** Keeps these names out of the lists that other classes fetch by this run's prefix. */
+  private static final String NAMES = "batch-" + RUN;
+
+  private static final String LINES = "application/x-ndjson";
+
+  private List<JsonObject> write(String... lines) {
+    return api.post("/batch", LINES, String.join("\n", lines))
+        .is(200)
+        .json()
+        .getJsonArray("items")
+        .getValuesAs(JsonObject.class);
+  }
+
+  private static List<Integer> statuses(List<JsonObject> items) {
+    return items.stream().map(item -> item.getInt("status")).toList();
+  }
+
+  @Test
+  void eachLineIsWrittenAndAnsweredAsItWouldBeAlone() {
+    String name = NAMES + "b";
+    List<JsonObject> items =
+        write(
+            "{\"op\":\"append\",\"json\":{\"n\": 1.0},\"key\":\"" + name + "\"}",
+            "{\"op\":\"append\",\"json\":{\"n\": 1.0},\"key\":\"" + name + "\"}",
+            "{\"op\":\"append\",\"text\":\"é\",\"mediaType\":\"text/markdown\"}",
+            "{\"op\":\"increment\",\"name\":\"" + name + "\",\"by\":\"5\"}",
+            "{\"op\":\"decrement\",\"name\":\"" + name + "\"}",
+            "{\"op\":\"raise\",\"name\":\"" + name + "\",\"value\":7}",
+            "{\"op\":\"put\",\"name\":\"" + name + "\",\"base64\":\"AAE=\",\"ifNoneMatch\":\"*\"}",
+            "{\"op\":\"put\",\"name\":\"" + name + "\",\"text\":\"b\",\"ifNoneMatch\":\"*\"}",
+            "{\"op\":\"increment\",\"name\":\"events\"}");
+    assertEquals(List.of(201, 201, 201, 200, 200, 200, 200, 412, 409), statuses(items));
+    JsonObject first = items.get(0).getJsonObject("body");
+    assertEquals(first, items.get(1).getJsonObject("body"), "the same key, the same answer");
+    assertEquals(
+        "{\"n\": 1.0}",
+        api.get("/log/entries/" + first.getString("origin") + "/" + first.getInt("sequence"))
+            .is(200)
+            .text());
+    assertEquals("4", items.get(4).getJsonObject("body").getString("value"));
+    assertEquals("7", items.get(5).getJsonObject("body").getString("value"));
+    assertTrue(items.get(7).getJsonObject("body").getString("detail").contains(name));
+    api.get("/registers/" + name).is(200);
+  }
+
+  @Test
+  void anAtomicOneIsWrittenAsAWholeOrNotAtAll() {
+    String name = NAMES + "a";
+    String count = "{\"op\":\"increment\",\"name\":\"" + name + "\"}\n";
+    String put = "{\"op\":\"put\",\"name\":\"" + name + "\",\"json\":[],\"ifNoneMatch\":\"*\"}\n";
+    api.post("/batch?atomic=true", LINES, count + put + count).is(200);
+    String detail =
+        api.post("/batch?atomic=true", LINES, count + put + count)
+            .is(412)
+            .json()
+            .getString("detail");
+    assertTrue(detail.startsWith("line 2: register"), detail);
+    assertEquals("2", api.get("/counters/" + name).is(200).json().getString("value"));
+  }
+
+  @Test
+  void textIsStoredInTheCharsetThatItsMediaTypeSays() {
+    String line =
+        "{\"op\":\"put\",\"name\":\"%s\",\"text\":\"%s\",\"mediaType\":\"text/plain;charset=%s\"}";
+    String name = NAMES + "latin";
+    api.post("/batch", LINES, line.formatted(name, "é", "ISO-8859-1")).is(200);
+    assertArrayEquals(new byte[] {(byte) 0xe9}, api.get("/registers/" + name).is(200).body());
+    api.post("/batch", LINES, line.formatted(name, "€", "ISO-8859-1")).is(400);
+    api.post("/batch", LINES, line.formatted(name, "e", "latin-one")).is(400);
+    api.post("/batch", LINES, line.formatted(name, "\\ud800", "UTF-8")).is(400);
+  }
+
+  @Test
+  void aKeyStandsForAllAppendsOfABatch() {
+    String key = NAMES + "k";
+    String lines =
+        """
+        {"op":"append","json":1}
+        {"op":"append","text":"b","mediaType":"text/markdown"}
+        """;
+    ApiClient.Answer first = api.post("/batch", LINES, lines, "Idempotency-Key", key).is(200);
+    List<JsonObject> items = first.json().getJsonArray("items").getValuesAs(JsonObject.class);
+    assertEquals(List.of(201, 201), statuses(items));
+    for (JsonObject item : items) {
+      JsonObject body = item.getJsonObject("body");
+      String path = "/log/entries/" + body.getString("origin") + "/" + body.getInt("sequence");
+      assertEquals(api.get(path).is(200).header("Parley-Timestamp"), body.getString("timestamp"));
+    }
+    assertEquals(
+        first.text(), api.post("/batch", LINES, lines, "Idempotency-Key", key).is(200).text());
+    api.post("/batch", LINES, lines + lines, "Idempotency-Key", key).is(409);
+    String count = "{\"op\":\"increment\",\"name\":\"" + key + "\"}";
+    api.post("/batch", LINES, lines + count, "Idempotency-Key", key).is(409);
+  }
+
+  @Test
+  void aLineThatIsNoWriteRefusesAllAndIsNamed() {
+    String name = NAMES + "c";
+    String good = "{\"op\":\"increment\",\"name\":\"" + name + "\"}\n";
+    for (String bad :
+        List.of(
+            "[]",
+            "{\"op\":\"drop\"}",
+            "{\"name\":\"x\"}",
+            "{\"op\":\"increment\",\"name\":\"x\",\"bye\":1}",
+            "{\"op\":\"increment\",\"name\":\"\"}",
+            "{\"op\":\"append\"}",
+            "{\"op\":\"append\",\"json\":1,\"text\":\"1\"}",
+            "{\"op\":\"append\",\"base64\":\"?\"}",
+            "{\"op\":\"put\",\"name\":\"x\",\"text\":\"{\",\"mediaType\":\"application/json\"}",
+            "{\"op\":\"raise\",\"name\":\"x\"}",
+            "{\"op\":\"delete\",\"name\":{}}",
+            "{\"op\":")) {
+      String detail = api.post("/batch", LINES, good + bad).is(400).json().getString("detail");
+      assertTrue(detail.startsWith("line 2: "), bad + ": " + detail);
+    }
+    api.get("/counters/" + name).is(404);
+    api.post("/batch", JSON, good).is(415);
+    api.post("/batch?atomic=yes", LINES, good).is(400);
+    api.post("/batch", LINES, "").is(400);
+  }
+}

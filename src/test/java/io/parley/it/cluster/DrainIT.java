@@ -1,0 +1,98 @@
+package io.parley.it.cluster;
+
+import static io.parley.it.support.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.it.Tier;
+import io.parley.it.server.Server;
+import io.parley.it.support.NodeClient;
+import jakarta.json.JsonObject;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Retires n3 while it holds a write that no other node has. */
+@Tag(Tier.DEFAULT)
+class DrainIT extends ClusterTest {
+  @AfterEach
+  void bringItBack() {
+    splitFrom("[]");
+    call(cluster.client(0), "PUT", "/peers/n3");
+    call(cluster.client(2), "DELETE", "/drain");
+    cluster.server(2).awaitReady();
+    cluster.awaitEqual();
+  }
+
+  @Test
+  void aNodeIsSafeToStopOnlyOnceItsPeersHaveItsWrites() {
+    NodeClient peer = cluster.client(0);
+    NodeClient leaving = cluster.client(2);
+    splitFrom("[\"n3\"]");
+    leaving.put("drained", "last write");
+    JsonObject entry = leaving.append("{}", "before-the-drain");
+    JsonObject stale =
+        eventually("n3 is stale", () -> peer.peer("n3"), p -> p.getString("state").equals("stale"));
+    assertFalse(stale.getBoolean("inSync"));
+    assertFalse(stale.getBoolean("lagKnown"));
+    assertTrue(call(peer, "DELETE", "/peers/n3").getString("warning").contains("may hold writes"));
+    call(peer, "PUT", "/peers/n3");
+
+    assertFalse(call(leaving, "PUT", "/drain").getBoolean("safeToStop"));
+    assertEquals(503, leaving.health().status());
+    assertRefusesWrites(leaving);
+    assertEquals(entry, leaving.append("{}", "before-the-drain"));
+
+    splitFrom("[]");
+    eventually(
+        "it is drained",
+        () -> call(leaving, "GET", "/drain"),
+        drain -> drain.getString("message").equals("safe to stop"));
+    assertEquals("last write", peer.register("drained").orElseThrow());
+    assertEquals("last write", cluster.client(1).register("drained").orElseThrow());
+    eventually(
+        "n1 knows it",
+        () -> call(peer, "GET", "/cluster").toString(),
+        nodes -> nodes.contains("its peers have all its data"));
+    assertFalse(call(peer, "DELETE", "/peers/n3").containsKey("warning"));
+    eventually(
+        "it is audited",
+        () -> call(leaving, "GET", "/audit").toString(),
+        audit -> audit.contains("/drain"));
+
+    assertEquals("serving", call(leaving, "DELETE", "/drain").getString("state"));
+    leaving.put("drained", "serving again");
+  }
+
+  private static void assertRefusesWrites(NodeClient node) {
+    for (NodeClient.Answer response :
+        List.of(
+            node.call("POST", "/log/entries", NodeClient.JSON, "{}"),
+            node.call("POST", "/counters/drained/increments", NodeClient.JSON, "{\"by\":1}"),
+            node.call(
+                "POST",
+                "/batch",
+                "application/x-ndjson",
+                "{\"op\":\"increment\",\"name\":\"drained\"}\n"),
+            node.call("POST", "/checkpoints", NodeClient.JSON, "{}"))) {
+      JsonObject problem = response.expect(503).json();
+      assertEquals("urn:parley:problem:replication", problem.getString("type"));
+      assertTrue(problem.getString("detail").startsWith("drain:"), problem::toString);
+    }
+  }
+
+  private void splitFrom(String nodes) {
+    for (Server server : cluster.without(cluster.server(2))) {
+      server
+          .client()
+          .call("PATCH", "/gossip", NodeClient.JSON, "{\"splitFrom\":" + nodes + "}")
+          .expect(200);
+    }
+  }
+
+  private static JsonObject call(NodeClient node, String method, String path) {
+    return node.call(method, path, null, null).expect(200).json();
+  }
+}

@@ -1,0 +1,70 @@
+package io.parley.it.page;
+
+import static io.parley.it.page.WebPage.keyed;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.parley.it.Tier;
+import io.parley.it.api.ApiTest;
+import io.parley.it.support.Admin;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests the page's user management, on a node that keeps its users in the database. */
+@Tag(Tier.DEFAULT)
+class PageAdministrationIT extends ApiTest {
+  private static final String NAME = "page-user";
+  private static final String FIRST = "the first password";
+  private static final String SECOND = "the second password";
+
+  @RegisterExtension final WebPage page = new WebPage();
+
+  @Test
+  void aUserIsAddedToTheClusterPromotedGivenANewPasswordAndDeleted() {
+    administerAs(Admin.NAME, Admin.password());
+    page.press("Add user");
+    page.fill("dialog", "Username", NAME);
+    page.fill("dialog", "Password", FIRST);
+    page.press("dialog", "Add");
+    page.see(keyed(NAME), "All nodes");
+    api.get("/users", Admin.HEADER, Admin.basic(NAME, FIRST)).is(403);
+
+    page.press(keyed(NAME), "Edit roles");
+    page.click("[value=parley-reader]");
+    page.press("dialog", "Save");
+    page.see("dialog", "Select at least one role.");
+    page.click("[value=parley-admin]");
+    page.press("dialog", "Save");
+    page.see(keyed(NAME), "parley-admin");
+
+    page.press("Log out");
+    administerAs(NAME, FIRST);
+    page.press(keyed(NAME), "Change password");
+    page.fill("dialog", "New password", SECOND);
+    page.fill("dialog", "Confirm password", FIRST);
+    page.press("dialog", "Save");
+    page.see("dialog", "The passwords do not match.");
+    page.fill("dialog", "Confirm password", SECOND);
+    page.press("dialog", "Save");
+    // The session outlasts the change of its own password.
+    page.open("audit", "PUT /users/" + NAME);
+    assertEquals(
+        "cluster",
+        api.get("/users/" + NAME, Admin.HEADER, Admin.basic(NAME, SECOND))
+            .is(200)
+            .json()
+            .getString("scope"));
+
+    page.press("Log out");
+    administerAs(Admin.NAME, Admin.password());
+    page.press(keyed(NAME), "Delete");
+    page.press("dialog", "Delete");
+    page.seeMatch(keyed("Users"), "(?!.*" + NAME + ").*");
+    api.get("/users/" + NAME).is(404);
+  }
+
+  private void administerAs(String name, String password) {
+    page.logIn(server, name, password);
+    page.open("administration", "Add user");
+  }
+}

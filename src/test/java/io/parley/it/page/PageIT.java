@@ -1,0 +1,357 @@
+package io.parley.it.page;
+
+import static io.parley.it.page.WebPage.keyed;
+import static io.parley.it.support.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.it.Tier;
+import io.parley.it.cluster.ClusterTest;
+import io.parley.it.cluster.StoreFailureIT;
+import io.parley.it.server.Server;
+import io.parley.it.support.Admin;
+import io.parley.it.support.CheckpointClient;
+import io.parley.it.support.NodeClient;
+import jakarta.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the web page in a browser. */
+@Tag(Tier.DEFAULT)
+@Order(0) // It expects its own data on the first page of each list.
+class PageIT extends ClusterTest {
+  private static final String AXE = "/META-INF/resources/webjars/axe-core/4.6.3/axe.min.js";
+
+  /** Each part of the page, and what it shows once loaded. */
+  private static final Map<String, String> VIEWS =
+      Map.of(
+          "cluster", "In sync",
+          "events", "n2 joined",
+          "log", "for the page",
+          "counters", "activity",
+          "registers", "0-of-the-page",
+          "checkpoints", "of-the-page",
+          "administration", "parley-admin",
+          "audit", "POST /checkpoints",
+          "split", "Connected");
+
+  /** Finds obstacles for screen readers and keyboards, with an example element for each. */
+  private static final String LOOK =
+      """
+      const done = arguments[0];
+      axe.run().then(result => done(result.violations
+        .filter(one => one.impact === 'serious' || one.impact === 'critical')
+        .map(one => `${one.id}: ${one.nodes[0].html}`)));\
+      """;
+
+  /** Fetches a chunk and its proof as the page does, and reports the result of tampering. */
+  private static final String VERIFY =
+      """
+      const [id, bend, done] = arguments;
+      const bent = async () => {
+        const client = await import('/parley/page/client.js');
+        const {verify} = await import('/parley/page/proof.js');
+        const {combinedRoot} = await client.get(`checkpoints/${id}`);
+        const proof = await client.get(`checkpoints/${id}/nodes/n2/proofs/0`);
+        const state = await client.call('GET', `checkpoints/${id}/nodes/n2/state`);
+        const chunk = new Uint8Array(await state.arrayBuffer()).slice(0, 65536);
+        if (bend === 'state') chunk[0] ^= 1;
+        if (bend === 'proof') proof.header.logicalTime = '7';
+        await verify(proof, chunk, {id, node: 'n2', index: 0, combinedRoot});
+        return 'proved';
+      };
+      bent().then(done, failure => done(failure.message));\
+      """;
+
+  @RegisterExtension final WebPage page = new WebPage();
+
+  private void awaitNode(String node, String text) {
+    page.see(keyed(node), text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"wildfly", "payara"})
+  void whatIsWrittenElsewhereAppearsAsItWasWritten(String product) {
+    Server shown = cluster.on(product);
+    page.logIn(shown, Admin.NAME, "wrong-password-12");
+    page.see("user name or password: wrong");
+    page.logIn(shown);
+    for (Server server : cluster.servers()) {
+      awaitNode(server.name(), "Ready");
+    }
+
+    page.open("log", "Append entry");
+    String markup = "{\"page\":\"<img src=x onerror=document.title='ran'> " + product + "\"}";
+    cluster.without(shown).get(0).client().append(markup);
+    page.see("onerror=document.title='ran'> " + product);
+    assertEquals("Parley · " + shown.name(), page.browser().getTitle());
+
+    page.open("counters", "Counters");
+    page.press("Add to counter");
+    page.fill("dialog", "Name", "page." + product);
+    page.press("dialog", "Add");
+    page.seeMatch(keyed("page." + product) + " .number", "1");
+    page.click(keyed("page." + product));
+    page.seeMatch(
+        ".details" + keyed("page." + product + " by node"), ".*" + shown.name() + "\\s+1\\s+0\\s*");
+    page.open("events", "by admin (unauthenticated) from 127.0.0.1 was rejected (401)");
+    page.open("audit", "admin (unauthenticated)");
+  }
+
+  @Test
+  void theOverviewShowsLagUsageAndTheLatestValues() {
+    cluster.client(0).append("{}");
+    page.logIn(cluster.server(0));
+    cluster.servers().forEach(server -> awaitNode(server.name(), "In sync"));
+    page.seeMatch(keyed("Log entries") + " strong", "[1-9][0-9,]*");
+    page.seeMatch(keyed("Storage on n1"), ".*B of [0-9.,]+ .iB.*");
+    page.seeMatch(keyed("Heap on n1"), ".*iB of [0-9.,]+ .iB.*");
+    page.seeMatch("figure:nth-child(2) .legend", "p50 [0-9.]+ m?s\\s+p99 [0-9.]+ m?s.*");
+  }
+
+  @Test
+  void theLogPausesPagesAndIndentsJson() {
+    NodeClient node = cluster.client(0);
+    cluster.awaitEqual();
+    page.logIn(cluster.server(0));
+    page.open("log", "Live");
+    node.appendLines(IntStream.rangeClosed(1, 150).mapToObj("{\"row\":%d}"::formatted).toList());
+    page.see("tbody tr", "{\"row\":150}");
+    page.seeMatch("thead", "Time\\s+Origin\\s+Sequence\\s+Payload.*");
+    page.press("Pause");
+    node.append("{\"exact\":12345678901234567890}");
+    page.see("tbody tr:last-child", "{\"row\":51}");
+    page.press("Older");
+    page.see("tbody tr", "{\"row\":50}");
+    page.press("Newer");
+    page.see("tbody tr", "{\"row\":150}");
+
+    page.press("Resume");
+    page.see("tbody tr", "exact");
+    page.fill("main", "Filter", "EXACT");
+    page.see("1 of 100 entries");
+    page.click("tbody tr");
+    assertEquals("{\n  \"exact\": 12345678901234567890\n}", page.text("pre"));
+  }
+
+  @Test
+  void aReaderPagesThroughRegistersAndTheirValues() {
+    for (int i = 100; i <= 150; i++) {
+      cluster.client(0).put("paged-" + i, "value " + i);
+    }
+    page.logIn(cluster.server(0), Admin.READER, Admin.password());
+    page.open("registers", "Page 1");
+    page.fill("main", "Filter", "paged-");
+    page.see("tbody tr:last-child", "value 149");
+    page.press("Next");
+    page.see("tbody tr", "value 150");
+    page.press("Previous");
+    page.see("tbody tr", "value 100");
+    page.fill("main", "Filter", "no such name");
+    page.see("No matches");
+    assertFalse(page.text("main").contains("New register"));
+    assertFalse(page.text("nav").contains("Administration"));
+  }
+
+  @Test
+  void anOpenRegisterFollowsItsValueButKeepsWhatIsTyped() {
+    NodeClient other = cluster.client(1);
+    other.put("0-edited", "first");
+    page.logIn(cluster.server(0));
+    page.open("registers", "0-edited");
+    page.click(keyed("0-edited"));
+    eventually("its value", () -> page.find("textarea").getDomProperty("value"), "first"::equals);
+    other.put("0-edited", "second");
+    eventually("the next", () -> page.find("textarea").getDomProperty("value"), "second"::equals);
+
+    page.find("textarea").sendKeys(" thoughts");
+    other.put("0-edited", "the third");
+    page.see("9 B written by n2");
+    page.see("5 B written by n2");
+    page.press("Save");
+    page.see("has changed since you started editing");
+    assertEquals("second thoughts", page.find("textarea").getDomProperty("value"));
+
+    page.press("Discard");
+    page.find("textarea").sendKeys(" try");
+    page.press("Save");
+    page.see(keyed("0-edited"), "the third try");
+  }
+
+  @Test
+  @Tag(Tier.FULL)
+  void aNodeThatIsKilledIsNamedAndComesBackByItself() {
+    Server victim = cluster.server(2);
+    page.logIn(cluster.server(0));
+    awaitNode("n3", "Ready");
+    victim.kill();
+    page.see("n3 is unreachable, last seen");
+    awaitNode("n3", "Unreachable");
+    page.open("administration", "Unreachable");
+    page.open("events", "n3 is unreachable");
+    page.open("cluster", "Degraded");
+    awaitEvents("left");
+    victim.start();
+    awaitNode("n3", "Ready");
+    awaitEvents("back", "left");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"wildfly", "payara"})
+  @Tag(Tier.FULL)
+  void whoeverLagsHasAWrongClockOrCannotWriteIsNamedWithTheReason(String product) {
+    Server wrong = cluster.on(product);
+    page.logIn(cluster.server(0));
+    awaitNode(wrong.name(), "Ready");
+
+    wrong
+        .clock()
+        .ifPresent(
+            clock -> {
+              clock.by(Duration.ofHours(2));
+              page.see(wrong.name() + " is not ready: clock: this node's is PT");
+              clock.by(Duration.ZERO);
+              awaitNode(wrong.name(), "Ready");
+            });
+
+    wrong.client().append("{\"so\":\"that there is something to lock\"}");
+    StoreFailureIT.withoutStore(
+        wrong,
+        "lock",
+        () -> {
+          wrong.client().call("POST", "/log/entries", NodeClient.JSON, "{}").expect(503);
+          page.see(wrong.name() + " is not ready: the store: ");
+          cluster.client(0).append("{\"for\":\"all but one\"}");
+          eventually(
+              "it lags", () -> page.text(keyed(wrong.name())), text -> !text.contains("In sync"));
+        });
+    awaitNode(wrong.name(), "In sync");
+    cluster.awaitEqual();
+  }
+
+  /** Waits for n3's latest events, given newest first. */
+  private void awaitEvents(String... kinds) {
+    eventually(
+        "events of n3",
+        () ->
+            cluster
+                .client(0)
+                .call("GET", "/events", null, null)
+                .expect(200)
+                .json()
+                .getJsonArray("items")
+                .getValuesAs(JsonObject.class)
+                .stream()
+                .filter(event -> event.getString("node").equals("n3"))
+                .map(event -> event.getString("kind"))
+                .toList(),
+        // A slow start adds "silent", and "back" again, in between.
+        newestFirst ->
+            newestFirst.indexOf(kinds[0]) == 0 && newestFirst.containsAll(List.of(kinds)));
+  }
+
+  @Test
+  @Tag(Tier.FULL)
+  void aSplitIsMadeAndHealsBeforeOnesEyes() {
+    page.logIn(cluster.server(0));
+    page.open("split", "Partition demo");
+    // A freshly started node may answer the page last, and the demo needs all.
+    cluster.servers().forEach(server -> awaitNode(server.name(), "Connected"));
+    // Captions change every few seconds, so a slow test could miss one.
+    page.browser()
+        .executeScript(
+            """
+        const main = document.querySelector('main');
+        window.shown = new Set();
+        new MutationObserver(() => shown.add(main.innerText))
+          .observe(main, {subtree: true, childList: true, characterData: true});
+        """);
+    page.press("Run demo");
+    for (String caption : List.of("n3 is disconnected", "their data diverges", "Lag: ")) {
+      eventually(
+          caption,
+          () ->
+              page.browser()
+                  .executeScript(
+                      "return [...shown].some(text => text.includes(arguments[0]))", caption),
+          Boolean.TRUE::equals);
+    }
+    eventually(
+        "n3 writes for itself",
+        () -> List.of(cluster.client(0).digest(), cluster.client(2).digest()),
+        digests -> !digests.get(0).equals(digests.get(1)));
+    awaitNode("n3", "Disconnected");
+    page.see("All nodes have converged");
+    cluster.awaitEqual();
+    awaitNode("n3", "Connected");
+  }
+
+  @Test
+  void aStateIsProvedInTheBrowserAndABentOneIsNot() {
+    page.logIn(cluster.server(0));
+    page.open("checkpoints", "Trigger checkpoint");
+    String id = "page-" + System.nanoTime();
+    cluster
+        .client(0)
+        .call("POST", "/checkpoints", NodeClient.JSON, "{\"id\":\"" + id + "\"}")
+        .expect(201);
+    page.see(keyed(id), "Complete");
+    new CheckpointClient(cluster.server(0)).read(id, "n2");
+    page.click(keyed(id));
+    page.see(keyed("n2") + " [data-label='New data']", "B");
+    page.press(keyed("n2"), "Verify");
+    page.see("Verified in this browser");
+    Map.of("", "proved", "state", "hash of the chunk", "proof", "combined root: got")
+        .forEach(
+            (bent, verdict) -> {
+              Object said = page.browser().executeAsyncScript(VERIFY, id, bent);
+              assertTrue(said.toString().startsWith(verdict), bent + ": " + said);
+            });
+  }
+
+  @Test
+  void everyViewCanBeUsedWithoutEyesOrAMouseAndFitsAPhone() throws IOException {
+    String axe;
+    try (InputStream in = PageIT.class.getResourceAsStream(AXE)) {
+      axe = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+    NodeClient node = cluster.client(0);
+    node.append("{\"written\":\"for the page\"}");
+    node.call("PUT", "/registers/0-of-the-page", "text/plain", "x").expect(200);
+    node.call("POST", "/checkpoints", NodeClient.JSON, "{\"id\":\"of-the-page\"}").expect(201);
+    page.logIn(cluster.server(0));
+    awaitNode("n1", "Ready");
+    page.browser().executeScript(axe);
+    for (Map.Entry<String, String> view : VIEWS.entrySet()) {
+      page.open(view.getKey(), view.getValue());
+      assertEquals(List.of(), page.browser().executeAsyncScript(LOOK), view.getKey());
+    }
+    page.browser()
+        .executeCdpCommand(
+            "Emulation.setDeviceMetricsOverride",
+            Map.of("width", 400, "height", 800, "deviceScaleFactor", 1, "mobile", false));
+    VIEWS.forEach(
+        (view, text) -> {
+          page.open(view, text);
+          assertEquals(
+              true,
+              page.browser().executeScript("return document.documentElement.scrollWidth <= 400"),
+              view);
+        });
+    page.open("administration", "Add user");
+    page.press("Add user");
+    assertEquals(List.of(), page.browser().executeAsyncScript(LOOK), "a dialog");
+  }
+}

@@ -1,0 +1,108 @@
+package io.parley.it.page;
+
+import static io.parley.it.support.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.it.server.Server;
+import io.parley.it.support.Admin;
+import java.io.IOException;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Dimension;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriver;
+
+/** Operates the web page, in a new browser for each test. Each step waits for its element. */
+final class WebPage implements BeforeEachCallback, AfterEachCallback {
+  private NameProxy names;
+  private ChromeDriver browser;
+
+  @Override
+  public void beforeEach(ExtensionContext context) throws IOException {
+    names = new NameProxy();
+    browser = Browser.start(names);
+    browser.manage().window().setSize(new Dimension(1400, 1200));
+  }
+
+  @Override
+  public void afterEach(ExtensionContext context) throws IOException {
+    if (browser != null) {
+      browser.quit();
+    }
+    names.close();
+  }
+
+  ChromeDriver browser() {
+    return browser;
+  }
+
+  /** The selector of a panel by its title, or of a row by its name. */
+  static String keyed(String key) {
+    return " [data-key='" + key + "']";
+  }
+
+  void logIn(Server server) {
+    logIn(server, Admin.NAME, Admin.password());
+    see("Overview");
+  }
+
+  void logIn(Server server, String name, String password) {
+    browser.get(server.url() + "/parley/");
+    fill(".login", "Username", name);
+    fill(".login", "Password", password);
+    press("Log in");
+  }
+
+  void open(String view, String text) {
+    click("nav a[href='#" + view + "']");
+    find("nav a[href='#" + view + "'][aria-current]");
+    see(text);
+  }
+
+  void see(String text) {
+    see("main", text);
+  }
+
+  void see(String selector, String text) {
+    eventually(text, () -> text(selector), shown -> shown.contains(text));
+  }
+
+  void seeMatch(String selector, String regex) {
+    eventually(regex, () -> text(selector), shown -> shown.matches("(?s)" + regex));
+  }
+
+  String text(String selector) {
+    return find(selector).getDomProperty("innerText");
+  }
+
+  WebElement find(String selector) {
+    return eventually(selector, () -> browser.findElement(By.cssSelector(selector)), found -> true);
+  }
+
+  void click(String selector) {
+    eventually(selector, () -> find(selector).click());
+  }
+
+  void press(String label) {
+    press("body", label);
+  }
+
+  void press(String within, String label) {
+    eventually(
+        label,
+        () -> {
+          WebElement button = find(within).findElement(By.xpath(".//button[.='" + label + "']"));
+          assertTrue(button.isEnabled());
+          button.click();
+        });
+  }
+
+  void fill(String within, String label, String text) {
+    WebElement input =
+        find(within).findElement(By.xpath(".//label[starts-with(., '" + label + "')]/input"));
+    input.clear();
+    input.sendKeys(text);
+  }
+}

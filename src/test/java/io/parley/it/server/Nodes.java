@@ -1,0 +1,27 @@
+package io.parley.it.server;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Locates the databases and logs of the nodes that this JVM tests. */
+public final class Nodes {
+  private static Path folder = Path.of(System.getProperty("it.nodes"));
+
+  private Nodes() {}
+
+  /** Gives a suite its own folder. Call this before starting the first node. */
+  public static void of(String suite) {
+    folder = folder.resolveSibling(suite);
+  }
+
+  /** Returns the folder, which always exists. */
+  public static Path folder() {
+    try {
+      return Files.createDirectories(folder);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package io.parley.it.server;
+
+import io.parley.run.Port;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Assigns free ports to the nodes that this JVM tests. A node keeps its ports. */
+public final class Ports {
+  /** Below the ephemeral range, so that no outgoing connection takes these ports. */
+  private static final int FIRST = 20_000;
+
+  private static final int END = 30_000;
+
+  private static final Map<String, Port> PORTS = new HashMap<>();
+
+  /** Never closed: that would give the ports back. */
+  private static final List<FileChannel> RESERVED = new ArrayList<>();
+
+  private Ports() {}
+
+  /** Where a node listens for this purpose. */
+  public static synchronized Port of(String node, String purpose) {
+    return PORTS.computeIfAbsent(purpose + " of " + node, Ports::free);
+  }
+
+  /** A free port that no other test gets. */
+  public static synchronized int reserved() {
+    return free("a test").number();
+  }
+
+  /** Reserves the port against other test JVMs, because the node may not be listening yet. */
+  private static boolean reserve(int number) {
+    try {
+      Path folder =
+          Path.of(System.getProperty("it.nodes", "target/it/nodes")).resolveSibling("ports");
+      FileChannel file =
+          FileChannel.open(
+              Files.createDirectories(folder).resolve(Integer.toString(number)),
+              StandardOpenOption.CREATE,
+              StandardOpenOption.WRITE);
+      RESERVED.add(file);
+      return file.tryLock() != null;
+    } catch (OverlappingFileLockException e) {
+      return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Port free(String purpose) {
+    for (int attempt = 0; attempt < 100; attempt++) {
+      int number = ThreadLocalRandom.current().nextInt(FIRST, END);
+      Port port = new Port(number, purpose, "it.nodes");
+      if (port.isFree() && reserve(number)) {
+        return port;
+      }
+    }
+    throw new IllegalStateException("ports from " + FIRST + " on: got none free of 100, want one");
+  }
+}

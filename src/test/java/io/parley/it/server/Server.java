@@ -1,0 +1,307 @@
+package io.parley.it.server;
+
+import static io.parley.it.support.Eventually.eventually;
+import static java.util.stream.Collectors.joining;
+
+import io.parley.it.support.Admin;
+import io.parley.it.support.NodeClient;
+import io.parley.run.NodeSpec;
+import io.parley.run.Secrets;
+import io.parley.run.ServerProduct;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jboss.arquillian.container.test.api.ContainerController;
+
+/**
+ * One of the servers in arquillian.xml: its process, its deployments and its database. Only the
+ * test's thread may use it, unless a method says otherwise.
+ */
+public final class Server {
+  private final String name;
+  private final ServerSetup setup;
+  private final ContainerController containers;
+  private final NodeSpec node;
+  private final NodeClient client;
+  private final Deployments deployments;
+  private ServerProcess process;
+  private Optional<ShiftedClock> clock = Optional.empty();
+  private boolean optimised;
+  private Path war = Deployments.WAR;
+
+  public Server(String name, ServerSetup setup, ContainerController containers) {
+    this.name = name;
+    this.setup = setup;
+    this.containers = containers;
+    Map<String, String> settings = new HashMap<>(setup.settings());
+    settings.put(
+        "parley.hazelcast.members",
+        Stream.of("n1", "n2", "n3")
+            .map(member -> "127.0.0.1:" + Ports.of(member, "hazelcast").number())
+            .collect(joining(",")));
+    settings.putIfAbsent(
+        "parley.http.advertised", "http://127.0.0.1:" + Ports.of(name, "http").number());
+    settings.put(
+        "parley.http.playground",
+        Stream.of("n1", "n2", "n3")
+            .map(member -> "http://127.0.0.1:" + Ports.of(member, "http").number())
+            .collect(joining(",")));
+    settings.putIfAbsent("parley.cluster.secret-file", linkToSecret(name).toString());
+    if (!settings.containsKey("parley.admin-password-file")) {
+      // Otherwise each start would hash the password at full cost.
+      settings.putIfAbsent("parley.users-file", Admin.users().toString());
+    }
+    this.node =
+        new NodeSpec(
+            name,
+            Nodes.folder().resolve(name),
+            Stream.of("http", "management", "hazelcast").map(p -> Ports.of(name, p)).toList(),
+            settings,
+            true);
+    ServerProduct product = setup.server();
+    int management = node.management().number();
+    this.client = new NodeClient(node.http().number(), product.health(node).number());
+    this.deployments =
+        setup.isPayara()
+            ? new PayaraDeployments(management, node.directory(), node.log())
+            : new WildFlyDeployments(management);
+  }
+
+  /** Returns the secret file that all test clusters share. */
+  public static Path secret() {
+    try {
+      return Secrets.file(Nodes.folder().resolve("secret"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The file from which this node reads the secret. A test may replace it. */
+  public static Path secretOf(String name) {
+    return Nodes.folder().resolve("secret." + name);
+  }
+
+  private static Path linkToSecret(String name) {
+    try {
+      Files.deleteIfExists(secretOf(name));
+      return Files.createSymbolicLink(secretOf(name), secret().getFileName());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Gives the server its own wall clock from the next boot, where possible. */
+  public Server withItsOwnClock() {
+    try {
+      clock = Optional.of(new ShiftedClock(Nodes.folder().resolve("clock." + name)));
+    } catch (IOException e) {
+      return this;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+    return this;
+  }
+
+  /** For tests that hash and encrypt a lot. */
+  public Server withOptimisedCode() {
+    optimised = true;
+    return this;
+  }
+
+  /** Deploys another WAR from now on. */
+  public Server withWar(Path war) {
+    this.war = war;
+    return this;
+  }
+
+  /** Returns the server's own wall clock, or empty if it uses the machine's. */
+  public Optional<ShiftedClock> clock() {
+    return clock;
+  }
+
+  /** Where its Hazelcast member listens. */
+  public String memberAddress() {
+    return "127.0.0.1:" + Ports.of(name, "hazelcast").number();
+  }
+
+  /** The node's id. */
+  public String name() {
+    return name;
+  }
+
+  /** Returns the server's product and settings. */
+  public ServerSetup setup() {
+    return setup;
+  }
+
+  /** Returns the root HTTP URL. */
+  public String url() {
+    return "http://127.0.0.1:" + node.http().number();
+  }
+
+  public NodeClient client() {
+    return client;
+  }
+
+  public Deployments deployments() {
+    return deployments;
+  }
+
+  public ServerProcess process() {
+    return process;
+  }
+
+  public boolean isAlive() {
+    return process != null && process.isAlive();
+  }
+
+  private NodeContainer.Launch launch(List<Path> deployed) {
+    Map<String, String> settings = new HashMap<>(node.given());
+    if (!war.equals(Deployments.WAR)) {
+      // A released node refuses a setting that it does not know.
+      settings.remove("parley.http.advertised");
+    }
+    return new NodeContainer.Launch(
+        setup.server(),
+        setup.scripts(),
+        new NodeSpec(name, node.directory(), node.ports(), settings, true),
+        deployments,
+        clock.map(ShiftedClock::environment).orElse(Map.of()),
+        deployed,
+        optimised);
+  }
+
+  /** Starts the server, without the WAR. */
+  public void boot() {
+    boot(launch(List.of()));
+  }
+
+  private void boot(NodeContainer.Launch launch) {
+    if (containers.isStarted(name)) {
+      // The server exited by itself, but the controller thinks it still runs.
+      containers.stop(name);
+    }
+    NodeContainer.use(name, launch);
+    containers.start(name);
+    process = new ServerProcess(NodeContainer.process(name).toHandle());
+  }
+
+  /** Deploys the WAR and waits until the node takes requests. Any thread. */
+  public void deploy() {
+    deployments.deploy(war);
+    awaitReady();
+  }
+
+  public void awaitReady() {
+    eventually(name + " is ready", client::health, health -> health.status() == 200);
+    client.replica();
+  }
+
+  /** Starts the server with the database it has, and deploys the WAR. */
+  public void start() {
+    boot();
+    deploy();
+  }
+
+  /** Starts the server with the WAR already deployed, as after a reboot. */
+  public void restart() {
+    boot(launch(List.of(war)));
+    awaitReady();
+  }
+
+  public void stop() {
+    process.thaw();
+    containers.stop(name);
+  }
+
+  /** SIGKILL. */
+  public void kill() {
+    process.kill();
+    // The controller finds the process gone, and lets it be started again.
+    containers.stop(name);
+  }
+
+  /** Where the node's database is. */
+  public Path data() {
+    return node.data();
+  }
+
+  /** Returns the configuration of a server that Parley shares with others. */
+  public ConfigurationFile configuration() throws IOException {
+    return ConfigurationFile.read(
+        node.server()
+            .resolve(setup.isPayara() ? "config/domain.xml" : "configuration/parley-shared.xml"));
+  }
+
+  /** Returns the server's log. */
+  public String log() throws IOException {
+    return Files.readString(node.log());
+  }
+
+  /** Deletes the database; the server must be down. */
+  public void wipe() throws IOException {
+    delete(data());
+  }
+
+  /** Freezes the process and takes a consistent copy of the database. */
+  public void copyDatabase(Path to) throws IOException {
+    process.freeze();
+    try {
+      delete(to);
+      copy(data(), to);
+    } finally {
+      process.thaw();
+    }
+  }
+
+  /** Replaces the database with a copy. The server must be down. */
+  public void restoreDatabase(Path from) throws IOException {
+    wipe();
+    copy(from, data());
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    Files.createDirectories(to);
+    try (var files = Files.list(from)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Files.copy(file, to.resolve(file.getFileName()));
+      }
+    }
+  }
+
+  public static void delete(Path directory) throws IOException {
+    if (Files.notExists(directory)) {
+      return;
+    }
+    Files.walkFileTree(
+        directory,
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes a) throws IOException {
+            Files.delete(file);
+            return FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult postVisitDirectory(Path d, IOException e) throws IOException {
+            Files.delete(d);
+            return FileVisitResult.CONTINUE;
+          }
+        });
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

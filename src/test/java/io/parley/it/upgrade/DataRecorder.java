@@ -1,0 +1,146 @@
+package io.parley.it.upgrade;
+
+import static io.parley.it.support.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.parley.it.server.Nodes;
+import io.parley.it.server.Ports;
+import io.parley.it.server.Server;
+import io.parley.it.server.ServerProcess;
+import io.parley.it.server.ServerSetup;
+import io.parley.it.support.Admin;
+import io.parley.it.support.NodeClient;
+import io.parley.postgres.PostgresServer;
+import io.parley.released.Folders;
+import io.parley.released.Released;
+import io.parley.run.NodeSpec;
+import io.parley.run.ServerProduct;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Makes the files that {@link ReleasedDataIT} opens, where they are missing: runs two nodes of a
+ * released WAR, writes {@link SampleData}, kills both and saves n1's database. It is a tool and in
+ * no tier: {@code mvn verify -Dit.test=DataRecorder}. It needs Git and {@code pg_dump}.
+ */
+class DataRecorder {
+  private final List<ServerProcess> processes = new ArrayList<>();
+
+  @TempDir Path saved;
+
+  @ParameterizedTest
+  @EnumSource
+  void h2(Released release) throws Exception {
+    if (Files.exists(release.file("h2.zip"))) {
+      return;
+    }
+    Path data = saved.resolve("data");
+    // Format 1 has no redo log: H2 writes its file at each commit.
+    int delay = release == Released.FORMAT_1 ? 0 : Integer.MAX_VALUE;
+    String url = "jdbc:h2:file:%s/parley;WRITE_DELAY=%d;DB_CLOSE_ON_EXIT=FALSE";
+    ServerSetup setup = ServerSetup.of("wildfly");
+    Map<String, String> settings = Map.of("parley.db.url", url.formatted(data, delay));
+    record(release, new ServerSetup(setup.product(), setup.installation(), settings));
+    Folders.pack(saved, release.file("h2.zip"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void postgresql(Released release) throws Exception {
+    if (Files.exists(release.file("postgresql.zip"))) {
+      return;
+    }
+    Path dump = saved.resolve("dump.sql");
+    try (PostgresServer postgres = PostgresServer.create()) {
+      String database = postgres.createDatabase();
+      record(
+          release,
+          ServerSetup.of("wildfly")
+              .onPostgres(postgres.url(database), postgres.user(), postgres.password()));
+      String source =
+          "host=127.0.0.1 port=%d dbname=%s user=%s password='%s'"
+              .formatted(postgres.port(), database, postgres.user(), postgres.password());
+      int status = ReleasedWar.run(saved, dump, "pg_dump", "--inserts", "--no-owner", source);
+      assertEquals(0, status, Files.readString(dump));
+    }
+    // JDBC does not know the commands of psql.
+    Files.writeString(dump, Files.readString(dump).replaceAll("(?m)^\\\\(un)?restrict .*$", ""));
+    Folders.pack(saved, release.file("postgresql.zip"));
+  }
+
+  private void record(Released release, ServerSetup first) throws Exception {
+    NodeClient n1 = start("n1", release, first);
+    NodeClient n2 = start("n2", release, ServerSetup.of("wildfly"));
+    SampleData data = new SampleData(release, n1, n2);
+    data.writeAtBothNodes();
+    processes.get(1).kill();
+    eventually("n2 is stale", () -> assertEquals("stale", n1.peer("n2").getString("state")));
+    Recording recording = data.finish();
+    processes.get(0).kill();
+    recording.write(saved);
+  }
+
+  /** Unlike {@link Server}, passes only the settings that the release knows. */
+  private NodeClient start(String name, Released release, ServerSetup setup) throws Exception {
+    Map<String, String> settings = new HashMap<>(setup.settings());
+    settings.put("parley.hazelcast.members", "127.0.0.1:" + Ports.of("n1", "hazelcast").number());
+    if (release != Released.FORMAT_1) {
+      settings.put("parley.admin-password-file", Admin.file().toString());
+      settings.put("parley.cluster.secret-file", Server.secret().toString());
+    }
+    NodeSpec node =
+        new NodeSpec(
+            name,
+            Nodes.folder().resolve(name),
+            Stream.of("http", "management", "hazelcast").map(p -> Ports.of(name, p)).toList(),
+            settings,
+            true);
+    ServerProduct product = setup.server();
+    Server.delete(node.directory());
+    product.configure(release == Released.FORMAT_1 ? forFormat1(setup) : setup.scripts());
+    product.prepare(node);
+    Files.copy(ReleasedWar.of(release), product.deployments(node).resolve("parley.war"));
+    Files.createDirectories(node.console().getParent());
+    Process process =
+        new ProcessBuilder(product.command(node))
+            .redirectErrorStream(true)
+            .redirectOutput(node.console().toFile())
+            .start();
+    processes.add(new ServerProcess(process.toHandle()));
+    NodeClient client = new NodeClient(node.http().number(), product.health(node).number());
+    eventually(
+        name + " is ready",
+        () -> {
+          client.replica();
+          client.health().expect(200);
+        });
+    return client;
+  }
+
+  /** The WAR of format 1 uses the server's default data source. */
+  private static Path forFormat1(ServerSetup setup) throws IOException {
+    Path scripts = Nodes.folder().resolve("scripts");
+    Server.delete(scripts);
+    Folders.copy(setup.scripts(), scripts);
+    Files.writeString(
+        scripts.resolve("dedicated/99-default.cli"),
+        "/subsystem=ee/service=default-bindings"
+            + ":write-attribute(name=datasource, value=\"java:/jdbc/parley\")\n");
+    return scripts;
+  }
+
+  @AfterEach
+  void killWhatStillRuns() {
+    processes.forEach(ServerProcess::kill);
+  }
+}

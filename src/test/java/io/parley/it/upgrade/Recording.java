@@ -1,0 +1,99 @@
+package io.parley.it.upgrade;
+
+import io.parley.it.support.NodeClient;
+import io.parley.it.support.NodeClient.Answer;
+import jakarta.json.Json;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonReader;
+import jakarta.json.JsonValue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a released node responded just before its database was saved.
+ *
+ * @param responses by the path of a GET, each in the form of {@link #summary}
+ * @param keyed the response to the append of {@link #KEYED} with {@link #KEY}
+ */
+record Recording(Instant time, JsonObject responses, JsonObject keyed) {
+  static final String KEY = "recorded-key";
+  static final String KEYED = "{\"id\":\"keyed\"}";
+
+  /** A user who is stored in the database. */
+  static final String USER = "clerk";
+
+  static final String PASSWORD = "a password of the tests";
+
+  /** Lists that grow when a node starts. */
+  private static final List<String> GROWING = List.of("/audit", "/events");
+
+  private static final String FILE = "recording.json";
+
+  static Recording read(Path folder) throws IOException {
+    try (JsonReader reader = Json.createReader(Files.newBufferedReader(folder.resolve(FILE)))) {
+      JsonObject json = reader.readObject();
+      return new Recording(
+          Instant.parse(json.getString("time")),
+          json.getJsonObject("responses"),
+          json.getJsonObject("keyed"));
+    }
+  }
+
+  void write(Path folder) throws IOException {
+    JsonObjectBuilder json =
+        Json.createObjectBuilder()
+            .add("time", time.toString())
+            .add("responses", responses)
+            .add("keyed", keyed);
+    Files.writeString(folder.resolve(FILE), json.build().toString());
+  }
+
+  /** The status, the headers that describe stored data, and the body. */
+  static JsonObject summary(Answer response) {
+    JsonObjectBuilder summary = Json.createObjectBuilder().add("status", response.status());
+    if (response.status() != 200) {
+      return summary.build();
+    }
+    for (String header : List.of("ETag", "Parley-Origin", "Parley-Timestamp")) {
+      response.headers().firstValue(header).ifPresent(value -> summary.add(header, value));
+    }
+    String type = response.headers().firstValue("Content-Type").orElse("");
+    return type.startsWith(NodeClient.JSON)
+        ? summary.add("json", response.json()).build()
+        : summary.add("type", type).add("text", response.body()).build();
+  }
+
+  /** Repeats each GET, and lists what is missing or different. New fields do not count. */
+  List<String> differences(NodeClient node) {
+    List<String> differences = new ArrayList<>();
+    responses.forEach(
+        (path, recorded) ->
+            compare(
+                path + " $", recorded, summary(node.call("GET", path, null, null)), differences));
+    return differences;
+  }
+
+  private static void compare(String at, JsonValue want, JsonValue got, List<String> differences) {
+    if (want instanceof JsonObject fields && got instanceof JsonObject actual) {
+      fields.forEach((key, field) -> compare(at + "." + key, field, actual.get(key), differences));
+    } else if (want instanceof JsonArray items && got instanceof JsonArray actual) {
+      int added = actual.size() - items.size();
+      if (added < 0 || (added > 0 && GROWING.stream().noneMatch(at::startsWith))) {
+        differences.add(at + ": got " + actual.size() + " items, want " + items.size());
+        return;
+      }
+      // A growing list has its newest item first.
+      for (int i = 0; i < items.size(); i++) {
+        compare(at + "[" + i + "]", items.get(i), actual.get(added + i), differences);
+      }
+    } else if (!want.equals(got)) {
+      differences.add(at + ": got " + got + ", want " + want);
+    }
+  }
+}

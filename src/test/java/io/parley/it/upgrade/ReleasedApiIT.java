@@ -1,0 +1,162 @@
+package io.parley.it.upgrade;
+
+import static io.parley.it.support.Eventually.eventually;
+
+import io.parley.it.Tier;
+import io.parley.it.api.ApiTest;
+import io.parley.it.support.CheckpointClient;
+import io.parley.it.support.EventStream;
+import io.parley.it.support.NodeClient.Answer;
+import jakarta.json.JsonObject;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Calls the released routes of one node. No response may have lost a header or a field. */
+@Tag(Tier.DEFAULT)
+class ReleasedApiIT extends ApiTest {
+  private static final String NAME = RUN + ".released";
+  private static final String TEXT = "text/plain";
+
+  private ResponseShapes shapes;
+
+  @Test
+  void everyResponseHasWhatTheReleaseHad() throws Exception {
+    shapes = new ResponseShapes(server.client(), NAME);
+    log();
+    countersAndMaxima();
+    registers();
+    batches();
+    checkpoints();
+    users();
+    operations();
+    shapes.assertCoverReleased("responses-of-a-node.txt");
+  }
+
+  private void log() throws Exception {
+    String cursor = shapes.get("/log/latest?limit=1").json().getString("feed");
+    JsonObject entry =
+        shapes.json("POST", "/log/entries", "{\"n\":1}", "Idempotency-Key", NAME).json();
+    shapes.json("POST", "/log/entries", "{\"n\":2}", "Idempotency-Key", NAME);
+    shapes.call("POST", "/log/entries", TEXT, "text");
+    shapes.call("POST", "/log/entries", "application/octet-stream", "bytes");
+    shapes.call("POST", "/log/entries", LINES, "{}\n{}\n");
+    shapes.json("POST", "/log/entries", "{");
+    String path = "/log/entries/" + entry.getString("origin") + "/" + entry.getInt("sequence");
+    shapes.get(path, "If-None-Match", tag(shapes.get(path)));
+    // The first entries of the shared node may have any media type.
+    JsonObject page = server.client().call("GET", "/log/entries?limit=1", null, null).json();
+    shapes.fields("GET /log/entries 200 $.next", page.get("next"));
+    shapes.get("/log/latest?limit=5");
+    shapes.get("/log/feed?after=" + cursor);
+    shapes.call("POST", "/log/feed", TEXT, cursor);
+    shapes.get("/log/lag?after=" + cursor);
+    shapes.call("POST", "/log/lag", TEXT, cursor);
+    shapes.call("POST", "/log/removals", null, null);
+    firstEvent("log", "/log/events?after=" + cursor);
+  }
+
+  private void countersAndMaxima() throws Exception {
+    shapes.json("POST", "/counters/@.a/increments", "{\"by\":5}");
+    shapes.json("POST", "/counters/@.b/decrements", "{\"by\":\"2\"}");
+    shapes.get("/counters/@.a");
+    shapes.get("/counters/@.unknown");
+    shapes.get("/counters?prefix=@&limit=1");
+    firstEvent("counter", "/watch?counter=" + NAME + ".a");
+    shapes.json("POST", "/maxima/@.a", "{\"value\":3}");
+    shapes.json("POST", "/maxima/@.b", "{\"value\":\"4\"}");
+    shapes.get("/maxima/@.a");
+    shapes.get("/maxima?prefix=@&limit=1");
+  }
+
+  private void registers() throws Exception {
+    String tag = tag(shapes.call("PUT", "/registers/@.a", TEXT, "a"));
+    shapes.call("PUT", "/registers/@.a", TEXT, "again", "If-None-Match", "*");
+    shapes.json("PUT", "/registers/@.b", "{}");
+    shapes.get("/registers/@.a");
+    shapes.get("/registers/@.a", "If-None-Match", tag);
+    shapes.get("/registers?prefix=@&limit=1");
+    firstEvent("register", "/watch?register=" + NAME + ".a");
+    shapes.call("DELETE", "/registers/@.a", null, null, "If-Match", tag);
+  }
+
+  private void batches() {
+    String writes =
+        """
+        {"op":"append","json":{}}
+        {"op":"increment","name":"@.c","by":2}
+        {"op":"decrement","name":"@.c"}
+        {"op":"raise","name":"@.c","value":1}
+        {"op":"put","name":"@.c","text":"c"}
+        {"op":"delete","name":"@.c"}
+        """;
+    shapes.call("POST", "/batch?atomic=true", LINES, writes);
+    shapes.call("POST", "/batch", LINES, writes + "{\"op\":\"unknown\"}\n");
+  }
+
+  private void checkpoints() {
+    for (String id : new String[] {"@.first", "@.second"}) {
+      String opening = "{\"id\":\"" + id + "\",\"automatic\":false,\"expectedNodes\":[\"n1\"]}";
+      shapes.json("POST", "/checkpoints", opening);
+      shapes.json("POST", "/checkpoints", opening);
+      shapes.call("PUT", "/checkpoints/" + id + "/nodes/n1?logicalTime=7", TEXT, "the state");
+      new CheckpointClient(server).await(id.replace("@", NAME), "complete");
+    }
+    shapes.get("/checkpoints/@.second");
+    shapes.get("/checkpoints/latest");
+    shapes.get("/checkpoints?status=complete&limit=1");
+    String state = "/checkpoints/@.second/nodes/n1/state";
+    shapes.get(state, "If-None-Match", tag(shapes.get(state)));
+    shapes.get(state, "Range", "bytes=0-3");
+    shapes.get("/checkpoints/@.second/nodes/n1/proofs/0");
+    shapes.get("/checkpoints/@.second/nodes/n1/increment");
+    shapes.call("POST", "/checkpoints/@.second/verification", null, null);
+    shapes.call("DELETE", "/checkpoints/@.first", null, null);
+    shapes.call("DELETE", "/checkpoints/@.second", null, null);
+    int retain = shapes.get("/checkpoints/policy").json().getInt("retain");
+    shapes.json("PATCH", "/checkpoints/policy", "{\"retain\":" + retain + "}");
+  }
+
+  private void users() {
+    String user = "{\"password\":\"a password of the tests\",\"roles\":[\"parley-reader\"]}";
+    shapes.json("PUT", "/users/@", user);
+    shapes.json("PUT", "/users/@", "{\"roles\":[\"parley-writer\"]}");
+    shapes.get("/users/@");
+    shapes.get("/users?limit=1");
+    shapes.call("DELETE", "/users/@", null, null);
+    eventually(
+        "the audit trail has the deletion",
+        () -> api.get("/audit?limit=5").text(),
+        trail -> trail.contains(NAME) && trail.contains("DELETE"));
+    shapes.get("/audit?limit=5");
+  }
+
+  private void operations() {
+    shapes.get("");
+    shapes.get("/status");
+    shapes.get("/replica");
+    shapes.call("POST", "/replica/verification", null, null);
+    shapes.get("/replica/verification");
+    shapes.call("POST", "/replica/restamping", null, null);
+    int fanout = shapes.get("/gossip").json().getInt("fanout");
+    shapes.json("PATCH", "/gossip", "{\"fanout\":" + fanout + "}");
+    shapes.call("POST", "/gossip/rounds", null, null);
+    shapes.call("PUT", "/peers/@", null, null);
+    shapes.call("DELETE", "/peers/@", null, null);
+    shapes.get("/stats");
+    eventually(
+        "the history has a sample",
+        () -> api.get("/history").json().getJsonArray("time"),
+        times -> !times.isEmpty());
+    shapes.get("/history");
+  }
+
+  private static String tag(Answer response) {
+    return response.headers().firstValue("ETag").orElseThrow();
+  }
+
+  private void firstEvent(String name, String path) throws Exception {
+    try (EventStream events = server.client().stream(path)) {
+      shapes.fields("event of a " + name + " $", events.next().data());
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package io.parley.it.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.parley.it.Tier;
+import io.parley.it.cluster.Cluster;
+import io.parley.it.server.Deployments;
+import io.parley.it.server.Server;
+import io.parley.it.server.ServerSetup;
+import io.parley.it.support.CheckpointClient;
+import io.parley.it.support.LogEntry;
+import io.parley.it.support.NodeClient;
+import io.parley.released.Released;
+import jakarta.json.JsonValue;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jboss.arquillian.container.test.api.ContainerController;
+import org.jboss.arquillian.container.test.api.RunAsClient;
+import org.jboss.arquillian.junit5.ArquillianExtension;
+import org.jboss.arquillian.test.api.ArquillianResource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Upgrades a cluster of the released WAR node by node, and uses it at each step. */
+@ExtendWith(ArquillianExtension.class)
+@RunAsClient
+@Tag(Tier.FULL)
+class ReleasedNodesIT {
+  @ArquillianResource private ContainerController containers;
+
+  private Cluster cluster;
+  private int steps;
+
+  @Test
+  void releasedAndUpgradedNodesWorkInOneCluster() throws Exception {
+    Path released = ReleasedWar.of(Released.LATEST);
+    cluster =
+        Cluster.started(
+            List.of(
+                new Server("n1", ServerSetup.of("wildfly"), containers).withWar(released),
+                new Server("n2", ServerSetup.of("payara"), containers).withWar(released),
+                new Server("n3", ServerSetup.of("wildfly"), containers).withWar(released)));
+    useEveryNode();
+    for (Server server : cluster.servers()) {
+      String origin = server.client().origin();
+      server.stop();
+      // The upgraded node has to catch up from its peers.
+      cluster.without(server).forEach(peer -> peer.client().append("{}"));
+      server.withWar(Deployments.WAR).start();
+      cluster.awaitEqual();
+      assertEquals(origin, server.client().origin(), "the incarnation of " + server);
+      useEveryNode();
+    }
+  }
+
+  private void useEveryNode() {
+    String step = "step-" + ++steps;
+    int before = cluster.client(0).entries().size();
+    for (Server server : cluster.servers()) {
+      NodeClient node = server.client();
+      node.call("POST", "/log/entries", NodeClient.JSON, "{}", "Parley-Nodes", "all").expect(201);
+      node.increment("upgraded", 1);
+      node.put(server.name(), step);
+      node.call("POST", "/maxima/" + server, NodeClient.JSON, "{\"value\":" + steps + "}")
+          .expect(200);
+    }
+    cluster.awaitEqual();
+    CheckpointClient opener = new CheckpointClient(cluster.server(0));
+    opener.open(step, true, CheckpointClient.LONG);
+    JsonValue root = opener.await(step, "complete").get("combinedRoot");
+    List<LogEntry> log = cluster.client(0).entries();
+    assertEquals(before + 3, log.size());
+    for (Server server : cluster.servers()) {
+      NodeClient node = server.client();
+      CheckpointClient checkpoints = new CheckpointClient(server);
+      assertEquals(log, node.entries(), "the log of " + server);
+      assertEquals(3L * steps, node.counter("upgraded"));
+      assertEquals(root, checkpoints.await(step, "complete").get("combinedRoot"));
+      for (Server writer : cluster.servers()) {
+        assertEquals(Optional.of(step), node.register(writer.name()));
+        assertEquals(opener.read(step, writer.name()), checkpoints.read(step, writer.name()));
+      }
+      assertEquals(JsonValue.EMPTY_JSON_ARRAY, node.verify().get("mismatches"));
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    if (cluster != null) {
+      cluster.stop();
+    }
+  }
+}
