@@ -22,6 +22,7 @@ import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Produces;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceUnit;
 import jakarta.transaction.UserTransaction;
@@ -34,13 +35,13 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This server's node: what the adapters above call. Started and stopped once with the application;
- * thread-safe.
+ * This server's node: its life cycle, and the producer of each {@link Service} that the API
+ * injects. Started and stopped once with the application; thread-safe.
  *
  * <p>Every use before the start or after the stop fails with {@link ReplicationException}.
  */
 @ApplicationScoped
-public class Node {
+public class Node implements NodeStatus {
 
   /** Injected by lookup, because WildFly otherwise gives a CDI bean the default data source. */
   @Resource(lookup = "java:comp/env/jdbc/parley")
@@ -55,6 +56,25 @@ public class Node {
 
   private volatile @Nullable Workers workers;
   private volatile @Nullable RunningNode running;
+
+  @Produces final Service<Settings> settings = () -> running().settings;
+  @Produces final Service<EventLog> log = () -> running().log;
+  @Produces final Service<CellService> cells = () -> running().cells;
+  @Produces final Service<CounterService> counters = () -> running().counters;
+  @Produces final Service<RegisterService> registers = () -> running().registers;
+  @Produces final Service<BatchService> batches = () -> running().batches;
+  @Produces final Service<DataServices> data = this::data;
+  @Produces final Service<ReplicationWaits> replication = () -> running().replication;
+  @Produces final Service<NodeCheckpoints> checkpoints = () -> running().checkpoints;
+  @Produces final Service<Administration> administration = () -> running().administration;
+  @Produces final Service<Access> access = () -> running().access;
+  @Produces final Service<AuditTrail> audit = () -> running().audit;
+  @Produces final Service<NodeMonitor> monitor = () -> running().monitor;
+  @Produces final Service<LogReader> logReader = () -> running().logReader;
+  @Produces final Service<NamedCellReader> cellReader = () -> running().cellReader;
+  @Produces final Service<Verifier> verifier = () -> running().verifier;
+  @Produces final Service<CommitEvents> commits = () -> running()::onCommit;
+  @Produces final Service<PrometheusMeterRegistry> metrics = () -> running().metrics.registry();
 
   /**
    * Starts the node: migrates the schema, reads the origins, joins the cluster. Throws if it
@@ -100,21 +120,26 @@ public class Node {
     return running().settings;
   }
 
-  /** The time that this node goes by, in microseconds since the epoch. */
+  @Override
   public long time() {
     return running().clock.time();
   }
 
-  /** The state as of the last commit. */
+  @Override
   public ReplicaState state() {
     return running().writer.state();
   }
 
-  /** The API addresses of this node and the other members, by node id; empty text for none. */
+  @Override
   public SortedMap<String, String> httpAddresses() {
     SortedMap<String, String> all = new TreeMap<>(running().transport.httpAddresses());
     all.put(state().current().node(), settings().hazelcast().httpAddress());
     return all;
+  }
+
+  /** The services for a batch. */
+  public DataServices data() {
+    return new DataServices(settings(), log(), cells(), counters(), registers(), batches());
   }
 
   /** Appending and consuming. */
@@ -232,15 +257,13 @@ public class Node {
     return node == null ? List.of() : node.monitor.warnings();
   }
 
-  /**
-   * Whether this node accepts writes. It does once it has learned what other nodes know about it.
-   */
+  @Override
   public boolean joined() {
     RunningNode node = running;
     return node != null && node.writer.status().writable();
   }
 
-  /** Whether {@link #start} has succeeded. */
+  @Override
   public boolean started() {
     return running != null;
   }

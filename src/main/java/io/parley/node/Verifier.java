@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies the store on request. Concurrent callers get the same report. Thread-safe. */
-final class Verifier {
+public final class Verifier {
   private final Store store;
   private final Writer writer;
   private final Executor executor;
@@ -27,7 +27,7 @@ final class Verifier {
     this.executor = executor;
   }
 
-  CompletionStage<VerificationReport> verify() {
+  public CompletionStage<VerificationReport> verify() {
     CompletableFuture<VerificationReport> mine = new CompletableFuture<>();
     CompletableFuture<VerificationReport> first = running.compareAndExchange(null, mine);
     if (first != null) {
@@ -62,7 +62,7 @@ final class Verifier {
   }
 
   /** How many entries the running verification has read; empty if none runs. */
-  OptionalLong progress() {
+  public OptionalLong progress() {
     Verification one = current;
     return one == null ? OptionalLong.empty() : OptionalLong.of(one.entriesRead());
   }

@@ -1,0 +1,26 @@
+package io.parley.node;
+
+import io.parley.replica.ReplicaState;
+import java.util.SortedMap;
+
+/**
+ * The current state of a node. Unless the node is running, {@link #started} and {@link #joined} are
+ * false and the other methods fail like {@link Service#get}.
+ */
+public interface NodeStatus {
+
+  /** Whether the node has started and not yet stopped. */
+  boolean started();
+
+  /** Whether the node accepts writes. It does once it has learned what others know about it. */
+  boolean joined();
+
+  /** The state as of the last commit. */
+  ReplicaState state();
+
+  /** The time that the node goes by, in microseconds since the epoch. */
+  long time();
+
+  /** The API addresses of the node and the other members, by node id; empty text for none. */
+  SortedMap<String, String> httpAddresses();
+}
