@@ -1,5 +1,6 @@
 package io.parley.access;
 
+import io.parley.crdt.InvalidInputException;
 import io.parley.text.TextFile;
 import io.parley.text.Utf8;
 import java.security.GeneralSecurityException;
@@ -54,12 +55,12 @@ public final class PasswordHash {
    */
   public static PasswordHash of(String password, SecureRandom random) {
     if (!hasCharactersAlone(password)) {
-      throw new IllegalArgumentException(
+      throw new InvalidInputException(
           "password: got a control character or half a character, want neither");
     }
     int chars = password.codePointCount(0, password.length());
     if (chars < MIN_CHARS || chars > MAX_CHARS) {
-      throw new IllegalArgumentException(
+      throw new InvalidInputException(
           "password: got %d characters, want %d to %d".formatted(chars, MIN_CHARS, MAX_CHARS));
     }
     byte[] salt = new byte[SALT_BYTES];

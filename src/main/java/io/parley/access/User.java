@@ -1,5 +1,6 @@
 package io.parley.access;
 
+import io.parley.crdt.InvalidInputException;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
@@ -52,7 +53,7 @@ public final class User {
   public static String requireName(String name) {
     if (!NAME.matcher(name).matches()) {
       String shown = name.length() > 80 ? name.substring(0, 80) + "…" : name;
-      throw new IllegalArgumentException(
+      throw new InvalidInputException(
           "user: got \""
               + shown
               + "\", want 1 to 64 of A-Z a-z 0-9 . _ @ -, a letter or digit first");

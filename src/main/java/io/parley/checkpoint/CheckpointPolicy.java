@@ -1,5 +1,6 @@
 package io.parley.checkpoint;
 
+import io.parley.crdt.InvalidInputException;
 import io.parley.replica.Limits;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -76,13 +77,13 @@ public record CheckpointPolicy(Optional<Duration> interval, Duration timeout, in
     interval.ifPresent(value -> within("interval", value, MIN_INTERVAL, MAX_INTERVAL));
     within("timeout", timeout, MIN_TIMEOUT, MAX_TIMEOUT);
     if (retain < 1 || retain > MAX_RETAIN) {
-      throw new IllegalArgumentException("retain: got " + retain + ", want 1 to " + MAX_RETAIN);
+      throw new InvalidInputException("retain: got " + retain + ", want 1 to " + MAX_RETAIN);
     }
   }
 
   private static void within(String what, Duration got, Duration min, Duration max) {
     if (got.compareTo(min) < 0 || got.compareTo(max) > 0) {
-      throw new IllegalArgumentException(what + ": got " + got + ", want " + min + " to " + max);
+      throw new InvalidInputException(what + ": got " + got + ", want " + min + " to " + max);
     }
   }
 
@@ -139,7 +140,7 @@ public record CheckpointPolicy(Optional<Duration> interval, Duration timeout, in
     try {
       return Duration.parse(value);
     } catch (DateTimeParseException e) {
-      throw new IllegalArgumentException(
+      throw new InvalidInputException(
           what + ": got \"" + value + "\", want an ISO 8601 duration like PT1M", e);
     }
   }
@@ -148,8 +149,7 @@ public record CheckpointPolicy(Optional<Duration> interval, Duration timeout, in
     try {
       return Integer.parseInt(value);
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(
-          what + ": got \"" + value + "\", want 1 to " + MAX_RETAIN, e);
+      throw new InvalidInputException(what + ": got \"" + value + "\", want 1 to " + MAX_RETAIN, e);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.parley.checkpoint;
 
 import io.parley.checkpoint.CheckpointRefusedException.Reason;
+import io.parley.crdt.InvalidInputException;
 import io.parley.replica.BarrierCell;
 import io.parley.replica.CheckpointCells;
 import io.parley.replica.HeaderCell;
@@ -83,11 +84,11 @@ public final class Checkpoints {
       boolean automatic) {
     if (id != null) {
       if (RESERVED.contains(BarrierCell.requireId(id))) {
-        throw new IllegalArgumentException(
+        throw new InvalidInputException(
             "checkpoint id: got \"" + id + "\", want none of " + RESERVED);
       }
       if (id.startsWith(POLICY_PREFIX)) {
-        throw new IllegalArgumentException(
+        throw new InvalidInputException(
             "checkpoint id: got \""
                 + id
                 + "\", want none that begins with "
@@ -135,7 +136,7 @@ public final class Checkpoints {
     if (present >= max) {
       throw new CheckpointRefusedException(
           Reason.TOO_MANY,
-          "%s: got %d already, want fewer than %d; end some, or wait until old ones are removed"
+          "Too many %s: there are %d, and the limit is %d. End some, or wait until old ones are removed."
               .formatted(what, present, max));
     }
   }

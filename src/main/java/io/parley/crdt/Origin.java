@@ -35,7 +35,7 @@ public record Origin(String node, long incarnation) implements Comparable<Origin
   public static String requireNodeId(String node) {
     Objects.requireNonNull(node, "node");
     if (!NODE_ID.matcher(node).matches()) {
-      throw new IllegalArgumentException(
+      throw new InvalidInputException(
           "node id: got %s, want 1 to %d letters, digits, '.', '_' or '-', beginning with a letter or digit"
               .formatted(quoted(node), MAX_NODE_ID_LENGTH));
     }
@@ -51,7 +51,7 @@ public record Origin(String node, long incarnation) implements Comparable<Origin
     Objects.requireNonNull(text, "text");
     int separator = text.indexOf('~');
     if (separator < 0 || !INCARNATION.matcher(text.substring(separator + 1)).matches()) {
-      throw new IllegalArgumentException(
+      throw new InvalidInputException(
           "origin: got %s, want a node id, '~' and 16 lower-case hex digits"
               .formatted(quoted(text)));
     }

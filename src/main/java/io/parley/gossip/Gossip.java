@@ -1,5 +1,6 @@
 package io.parley.gossip;
 
+import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.gossip.DigestMessage.Answer;
 import io.parley.gossip.DigestMessage.Want;
@@ -188,7 +189,7 @@ public final class Gossip {
    */
   public void checkPeer(String node) {
     if (isSelf(Origin.requireNodeId(node))) {
-      throw new IllegalArgumentException(
+      throw new InvalidInputException(
           "peer: got this node's own id " + node + ", want another node's");
     }
   }

@@ -1,5 +1,6 @@
 package io.parley.gossip;
 
+import io.parley.crdt.InvalidInputException;
 import io.parley.replica.Limits;
 
 /**
@@ -25,7 +26,7 @@ public record GossipSettings(int fanout, int staleRounds, boolean paused, int ma
 
   private static void within(String what, int got, int min, int max) {
     if (got < min || got > max) {
-      throw new IllegalArgumentException(what + ": got " + got + ", want " + min + " to " + max);
+      throw new InvalidInputException(what + ": got " + got + ", want " + min + " to " + max);
     }
   }
 }

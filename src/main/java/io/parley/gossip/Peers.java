@@ -1,5 +1,6 @@
 package io.parley.gossip;
 
+import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Limits;
@@ -122,8 +123,8 @@ final class Peers {
 
   void register(String node, long round) {
     if (!hasRoom(node)) {
-      throw new IllegalArgumentException(
-          "peers: got " + node + " beside " + MAX_PEERS + ", want no more");
+      throw new InvalidInputException(
+          "Cannot add peer " + node + ": the limit is " + MAX_PEERS + " peers.");
     }
     removed.remove(node);
     boolean known = entries.containsKey(node);

@@ -22,6 +22,7 @@ import io.parley.replica.Refusal;
 import io.parley.replica.ReplicaState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -86,7 +87,6 @@ final class Metrics {
   void watch(Supplier<ReplicaState> state, Supplier<GossipStatus> status) {
     Supplier<GossipStatistics> gossip = () -> status.get().statistics();
     Supplier<List<Peer>> peers = () -> status.get().peers();
-    sources.add(gossip);
     sources.add(peers);
     this.peers = peers;
     gauge(
@@ -117,13 +117,11 @@ final class Metrics {
         "Pushes that wait for what they build on",
         gossip,
         GossipStatistics::held);
-    for (Refusal reason : Refusal.values()) {
-      FunctionCounter.builder(
-              "parley.gossip.refused", gossip, g -> g.get().refused().getOrDefault(reason, 0L))
-          .description("Messages that the protocol refused")
-          .tag("reason", label(reason))
-          .register(registry);
-    }
+    countByReason(
+        "parley.gossip.refused",
+        "Messages that the protocol refused",
+        Refusal.values(),
+        () -> gossip.get().refused());
     for (Peer.State one : Peer.State.values()) {
       Gauge.builder(
               "parley.peers", peers, p -> p.get().stream().filter(x -> x.state() == one).count())
@@ -163,13 +161,11 @@ final class Metrics {
     gauge("parley.outbox", "Messages that wait to be sent", transport, TransportStatistics::outbox);
     gauge(
         "parley.inbox", "Messages that wait for the writer", transport, TransportStatistics::inbox);
-    for (DropReason reason : DropReason.values()) {
-      FunctionCounter.builder(
-              "parley.messages.dropped", transport, t -> t.get().dropped().getOrDefault(reason, 0L))
-          .description("Messages that the transport dropped")
-          .tag("reason", label(reason))
-          .register(registry);
-    }
+    countByReason(
+        "parley.messages.dropped",
+        "Messages that the transport dropped",
+        DropReason.values(),
+        () -> transport.get().dropped());
   }
 
   /** Watches state transfers and the status of checkpoints. */
@@ -219,18 +215,24 @@ final class Metrics {
         "Damaged chunks that were repaired from a peer",
         transfer,
         TransferStatistics::healed);
-    sources.add(lane);
-    for (DropReason reason : DropReason.values()) {
-      FunctionCounter.builder(
-              "parley.transfer.dropped", lane, t -> t.get().dropped().getOrDefault(reason, 0L))
-          .description("Transfer messages that the transport dropped")
-          .tag("reason", label(reason))
-          .register(registry);
-    }
-    for (TransferRefusal reason : TransferRefusal.values()) {
-      FunctionCounter.builder(
-              "parley.transfer.refused", transfer, t -> t.get().refused().getOrDefault(reason, 0L))
-          .description("Transfer messages that were refused")
+    countByReason(
+        "parley.transfer.dropped",
+        "Transfer messages that the transport dropped",
+        DropReason.values(),
+        () -> lane.get().dropped());
+    countByReason(
+        "parley.transfer.refused",
+        "Transfer messages that were refused",
+        TransferRefusal.values(),
+        () -> transfer.get().refused());
+  }
+
+  private <R extends Enum<R>> void countByReason(
+      String name, String description, R[] reasons, Supplier<Map<R, Long>> counts) {
+    sources.add(counts);
+    for (R reason : reasons) {
+      FunctionCounter.builder(name, counts, all -> all.get().getOrDefault(reason, 0L))
+          .description(description)
           .tag("reason", label(reason))
           .register(registry);
     }

@@ -245,16 +245,10 @@ public class Node implements NodeStatus {
     }
   }
 
-  /** The reasons why this node is not ready, one sentence each; empty if it is ready. */
-  public List<String> problems() {
+  @Override
+  public boolean ready() {
     RunningNode node = running;
-    return node == null ? List.of("node: not started") : node.monitor.problems();
-  }
-
-  /** Warnings that do not affect readiness, one sentence each. */
-  public List<String> warnings() {
-    RunningNode node = running;
-    return node == null ? List.of() : node.monitor.warnings();
+    return node != null && node.monitor.problems().isEmpty();
   }
 
   @Override

@@ -4,8 +4,8 @@ import io.parley.replica.ReplicaState;
 import java.util.SortedMap;
 
 /**
- * The current state of a node. Unless the node is running, {@link #started} and {@link #joined} are
- * false and the other methods fail like {@link Service#get}.
+ * The current state of a node. Unless the node is running, {@link #started}, {@link #joined} and
+ * {@link #ready} are false and the other methods fail like {@link Service#get}.
  */
 public interface NodeStatus {
 
@@ -14,6 +14,9 @@ public interface NodeStatus {
 
   /** Whether the node accepts writes. It does once it has learned what others know about it. */
   boolean joined();
+
+  /** Whether the node has joined and nothing is wrong with it. */
+  boolean ready();
 
   /** The state as of the last commit. */
   ReplicaState state();

@@ -125,11 +125,7 @@ final class RunningNode implements AutoCloseable {
             });
     NodeDatabase database =
         NodeDatabase.open(dataSource, factory, transaction, settings.get(Settings.DB_SYNC));
-    try {
-      return new RunningNode(settings, clock, database, executor);
-    } catch (RuntimeException | Error e) {
-      throw e;
-    }
+    return new RunningNode(settings, clock, database, executor);
   }
 
   private RunningNode(

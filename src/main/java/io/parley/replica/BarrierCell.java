@@ -1,5 +1,6 @@
 package io.parley.replica;
 
+import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import java.util.Collections;
@@ -49,7 +50,7 @@ public record BarrierCell(
   public static String requireId(String id) {
     Checks.present("checkpoint id", id);
     if (!id.matches(ID)) {
-      throw new IllegalArgumentException(
+      throw new InvalidInputException(
           "checkpoint id: got \""
               + (id.length() > 200 ? id.substring(0, 200) + "…" : id)
               + "\", want 1 to "
@@ -70,7 +71,7 @@ public record BarrierCell(
     TreeSet<String> copy = new TreeSet<>();
     expected.forEach(node -> copy.add(Origin.requireNodeId(node)));
     if (copy.isEmpty() || copy.size() > Limits.MAX_EXPECTED_NODES) {
-      throw new IllegalArgumentException(
+      throw new InvalidInputException(
           "expected nodes: got " + copy.size() + ", want 1 to " + Limits.MAX_EXPECTED_NODES);
     }
     return Collections.unmodifiableSortedSet(copy);
@@ -83,7 +84,7 @@ public record BarrierCell(
    */
   public static long requireTimeout(long micros) {
     if (micros < 1 || micros > Limits.MAX_TIMEOUT_MICROS) {
-      throw new IllegalArgumentException(
+      throw new InvalidInputException(
           "timeout: got " + micros + " µs, want 1 to " + Limits.MAX_TIMEOUT_MICROS);
     }
     return micros;

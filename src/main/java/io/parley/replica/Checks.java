@@ -1,5 +1,6 @@
 package io.parley.replica;
 
+import io.parley.crdt.InvalidInputException;
 import org.jspecify.annotations.Nullable;
 
 /** The bounds of a cell's fields, checked the same way wherever a cell comes from. */
@@ -32,7 +33,7 @@ final class Checks {
 
   static void present(String what, @Nullable Object value) {
     if (value == null) {
-      throw new IllegalArgumentException(what + ": got none, want one");
+      throw new InvalidInputException(what + ": got none, want one");
     }
   }
 
@@ -52,13 +53,13 @@ final class Checks {
   private static void text(String what, String text, int max) {
     int characters = text.codePointCount(0, text.length());
     if (characters < 1 || characters > max) {
-      throw new IllegalArgumentException(
+      throw new InvalidInputException(
           what + ": got " + characters + " characters, want 1 to " + max);
     }
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (Character.isISOControl(c)) {
-        throw new IllegalArgumentException(
+        throw new InvalidInputException(
             what + ": got control character U+%04X at %d, want none".formatted((int) c, i));
       }
       if (Character.isHighSurrogate(c)
@@ -66,7 +67,7 @@ final class Checks {
           && Character.isLowSurrogate(text.charAt(i + 1))) {
         i++;
       } else if (Character.isSurrogate(c)) {
-        throw new IllegalArgumentException(
+        throw new InvalidInputException(
             what + ": got a lone surrogate at " + i + ", want well-formed text");
       }
     }
@@ -75,7 +76,7 @@ final class Checks {
   static byte[] bytes(String what, byte[] bytes, int max) {
     present(what, bytes);
     if (bytes.length > max) {
-      throw new IllegalArgumentException(
+      throw new InvalidInputException(
           what + ": got " + bytes.length + " bytes, want at most " + max);
     }
     return bytes;

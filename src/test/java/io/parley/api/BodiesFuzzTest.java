@@ -11,6 +11,8 @@ import io.parley.api.data.CounterResource;
 import io.parley.api.data.MaximumResource;
 import io.parley.api.http.JsonFields;
 import io.parley.api.problem.Problems;
+import io.parley.api.problem.RequestException;
+import io.parley.crdt.InvalidInputException;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -36,7 +38,7 @@ class BodiesFuzzTest {
     for (Consumer<JsonFields> call : CALLS) {
       try {
         call.accept(JsonFields.parse(body, FIELDS));
-      } catch (RuntimeException e) {
+      } catch (RequestException | InvalidInputException e) {
         assertEquals(400, Problems.of(e).status(), e::toString);
       }
     }

@@ -162,12 +162,12 @@ class CheckpointsTest {
 
     refused(
         Reason.TOO_MANY,
-        "the policy opened: got 300 already, want fewer than 300",
+        "the policy opened: there are 300, and the limit is 300",
         Replicas.NOW,
         more -> Checkpoints.openByPolicy(more, NODES, SECOND));
     refused(
         Reason.TOO_MANY,
-        "callers opened: got 1000 already, want fewer than 1000",
+        "callers opened: there are 1000, and the limit is 1000",
         Replicas.NOW,
         more -> Checkpoints.open(more, "y", NODES, SECOND, true));
     String automatic = a.state().checkpoints().ids().last();

@@ -4,7 +4,8 @@ import io.parley.api.http.Paging;
 import io.parley.api.response.Responses;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
-import io.parley.node.Node;
+import io.parley.node.Service;
+import io.parley.node.admin.AuditTrail;
 import io.parley.persistence.admin.StoredEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -23,14 +24,14 @@ import jakarta.ws.rs.core.Response;
 public class AuditResource {
   private static final char LIST = 'a';
 
-  @Inject private Node node;
+  @Inject private Service<AuditTrail> audit;
 
   /** Lists audit events, newest first. */
   @GET
   public Response list(@QueryParam("limit") String limit, @QueryParam("after") String after) {
     return Responses.json(
         Paging.newest(
-            LIST, limit, after, node.audit()::before, AuditResource::json, StoredEvent::id));
+            LIST, limit, after, audit.get()::before, AuditResource::json, StoredEvent::id));
   }
 
   private static JsonObjectBuilder json(StoredEvent event) {

@@ -3,11 +3,12 @@ package io.parley.api.admin;
 import io.parley.api.response.Responses;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
-import io.parley.crdt.Origin;
 import io.parley.gossip.NodeReport;
-import io.parley.node.Node;
+import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
+import io.parley.node.config.Settings;
 import io.parley.node.monitor.ClusterView;
+import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.monitor.NodeView;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
@@ -22,7 +23,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 
 /** All nodes as this one sees them, and what each has of the others' writes. */
 @Path("cluster")
@@ -35,12 +35,13 @@ public class ClusterResource {
    */
   private static final int MAX_ORIGINS = 32;
 
-  @Inject private Node node;
+  @Inject private Service<Settings> settings;
+  @Inject private Service<NodeMonitor> monitor;
 
   /** Returns the current view of the cluster. */
   @GET
   public Response cluster() {
-    ClusterView cluster = node.monitor().cluster();
+    ClusterView cluster = monitor.get().cluster();
     ReplicaState state = cluster.state();
     List<OriginState> origins =
         state.latestWritten().stream()
@@ -55,17 +56,11 @@ public class ClusterResource {
                     .add("origin", one.origin().toString())
                     .add("node", one.origin().node())
                     .add("version", one.version())));
-    JsonArrayBuilder nodes = Json.array();
-    cluster
-        .nodes()
-        .forEach(one -> nodes.add(json(one, origins.stream().map(OriginState::origin).toList())));
-    JsonArrayBuilder warnings = Json.array();
-    node.warnings().forEach(warnings::add);
     return Responses.json(
         Json.object()
             .add("node", state.current().node())
-            .add("warnings", warnings)
-            .add("nodes", nodes)
+            .add("warnings", Json.strings(monitor.get().warnings()))
+            .add("nodes", Json.array(cluster.nodes(), one -> json(one, origins)))
             .add("origins", rows)
             .add("otherOrigins", state.states().size() - origins.size())
             .add("usage", usage(state)));
@@ -76,22 +71,22 @@ public class ClusterResource {
     return Json.object()
         .add("entries", state.entries())
         .add("storedBytes", state.usage().bytes())
-        .add("maxStoredBytes", node.settings().get(LimitSettings.MAX_BYTES))
+        .add("maxStoredBytes", settings.get().get(LimitSettings.MAX_BYTES))
         .add("heapBytes", runtime.totalMemory() - runtime.freeMemory())
         .add("maxHeapBytes", runtime.maxMemory());
   }
 
-  private static JsonObjectBuilder json(NodeView view, List<Origin> origins) {
+  private static JsonObjectBuilder json(NodeView view, List<OriginState> origins) {
     JsonObjectBuilder json =
         Json.object()
             .add("node", view.node())
             .add("self", view.self())
-            .add("state", view.presence().name().toLowerCase(Locale.ROOT));
+            .add("state", Json.label(view.presence()));
     view.heard().ifPresent(micros -> json.add("heard", Times.rfc3339(micros)));
     view.report().ifPresent(report -> add(json, report));
     json.add("lacks", view.lag().versions()).add("behind", view.lag().behind().toString());
     JsonArrayBuilder versions = Json.array();
-    origins.forEach(origin -> versions.add(view.known().get(origin)));
+    origins.forEach(one -> versions.add(view.known().get(one.origin())));
     return json.add("versions", versions);
   }
 

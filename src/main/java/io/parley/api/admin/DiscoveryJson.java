@@ -1,7 +1,7 @@
 package io.parley.api.admin;
 
 import io.parley.api.text.Json;
-import io.parley.node.Node;
+import io.parley.node.NodeStatus;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import java.util.Map;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
 public final class DiscoveryJson {
   private DiscoveryJson() {}
 
-  public static JsonObjectBuilder of(Node node) {
+  public static JsonObjectBuilder of(NodeStatus node) {
     Map<String, String> addresses = node.httpAddresses();
     JsonArrayBuilder nodes = Json.array();
     addresses.forEach((id, address) -> nodes.add(with(address, Json.object().add("node", id))));

@@ -4,11 +4,11 @@ import io.parley.api.http.RequestBody;
 import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.Responses;
 import io.parley.api.text.Json;
-import io.parley.node.Node;
+import io.parley.node.Service;
+import io.parley.node.admin.Administration;
 import io.parley.node.admin.DrainView;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArrayBuilder;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PUT;
@@ -20,38 +20,35 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
-import java.util.Locale;
 
 /** Prepares this node to be stopped without stranding data. */
 @Path("drain")
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
 public class DrainResource {
-  @Inject private Node node;
+  @Inject private Service<Administration> administration;
   @Inject private AsyncResponses responses;
 
   /** The progress of the drain. */
   @GET
   public void progress(@Context UriInfo uri) {
-    responses.when(node.administration().drain().progress(), uri, DrainResource::response);
+    responses.when(administration.get().drain().progress(), uri, DrainResource::response);
   }
 
   /** Starts the drain. */
   @PUT
   public void start(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {
     RequestBody.none(body, headers);
-    responses.when(node.administration().drain().start(), uri, DrainResource::response);
+    responses.when(administration.get().drain().start(), uri, DrainResource::response);
   }
 
   /** Cancels the drain. */
   @DELETE
   public void cancel(@Context UriInfo uri) {
-    responses.when(node.administration().drain().cancel(), uri, DrainResource::response);
+    responses.when(administration.get().drain().cancel(), uri, DrainResource::response);
   }
 
   private static Response response(DrainView view) {
-    JsonArrayBuilder waitingFor = Json.array();
-    view.waitingFor().forEach(waitingFor::add);
     String message =
         switch (view.state()) {
           case SERVING -> "not draining";
@@ -60,9 +57,9 @@ public class DrainResource {
         };
     return Responses.json(
         Json.object()
-            .add("state", view.state().name().toLowerCase(Locale.ROOT))
+            .add("state", Json.label(view.state()))
             .add("safeToStop", view.state() == DrainView.State.DRAINED)
             .add("message", message)
-            .add("waitingFor", waitingFor));
+            .add("waitingFor", Json.strings(view.waitingFor())));
   }
 }

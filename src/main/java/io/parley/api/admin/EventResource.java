@@ -4,7 +4,8 @@ import io.parley.api.http.Paging;
 import io.parley.api.response.Responses;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
-import io.parley.node.Node;
+import io.parley.node.Service;
+import io.parley.node.monitor.NodeMonitor;
 import io.parley.persistence.admin.ClusterEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -24,7 +25,7 @@ import java.util.Locale;
 public class EventResource {
   private static final char LIST = 'e';
 
-  @Inject private Node node;
+  @Inject private Service<NodeMonitor> monitor;
 
   /** Lists events, newest first. */
   @GET
@@ -34,7 +35,7 @@ public class EventResource {
             LIST,
             limit,
             after,
-            node.monitor().events()::before,
+            monitor.get().events()::before,
             EventResource::json,
             ClusterEvent::id));
   }
@@ -42,7 +43,7 @@ public class EventResource {
   private static JsonObjectBuilder json(ClusterEvent event) {
     return Json.object()
         .add("time", Times.rfc3339(event.micros()))
-        .add("kind", event.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+        .add("kind", Json.label(event.kind()).replace('_', '-'))
         .add("severity", event.kind().severity().name().toLowerCase(Locale.ROOT))
         .add("node", event.node())
         .add("text", event.text());

@@ -2,21 +2,20 @@ package io.parley.api.admin;
 
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.RequestBody;
-import io.parley.api.problem.RequestException;
 import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.Responses;
 import io.parley.api.text.Json;
 import io.parley.crdt.Origin;
 import io.parley.gossip.GossipStatistics;
 import io.parley.hazelcast.TransportStatistics;
-import io.parley.node.Node;
+import io.parley.node.Service;
+import io.parley.node.admin.Administration;
 import io.parley.node.admin.GossipChange;
 import io.parley.node.admin.GossipView;
 import io.parley.node.config.ProtocolSettings;
 import io.parley.replica.Refusal;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.PATCH;
@@ -30,7 +29,6 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /** Settings and statistics of gossip, and rounds on demand. */
@@ -41,24 +39,21 @@ public class GossipResource {
   private static final List<String> FIELDS =
       List.of("fanout", "interval", "staleRounds", "paused", "splitFrom");
 
-  @Inject private Node node;
+  @Inject private Service<Administration> administration;
 
   @Inject private AsyncResponses responses;
 
   /** Settings and statistics. */
   @GET
   public void gossip(@Context UriInfo uri) {
-    responses.when(node.administration().gossip(), uri, GossipResource::answer);
+    responses.when(administration.get().gossip(), uri, GossipResource::answer);
   }
 
   /** Changes the given fields. */
   @PATCH
   public void change(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {
-    JsonFields fields = RequestBody.fields(body, headers, FIELDS);
-    if (fields.isEmpty()) {
-      throw RequestException.invalid("body: got no field, want one or more of " + FIELDS);
-    }
-    responses.when(node.administration().change(change(fields)), uri, GossipResource::answer);
+    JsonFields fields = RequestBody.patch(body, headers, FIELDS);
+    responses.when(administration.get().change(change(fields)), uri, GossipResource::answer);
   }
 
   public static GossipChange change(JsonFields fields) {
@@ -80,7 +75,7 @@ public class GossipResource {
   @Path("rounds")
   public void round(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {
     RequestBody.none(body, headers);
-    responses.when(node.administration().runRound(), uri, GossipResource::answer);
+    responses.when(administration.get().runRound(), uri, GossipResource::answer);
   }
 
   private static Response answer(GossipView view) {
@@ -88,21 +83,19 @@ public class GossipResource {
     TransportStatistics transport = view.transport();
     JsonObjectBuilder refused = Json.object();
     for (Refusal reason : Refusal.values()) {
-      refused.add(label(reason), gossip.refused().getOrDefault(reason, 0L));
+      refused.add(Json.label(reason), gossip.refused().getOrDefault(reason, 0L));
     }
     JsonObjectBuilder dropped = Json.object();
     transport.dropped().entrySet().stream()
         .sorted(java.util.Map.Entry.comparingByKey())
-        .forEach(one -> dropped.add(label(one.getKey()), one.getValue()));
-    JsonArrayBuilder splitFrom = Json.array();
-    view.splitFrom().stream().sorted().forEach(splitFrom::add);
+        .forEach(one -> dropped.add(Json.label(one.getKey()), one.getValue()));
     return Responses.json(
         Json.object()
             .add("fanout", view.settings().fanout())
             .add("interval", view.interval().toString())
             .add("staleRounds", view.settings().staleRounds())
             .add("paused", view.settings().paused())
-            .add("splitFrom", splitFrom)
+            .add("splitFrom", Json.strings(view.splitFrom().stream().sorted().toList()))
             .add(
                 "statistics",
                 Json.object()
@@ -116,9 +109,5 @@ public class GossipResource {
                     .add("held", gossip.held())
                     .add("refused", refused)
                     .add("dropped", dropped)));
-  }
-
-  private static String label(Enum<?> reason) {
-    return reason.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -5,9 +5,10 @@ import io.parley.api.response.Responses;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.api.text.Times;
-import io.parley.node.Node;
+import io.parley.node.Service;
 import io.parley.node.monitor.Figure;
 import io.parley.node.monitor.History;
+import io.parley.node.monitor.NodeMonitor;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
@@ -27,12 +28,12 @@ import java.util.List;
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
 public class HistoryResource {
-  @Inject private Node node;
+  @Inject private Service<NodeMonitor> monitor;
 
   /** One array per figure, ready for charts. A step without a value is null. */
   @GET
   public Response history(@QueryParam("after") String after) {
-    List<History.Sample> samples = node.monitor().history().after(number(after));
+    List<History.Sample> samples = monitor.get().history().after(number(after));
     JsonArrayBuilder times = Json.array();
     samples.forEach(sample -> times.add(Times.rfc3339(sample.time())));
     JsonObjectBuilder json = Json.object().add("step", History.STEP.toString()).add("time", times);

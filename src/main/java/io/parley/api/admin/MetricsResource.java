@@ -1,6 +1,7 @@
 package io.parley.api.admin;
 
-import io.parley.node.Node;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.parley.node.Service;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -16,14 +17,14 @@ public class MetricsResource {
   /** The text format that every version of Prometheus reads. */
   private static final String TEXT_FORMAT = "text/plain;version=0.0.4;charset=utf-8";
 
-  @Inject private Node node;
+  @Inject private Service<PrometheusMeterRegistry> nodeMetrics;
 
   /** One scrape. */
   @GET
   @Produces(TEXT_FORMAT)
   public Response scrape() {
     return Response.ok(
-            node.metrics().scrape("text/plain; version=0.0.4").getBytes(StandardCharsets.UTF_8),
+            nodeMetrics.get().scrape("text/plain; version=0.0.4").getBytes(StandardCharsets.UTF_8),
             TEXT_FORMAT)
         .build();
   }

@@ -1,6 +1,6 @@
 package io.parley.api.admin;
 
-import io.parley.node.Node;
+import io.parley.node.NodeStatus;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import org.eclipse.microprofile.health.HealthCheck;
@@ -15,10 +15,10 @@ import org.eclipse.microprofile.health.Readiness;
 @ApplicationScoped
 public class NodeReady implements HealthCheck {
 
-  @Inject private Node node;
+  @Inject private NodeStatus node;
 
   @Override
   public HealthCheckResponse call() {
-    return HealthCheckResponse.named("parley-ready").status(node.problems().isEmpty()).build();
+    return HealthCheckResponse.named("parley-ready").status(node.ready()).build();
   }
 }

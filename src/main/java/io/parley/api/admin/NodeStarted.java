@@ -1,6 +1,6 @@
 package io.parley.api.admin;
 
-import io.parley.node.Node;
+import io.parley.node.NodeStatus;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import org.eclipse.microprofile.health.HealthCheck;
@@ -12,7 +12,7 @@ import org.eclipse.microprofile.health.Startup;
 @ApplicationScoped
 public class NodeStarted implements HealthCheck {
 
-  @Inject private Node node;
+  @Inject private NodeStatus node;
 
   @Override
   public HealthCheckResponse call() {

@@ -8,11 +8,9 @@ import io.parley.gossip.PeerClock;
 import io.parley.node.admin.PeerView;
 import io.parley.node.monitor.NodeView;
 import io.parley.node.monitor.Presence;
-import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 
 /** A peer as clients see it. */
 final class PeerJson {
@@ -21,9 +19,7 @@ final class PeerJson {
   static JsonObjectBuilder of(PeerView view, List<NodeView> nodes) {
     Peer peer = view.peer();
     JsonObjectBuilder json =
-        Json.object()
-            .add("node", peer.node())
-            .add("state", peer.state().name().toLowerCase(Locale.ROOT));
+        Json.object().add("node", peer.node()).add("state", Json.label(peer.state()));
     if (peer.lastHeardRound() >= 0) {
       json.add(
           "lastHeard",
@@ -48,9 +44,7 @@ final class PeerJson {
       json.add("duplicate", true);
     }
     if (!view.forks().isEmpty()) {
-      JsonArrayBuilder forks = Json.array();
-      view.forks().forEach(fork -> forks.add(fork(fork)));
-      json.add("forks", forks);
+      json.add("forks", Json.array(view.forks(), PeerJson::fork));
     }
     return json.add("clock", clock(peer.clock()));
   }

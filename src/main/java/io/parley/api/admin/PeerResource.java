@@ -6,8 +6,10 @@ import io.parley.api.http.RequestBody;
 import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.Responses;
 import io.parley.crdt.Origin;
-import io.parley.node.Node;
+import io.parley.node.Service;
+import io.parley.node.admin.Administration;
 import io.parley.node.admin.PeerView;
+import io.parley.node.monitor.NodeMonitor;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
@@ -32,7 +34,8 @@ import java.util.List;
 public class PeerResource {
   private static final char LIST = 'p';
 
-  @Inject private Node node;
+  @Inject private Service<Administration> administration;
+  @Inject private Service<NodeMonitor> monitor;
 
   @Inject private AsyncResponses responses;
 
@@ -45,17 +48,13 @@ public class PeerResource {
     int limit = Paging.limit(limitText);
     String last = after == null ? "" : Cursor.decode(LIST, after);
     responses.when(
-        node.administration().peers(),
+        administration.get().peers(),
         uri,
         peers -> {
           List<PeerView> behind =
               peers.stream().filter(p -> p.peer().node().compareTo(last) > 0).toList();
           return Responses.json(
-              Paging.page(
-                  behind.subList(0, Math.min(limit, behind.size())),
-                  behind.size() > limit,
-                  this::json,
-                  p -> Cursor.encode(LIST, p.peer().node())));
+              Paging.first(limit, behind, this::json, p -> Cursor.encode(LIST, p.peer().node())));
         });
   }
 
@@ -64,7 +63,7 @@ public class PeerResource {
   @Path("{node}")
   public void peer(@PathParam("node") String id, @Context UriInfo uri) {
     Origin.requireNodeId(id);
-    responses.when(node.administration().peer(id), uri, peer -> Responses.json(json(peer)));
+    responses.when(administration.get().peer(id), uri, peer -> Responses.json(json(peer)));
   }
 
   /** Registers a peer, even if it was removed. */
@@ -77,7 +76,7 @@ public class PeerResource {
       @Context UriInfo uri) {
     Origin.requireNodeId(id);
     RequestBody.none(body, headers);
-    responses.when(node.administration().register(id), uri, peer -> Responses.json(json(peer)));
+    responses.when(administration.get().register(id), uri, peer -> Responses.json(json(peer)));
   }
 
   /** Removes a peer. */
@@ -86,7 +85,7 @@ public class PeerResource {
   public void remove(@PathParam("node") String id, @Context UriInfo uri) {
     Origin.requireNodeId(id);
     responses.when(
-        node.administration().remove(id),
+        administration.get().remove(id),
         uri,
         removal -> {
           JsonObjectBuilder json = json(removal.peer());
@@ -96,6 +95,6 @@ public class PeerResource {
   }
 
   private JsonObjectBuilder json(PeerView peer) {
-    return PeerJson.of(peer, node.monitor().nodes());
+    return PeerJson.of(peer, monitor.get().nodes());
   }
 }

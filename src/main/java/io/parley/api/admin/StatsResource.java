@@ -3,8 +3,12 @@ package io.parley.api.admin;
 import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.Responses;
 import io.parley.api.text.Json;
-import io.parley.node.Node;
+import io.parley.node.NodeStatus;
+import io.parley.node.Service;
+import io.parley.node.admin.Administration;
 import io.parley.node.admin.GossipView;
+import io.parley.node.checkpoint.NodeCheckpoints;
+import io.parley.node.state.CounterService;
 import io.parley.persistence.CheckpointTotals;
 import io.parley.replica.Counters;
 import io.parley.replica.ReplicaState;
@@ -25,7 +29,10 @@ import java.math.BigInteger;
 @ApplicationScoped
 public class StatsResource {
 
-  @Inject private Node node;
+  @Inject private NodeStatus node;
+  @Inject private Service<CounterService> counters;
+  @Inject private Service<NodeCheckpoints> nodeCheckpoints;
+  @Inject private Service<Administration> administration;
 
   @Inject private AsyncResponses responses;
 
@@ -35,10 +42,11 @@ public class StatsResource {
     JsonObjectBuilder log = log();
     JsonObjectBuilder checkpoints = checkpoints();
     responses.when(
-        node.administration()
+        administration
+            .get()
             .gossip()
             .thenCombine(
-                node.administration().peers(),
+                administration.get().peers(),
                 (gossip, peers) ->
                     Json.object()
                         .add("log", log)
@@ -58,7 +66,7 @@ public class StatsResource {
   }
 
   private BigInteger value(String counter) {
-    return node.counters().value(counter).orElse(BigInteger.ZERO);
+    return counters.get().value(counter).orElse(BigInteger.ZERO);
   }
 
   private static JsonObjectBuilder replication(GossipView view, int peers) {
@@ -71,12 +79,13 @@ public class StatsResource {
   }
 
   private JsonObjectBuilder checkpoints() {
-    CheckpointTotals totals = node.checkpoints().totals();
+    CheckpointTotals totals = nodeCheckpoints.get().totals();
     JsonObjectBuilder json =
         Json.object()
             .add("completed", totals.completed())
-            .add("failedVerifications", node.checkpoints().counts().failedVerifications());
-    node.checkpoints()
+            .add("failedVerifications", nodeCheckpoints.get().counts().failedVerifications());
+    nodeCheckpoints
+        .get()
         .service()
         .latest()
         .ifPresentOrElse(

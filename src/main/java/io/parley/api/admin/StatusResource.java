@@ -2,10 +2,11 @@ package io.parley.api.admin;
 
 import io.parley.api.response.Responses;
 import io.parley.api.text.Json;
-import io.parley.node.Node;
+import io.parley.node.NodeStatus;
+import io.parley.node.Service;
+import io.parley.node.monitor.NodeMonitor;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonArrayBuilder;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -18,12 +19,13 @@ import java.util.List;
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
 public class StatusResource {
-  @Inject private Node node;
+  @Inject private NodeStatus node;
+  @Inject private Service<NodeMonitor> monitor;
 
   /** Returns the facts that decide readiness. */
   @GET
   public Response status() {
-    List<String> problems = node.problems();
+    List<String> problems = monitor.get().problems();
     return Responses.json(
         Json.object()
             .add("node", node.state().current().node())
@@ -31,14 +33,8 @@ public class StatusResource {
             .addAll(DiscoveryJson.of(node))
             .add("ready", problems.isEmpty())
             .add("joined", node.joined())
-            .add("damaged", node.monitor().damaged())
-            .add("problems", sentences(problems))
-            .add("warnings", sentences(node.warnings())));
-  }
-
-  private static JsonArrayBuilder sentences(List<String> texts) {
-    JsonArrayBuilder sentences = Json.array();
-    texts.forEach(sentences::add);
-    return sentences;
+            .add("damaged", monitor.get().damaged())
+            .add("problems", Json.strings(problems))
+            .add("warnings", Json.strings(monitor.get().warnings())));
   }
 }

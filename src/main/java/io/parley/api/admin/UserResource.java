@@ -9,7 +9,8 @@ import io.parley.api.http.RequestBody;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.Responses;
 import io.parley.api.text.Quoted;
-import io.parley.node.Node;
+import io.parley.node.Service;
+import io.parley.node.admin.Access;
 import io.parley.node.admin.Accounts;
 import io.parley.node.error.UnknownNameException;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -44,7 +45,7 @@ public class UserResource {
 
   private static final List<String> LABELS = Arrays.stream(Role.values()).map(Role::label).toList();
 
-  @Inject private Node node;
+  @Inject private Service<Access> access;
 
   /** All users, by name. */
   @GET
@@ -52,13 +53,9 @@ public class UserResource {
     int limit = Paging.limit(limitText);
     String last = after == null ? "" : Cursor.decode(LIST, after);
     List<User> behind =
-        node.access().users().all().stream().filter(u -> u.name().compareTo(last) > 0).toList();
+        access.get().users().all().stream().filter(u -> u.name().compareTo(last) > 0).toList();
     return Responses.json(
-        Paging.page(
-            behind.subList(0, Math.min(limit, behind.size())),
-            behind.size() > limit,
-            UserJson::of,
-            u -> Cursor.encode(LIST, u.name())));
+        Paging.first(limit, behind, UserJson::of, u -> Cursor.encode(LIST, u.name())));
   }
 
   /** One user. */
@@ -69,7 +66,8 @@ public class UserResource {
   }
 
   private User find(String name) {
-    return node.access()
+    return access
+        .get()
         .users()
         .find(name)
         .orElseThrow(
@@ -89,7 +87,8 @@ public class UserResource {
     User.requireName(name);
     JsonFields fields = RequestBody.fields(body, headers, List.of(PASSWORD, ROLES), MAX_BODY_BYTES);
     Accounts.Saved saved =
-        node.access()
+        access
+            .get()
             .accounts()
             .put(
                 name,
@@ -102,7 +101,7 @@ public class UserResource {
 
   private User.Scope scope(String name, @Nullable String text) {
     if (text == null) {
-      return node.access().accounts().scopeOf(name);
+      return access.get().accounts().scopeOf(name);
     }
     return Arrays.stream(User.Scope.values())
         .filter(scope -> scope.label().equalsIgnoreCase(text))
@@ -131,7 +130,7 @@ public class UserResource {
   @Path("{name}")
   public Response remove(
       @PathParam("name") String name, @QueryParam("scope") @Nullable String scope) {
-    node.access().accounts().remove(name, scope(name, scope));
+    access.get().accounts().remove(name, scope(name, scope));
     return Response.noContent().build();
   }
 }

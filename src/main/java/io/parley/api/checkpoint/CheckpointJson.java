@@ -9,10 +9,7 @@ import io.parley.node.checkpoint.CheckpointReport;
 import io.parley.node.checkpoint.CheckpointView;
 import io.parley.node.checkpoint.StoredStates;
 import io.parley.replica.HeaderCell;
-import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
-import java.util.Collection;
-import java.util.Locale;
 
 /** Checkpoints and answers about them, as clients see them. */
 public final class CheckpointJson {
@@ -23,15 +20,15 @@ public final class CheckpointJson {
     JsonObjectBuilder json =
         Json.object()
             .add("id", checkpoint.id())
-            .add("status", text(view.status()))
+            .add("status", Json.label(view.status()))
             .add("automatic", checkpoint.barrier().automatic())
             .add("opened", Times.rfc3339(checkpoint.openedAt()))
             .add("deadline", Times.rfc3339(checkpoint.deadline()));
     if (checkpoint.complete()) {
       json.add("completed", Times.rfc3339(checkpoint.completedAt()));
     }
-    json.add("expectedNodes", texts(checkpoint.expected()))
-        .add("missingNodes", texts(checkpoint.missing()))
+    json.add("expectedNodes", Json.strings(checkpoint.expected()))
+        .add("missingNodes", Json.strings(checkpoint.missing()))
         .add("nodes", nodes(checkpoint));
     view.combinedRoot()
         .ifPresent(
@@ -40,7 +37,9 @@ public final class CheckpointJson {
                     .add("minLogicalTime", exact(checkpoint.minLogicalTime()))
                     .add("maxLogicalTime", exact(checkpoint.maxLogicalTime())));
     if (!checkpoint.conflicts().isEmpty()) {
-      json.add("conflicts", texts(checkpoint.conflicts().stream().map(ConflictText::of).toList()));
+      json.add(
+          "conflicts",
+          Json.strings(checkpoint.conflicts().stream().map(ConflictText::of).toList()));
     }
     return json;
   }
@@ -72,12 +71,12 @@ public final class CheckpointJson {
         .add("id", header.id())
         .add("node", header.node())
         .addAll(state(header))
-        .add("status", text(view.status()))
-        .add("missingNodes", texts(view.checkpoint().missing()));
+        .add("status", Json.label(view.status()))
+        .add("missingNodes", Json.strings(view.checkpoint().missing()));
   }
 
   static JsonObjectBuilder ended(String id, Checkpoints.Ended ended) {
-    return Json.object().add("id", id).add("ended", ended.name().toLowerCase(Locale.ROOT));
+    return Json.object().add("id", id).add("ended", Json.label(ended));
   }
 
   static JsonObjectBuilder increment(StoredStates.Increment increment) {
@@ -91,7 +90,7 @@ public final class CheckpointJson {
     return Json.object()
         .add("valid", report.valid())
         .add("chunks", report.chunks())
-        .add("mismatches", texts(report.mismatches()));
+        .add("mismatches", Json.strings(report.mismatches()));
   }
 
   static JsonObjectBuilder policy(CheckpointPolicy policy) {
@@ -103,18 +102,8 @@ public final class CheckpointJson {
     return json.add("timeout", policy.timeout().toString()).add("retain", policy.retain());
   }
 
-  static String text(Checkpoint.Status status) {
-    return status.name().toLowerCase(Locale.ROOT);
-  }
-
   /** As a string, so that no client rounds it. */
   private static String exact(long number) {
     return Long.toString(number);
-  }
-
-  private static JsonArrayBuilder texts(Collection<String> texts) {
-    JsonArrayBuilder array = Json.array();
-    texts.forEach(array::add);
-    return array;
   }
 }

@@ -3,6 +3,7 @@ package io.parley.api.checkpoint;
 import io.parley.api.http.Cursor;
 import io.parley.api.http.Paging;
 import io.parley.api.problem.RequestException;
+import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.checkpoint.Checkpoint;
 import io.parley.node.checkpoint.CheckpointView;
@@ -57,14 +58,13 @@ public final class CheckpointPage {
     }
     List<Checkpoint.Status> all = List.of(Checkpoint.Status.values());
     return all.stream()
-        .filter(status -> CheckpointJson.text(status).equals(text))
+        .filter(status -> Json.label(status).equals(text))
         .findFirst()
         .orElseThrow(
             () ->
                 RequestException.invalid(
                     "status: got %s, want one of %s"
-                        .formatted(
-                            Quoted.of(text), all.stream().map(CheckpointJson::text).toList())));
+                        .formatted(Quoted.of(text), all.stream().map(Json::label).toList())));
   }
 
   /**
@@ -89,10 +89,6 @@ public final class CheckpointPage {
       }
       shown++;
     }
-    return Paging.page(
-        behind.subList(0, shown),
-        behind.size() > shown,
-        CheckpointJson::of,
-        CheckpointPage::cursor);
+    return Paging.first(shown, behind, CheckpointJson::of, CheckpointPage::cursor);
   }
 }

@@ -2,13 +2,13 @@ package io.parley.api.checkpoint;
 
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.RequestBody;
-import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrite;
 import io.parley.api.response.DataWrites;
 import io.parley.api.response.Responses;
 import io.parley.checkpoint.CheckpointPolicy;
 import io.parley.checkpoint.CheckpointPolicy.Field;
-import io.parley.node.Node;
+import io.parley.node.Service;
+import io.parley.node.checkpoint.NodeCheckpoints;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -34,27 +34,24 @@ import java.util.Map;
 public class CheckpointPolicyResource {
   private static final List<String> FIELDS = List.of("interval", "timeout", "retain");
 
-  @Inject private Node node;
+  @Inject private Service<NodeCheckpoints> checkpoints;
 
   @Inject private DataWrites writes;
 
   /** Returns the current policy. */
   @GET
   public Response policy() {
-    return Responses.json(CheckpointJson.policy(node.checkpoints().service().policy()));
+    return Responses.json(CheckpointJson.policy(checkpoints.get().service().policy()));
   }
 
   /** Changes the given fields. */
   @PATCH
   public void change(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {
-    JsonFields fields = RequestBody.fields(body, headers, FIELDS);
-    if (fields.isEmpty()) {
-      throw RequestException.invalid("body: got no field, want one or more of " + FIELDS);
-    }
+    JsonFields fields = RequestBody.patch(body, headers, FIELDS);
     Map<Field, String> change = change(fields);
     writes.respond(
         new DataWrite<>(
-            node.checkpoints().service().changing(change),
+            checkpoints.get().service().changing(change),
             CheckpointJson::policy,
             List.of("policy", change)),
         uri);

@@ -14,9 +14,11 @@ import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.checkpoint.Checkpoint;
 import io.parley.crdt.Origin;
-import io.parley.node.Node;
+import io.parley.node.NodeStatus;
+import io.parley.node.Service;
 import io.parley.node.checkpoint.CheckpointService;
 import io.parley.node.checkpoint.CheckpointView;
+import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.error.UnknownNameException;
 import io.parley.replica.BarrierCell;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -56,7 +58,8 @@ public class CheckpointResource {
   /** Reading large states takes minutes, and the caller expects to wait. */
   private static final Duration VERIFICATION_WAIT = Duration.ofMinutes(10);
 
-  @Inject private Node node;
+  @Inject private NodeStatus node;
+  @Inject private Service<NodeCheckpoints> checkpoints;
 
   @Inject private PageBudget budget;
 
@@ -74,7 +77,7 @@ public class CheckpointResource {
     URI base = uri.getBaseUri();
     writes.respond(
         new DataWrite<>(
-            node.checkpoints().service().opening(opening),
+            checkpoints.get().service().opening(opening),
             view -> Json.object().add("known", known).add("checkpoint", CheckpointJson.of(view)),
             List.of(
                 "open",
@@ -126,7 +129,7 @@ public class CheckpointResource {
         () ->
             Json.bytes(
                 CheckpointPage.of(
-                    node.checkpoints().service().all(),
+                    checkpoints.get().service().all(),
                     CheckpointPage.status(status),
                     Paging.limit(limit),
                     CheckpointPage.place(after))));
@@ -138,7 +141,8 @@ public class CheckpointResource {
   public Response latest() {
     return Responses.json(
         CheckpointJson.of(
-            node.checkpoints()
+            checkpoints
+                .get()
                 .service()
                 .latest()
                 .orElseThrow(
@@ -151,7 +155,7 @@ public class CheckpointResource {
   @GET
   @Path("{id}")
   public Response checkpoint(@PathParam("id") String id) {
-    CheckpointView view = node.checkpoints().service().find(BarrierCell.requireId(id));
+    CheckpointView view = checkpoints.get().service().find(BarrierCell.requireId(id));
     return Responses.json(CheckpointJson.of(view));
   }
 
@@ -166,7 +170,7 @@ public class CheckpointResource {
     BarrierCell.requireId(id);
     RequestBody.none(body, headers);
     responses.when(
-        node.checkpoints().verify(id),
+        checkpoints.get().verify(id),
         uri,
         VERIFICATION_WAIT,
         report -> Responses.json(CheckpointJson.report(report)));
@@ -179,7 +183,7 @@ public class CheckpointResource {
     BarrierCell.requireId(id);
     writes.respond(
         new DataWrite<>(
-            node.checkpoints().service().ending(id),
+            checkpoints.get().service().ending(id),
             ended -> CheckpointJson.ended(id, ended),
             List.of("end", id)),
         uri);

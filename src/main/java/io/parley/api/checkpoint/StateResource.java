@@ -14,8 +14,10 @@ import io.parley.checkpoint.ProofJson;
 import io.parley.checkpoint.StateHead;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
-import io.parley.node.Node;
+import io.parley.node.Service;
+import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.LimitSettings;
+import io.parley.node.config.Settings;
 import io.parley.replica.BarrierCell;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -47,7 +49,8 @@ public class StateResource {
   private static final Pattern WHOLE = Pattern.compile("0|[1-9][0-9]{0,18}");
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
-  @Inject private Node node;
+  @Inject private Service<Settings> settings;
+  @Inject private Service<NodeCheckpoints> checkpoints;
 
   @Inject private PageBudget budget;
 
@@ -74,10 +77,11 @@ public class StateResource {
         RequestBody.limited(
             body,
             headers,
-            node.settings().get(LimitSettings.MAX_STATE),
+            settings.get().get(LimitSettings.MAX_STATE),
             LimitSettings.MAX_STATE.name());
     responses.whenStored(
-        node.checkpoints()
+        checkpoints
+            .get()
             .uploads()
             .submit(
                 AccessControl.callerOf(request).name(), id, owner, logicalTime, stated, limited),
@@ -90,7 +94,7 @@ public class StateResource {
     return Responses.jsonBuilder(
             submitted.completed() ? Response.Status.CREATED : Response.Status.OK,
             CheckpointJson.submitted(
-                submitted.header(), node.checkpoints().service().find(submitted.header().id())))
+                submitted.header(), checkpoints.get().service().find(submitted.header().id())))
         .build();
   }
 
@@ -165,8 +169,7 @@ public class StateResource {
       @PathParam("chunk") String chunk) {
     check(id, owner);
     int index = (int) whole("chunk", chunk, StateHead.MAX_CHUNKS - 1);
-    return Response.ok(ProofJson.write(node.checkpoints().states().prove(id, owner, index)))
-        .build();
+    return Response.ok(ProofJson.write(checkpoints.get().states().prove(id, owner, index))).build();
   }
 
   /** How many of its bytes are new. Two lists of chunks weigh as much as a page. */
@@ -181,6 +184,6 @@ public class StateResource {
     return budget.page(
         request,
         () ->
-            Json.bytes(CheckpointJson.increment(node.checkpoints().states().increment(id, owner))));
+            Json.bytes(CheckpointJson.increment(checkpoints.get().states().increment(id, owner))));
   }
 }

@@ -8,7 +8,8 @@ import io.parley.api.problem.ProblemKind;
 import io.parley.api.response.StoredBytes;
 import io.parley.api.text.Quoted;
 import io.parley.api.text.Times;
-import io.parley.node.Node;
+import io.parley.node.Service;
+import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.checkpoint.StoredState;
 import io.parley.node.writer.Bulkhead;
 import io.parley.replica.HeaderCell;
@@ -31,7 +32,7 @@ public class StateResponses {
 
   private final Bulkhead places = new Bulkhead("states being read", MAX);
 
-  @Inject private Node node;
+  @Inject private Service<NodeCheckpoints> checkpoints;
 
   /**
    * Returns the state or the requested range. Reads and verifies all of it first, because a sent
@@ -57,7 +58,7 @@ public class StateResponses {
 
   /** Returns 304 without reading the state if the client already has it. */
   private Optional<Response> unchanged(String id, String owner, HttpHeaders headers) {
-    try (StoredState state = node.checkpoints().states().open(id, owner)) {
+    try (StoredState state = checkpoints.get().states().open(id, owner)) {
       return unchanged(headers, state.header())
           ? Optional.of(described(Response.notModified(), state.header()).build())
           : Optional.empty();
@@ -67,7 +68,7 @@ public class StateResponses {
   private StateStream open(String user, String id, String owner) {
     Bulkhead.Permit place = places.take(user);
     try {
-      return new StateStream(node.checkpoints().states().open(id, owner), place::close);
+      return new StateStream(checkpoints.get().states().open(id, owner), place::close);
     } catch (RuntimeException e) {
       place.close();
       throw e;
@@ -103,7 +104,7 @@ public class StateResponses {
 
   /** Returns only the headers, without reading the bytes. */
   Response head(String id, String owner, HttpHeaders headers) {
-    try (StoredState state = node.checkpoints().states().open(id, owner)) {
+    try (StoredState state = checkpoints.get().states().open(id, owner)) {
       HeaderCell header = state.header();
       Response.ResponseBuilder response =
           unchanged(headers, header)

@@ -178,14 +178,15 @@ public final class JsonFields {
 
   /** A JSON number, as it was written. */
   public Optional<String> number(String name) {
+    return typed(name, JsonParser.Event.VALUE_NUMBER, "a number").map(FieldValue::text);
+  }
+
+  private Optional<FieldValue> typed(String name, JsonParser.Event type, String want) {
     FieldValue value = values.get(name);
-    if (value == null) {
-      return Optional.empty();
+    if (value != null && value.type() != type) {
+      throw RequestException.invalid("%s: got %s, want %s".formatted(name, value.shown(), want));
     }
-    if (value.type() != JsonParser.Event.VALUE_NUMBER) {
-      throw RequestException.invalid("%s: got %s, want a number".formatted(name, value.shown()));
-    }
-    return Optional.of(value.text());
+    return Optional.ofNullable(value);
   }
 
   /**
@@ -229,14 +230,7 @@ public final class JsonFields {
 
   /** A string field. */
   public Optional<String> text(String name, String want) {
-    FieldValue value = values.get(name);
-    if (value == null) {
-      return Optional.empty();
-    }
-    if (value.type() != JsonParser.Event.VALUE_STRING) {
-      throw RequestException.invalid("%s: got %s, want %s".formatted(name, value.shown(), want));
-    }
-    return Optional.of(value.text());
+    return typed(name, JsonParser.Event.VALUE_STRING, want).map(FieldValue::text);
   }
 
   /** A string field that error messages never show. */
@@ -250,13 +244,10 @@ public final class JsonFields {
 
   /** An array of strings. */
   public Optional<List<String>> texts(String name, String want) {
-    FieldValue value = values.get(name);
+    FieldValue value =
+        typed(name, JsonParser.Event.START_ARRAY, "an array of " + want).orElse(null);
     if (value == null) {
       return Optional.empty();
-    }
-    if (value.type() != JsonParser.Event.START_ARRAY) {
-      throw RequestException.invalid(
-          "%s: got %s, want an array of %s".formatted(name, value.shown(), want));
     }
     for (FieldValue item : value.items()) {
       if (item.type() != JsonParser.Event.VALUE_STRING) {

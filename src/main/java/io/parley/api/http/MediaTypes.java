@@ -3,6 +3,7 @@ package io.parley.api.http;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
+import io.parley.crdt.InvalidInputException;
 import io.parley.replica.Limits;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -108,7 +109,7 @@ public final class MediaTypes {
     try {
       return MediaRange.readType(new HeaderScanner(mediaType));
     } catch (ParseException e) {
-      throw new IllegalArgumentException("media type: got " + Quoted.of(mediaType), e);
+      throw new InvalidInputException("media type: got " + Quoted.of(mediaType), e);
     }
   }
 

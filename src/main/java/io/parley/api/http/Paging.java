@@ -3,7 +3,6 @@ package io.parley.api.http;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
-import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -57,11 +56,14 @@ public final class Paging {
       ToLongFunction<T> number) {
     int limit = limit(limitText);
     List<T> read = items.read(Cursor.number(letter, after, Long.MAX_VALUE), limit + 1);
-    return page(
-        read.subList(0, Math.min(limit, read.size())),
-        read.size() > limit,
-        json,
-        item -> Cursor.encode(letter, Long.toString(number.applyAsLong(item))));
+    return first(
+        limit, read, json, item -> Cursor.encode(letter, Long.toString(number.applyAsLong(item))));
+  }
+
+  /** A page of the first {@code limit} items. */
+  public static <T> JsonObjectBuilder first(
+      int limit, List<T> items, Function<T, JsonObjectBuilder> json, Function<T, String> next) {
+    return page(items.subList(0, Math.min(limit, items.size())), items.size() > limit, json, next);
   }
 
   /**
@@ -85,9 +87,7 @@ public final class Paging {
    */
   public static <T> JsonObjectBuilder page(
       List<T> shown, Optional<String> next, Function<T, JsonObjectBuilder> json) {
-    JsonArrayBuilder items = Json.array();
-    shown.forEach(item -> items.add(json.apply(item)));
-    JsonObjectBuilder page = Json.object().add("items", items);
+    JsonObjectBuilder page = Json.object().add("items", Json.array(shown, json));
     next.ifPresent(cursor -> page.add("next", cursor));
     return page;
   }

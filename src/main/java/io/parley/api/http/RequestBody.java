@@ -132,6 +132,15 @@ public final class RequestBody {
     }
   }
 
+  /** Reads the fields of a PATCH, which needs at least one. */
+  public static JsonFields patch(InputStream body, HttpHeaders headers, List<String> known) {
+    JsonFields fields = fields(body, headers, known);
+    if (fields.isEmpty()) {
+      throw RequestException.invalid("body: got no field, want one or more of " + known);
+    }
+    return fields;
+  }
+
   /** Checks that the body is empty or {@code {}}. */
   public static void none(InputStream body, HttpHeaders headers) {
     fields(body, headers, List.of());

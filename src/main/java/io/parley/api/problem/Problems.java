@@ -1,5 +1,6 @@
 package io.parley.api.problem;
 
+import io.parley.crdt.InvalidInputException;
 import io.parley.node.error.CheckpointVerificationFailedException;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
@@ -35,6 +36,19 @@ public final class Problems {
   private static final AtomicLong STORE_LOGGED =
       new AtomicLong(System.nanoTime() - LOG_EVERY_NANOS);
 
+  private static final Map<Class<? extends ParleyException>, ProblemKind> KINDS =
+      Map.of(
+          CheckpointVerificationFailedException.class, ProblemKind.CHECKPOINT_VERIFICATION_FAILED,
+          LimitReachedException.class, ProblemKind.LIMIT_REACHED,
+          MergeConflictException.class, ProblemKind.MERGE_CONFLICT,
+          NodeNotRegisteredException.class, ProblemKind.NODE_NOT_REGISTERED,
+          PreconditionFailedException.class, ProblemKind.PRECONDITION_FAILED,
+          ReplicationException.class, ProblemKind.REPLICATION,
+          SerialisationException.class, ProblemKind.SERIALISATION,
+          StaleStateException.class, ProblemKind.STALE_STATE,
+          UnconfirmedException.class, ProblemKind.UNCONFIRMED,
+          UnknownNameException.class, ProblemKind.UNKNOWN_NAME);
+
   private Problems() {}
 
   public static Problem of(Throwable failure) {
@@ -50,13 +64,13 @@ public final class Problems {
       return of(located.getCause()).of(String.valueOf(located.getMessage()));
     }
     if (cause instanceof ParleyException known) {
-      return Problem.of(kind(known), known.getMessage());
+      return Problem.of(
+          KINDS.getOrDefault(known.getClass(), ProblemKind.INTERNAL), known.getMessage());
     }
     if (cause instanceof WebApplicationException http) {
       return of(http.getResponse());
     }
-    if (cause instanceof IllegalArgumentException) {
-      // From a record that validates what it is given: its message names the value and the bounds.
+    if (cause instanceof InvalidInputException) {
       return Problem.of(ProblemKind.INVALID_REQUEST, String.valueOf(cause.getMessage()));
     }
     if (cause instanceof InDoubtException) {
@@ -75,7 +89,7 @@ public final class Problems {
       return Problem.of(ProblemKind.REPLICATION, "store: it cannot be read now; try again");
     }
     LOG.log(System.Logger.Level.ERROR, "A call failed unexpectedly", cause);
-    return Problem.of(ProblemKind.INTERNAL, "an unexpected failure; this node's log says more");
+    return of(500);
   }
 
   private static System.Logger.Level storeLevel() {
@@ -84,31 +98,6 @@ public final class Problems {
     return now - before >= LOG_EVERY_NANOS && STORE_LOGGED.compareAndSet(before, now)
         ? System.Logger.Level.WARNING
         : System.Logger.Level.DEBUG;
-  }
-
-  private static ProblemKind kind(ParleyException known) {
-    if (known instanceof CheckpointVerificationFailedException) {
-      return ProblemKind.CHECKPOINT_VERIFICATION_FAILED;
-    } else if (known instanceof LimitReachedException) {
-      return ProblemKind.LIMIT_REACHED;
-    } else if (known instanceof MergeConflictException) {
-      return ProblemKind.MERGE_CONFLICT;
-    } else if (known instanceof NodeNotRegisteredException) {
-      return ProblemKind.NODE_NOT_REGISTERED;
-    } else if (known instanceof PreconditionFailedException) {
-      return ProblemKind.PRECONDITION_FAILED;
-    } else if (known instanceof ReplicationException) {
-      return ProblemKind.REPLICATION;
-    } else if (known instanceof SerialisationException) {
-      return ProblemKind.SERIALISATION;
-    } else if (known instanceof StaleStateException) {
-      return ProblemKind.STALE_STATE;
-    } else if (known instanceof UnconfirmedException) {
-      return ProblemKind.UNCONFIRMED;
-    } else if (known instanceof UnknownNameException) {
-      return ProblemKind.UNKNOWN_NAME;
-    }
-    return ProblemKind.INTERNAL;
   }
 
   /** The problem for a response that the server made before the call reached a resource. */

@@ -1,11 +1,13 @@
 package io.parley.api.text;
 
 import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import jakarta.json.spi.JsonProvider;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.function.Function;
 
 /**
  * Builds JSON field by field, so every server sends the same bytes regardless of its object
@@ -25,6 +27,23 @@ public final class Json {
     return PROVIDER.createArrayBuilder();
   }
 
+  /** An array with one object for each item. */
+  public static <T> JsonArrayBuilder array(
+      Collection<T> items, Function<T, JsonObjectBuilder> json) {
+    JsonArrayBuilder array = array();
+    items.forEach(item -> array.add(json.apply(item)));
+    return array;
+  }
+
+  public static JsonArrayBuilder strings(Collection<String> strings) {
+    return PROVIDER.createArrayBuilder(strings);
+  }
+
+  /** How the API spells a constant. */
+  public static String label(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
+  }
+
   /** The value in UTF-8. A lone surrogate, which UTF-8 cannot hold, is written as an escape. */
   public static byte[] bytes(JsonValue value) {
     String text = value.toString();
@@ -33,8 +52,7 @@ public final class Json {
   }
 
   public static byte[] bytes(JsonObjectBuilder builder) {
-    JsonObject object = builder.build();
-    return bytes(object);
+    return bytes(builder.build());
   }
 
   private static String escapeLoneSurrogates(String text) {

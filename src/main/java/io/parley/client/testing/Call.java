@@ -33,6 +33,15 @@ record Call(HttpRequest request, byte[] body) {
     return URLDecoder.decode(path().substring(BASE.length()).split("/", -1)[index], UTF_8);
   }
 
+  /** Parses a number in a path or a query. */
+  static long unsigned(String text) {
+    try {
+      return Long.parseUnsignedLong(text);
+    } catch (NumberFormatException e) {
+      throw RequestException.invalid(String.valueOf(e.getMessage()));
+    }
+  }
+
   byte[] bodyWithin(Settings settings, Setting<Integer> limit) {
     if (body.length > settings.get(limit)) {
       throw RequestException.tooLarge(

@@ -55,7 +55,7 @@ final class CheckpointRoutes {
             .submit(
                 BarrierCell.requireId(call.segment(1)),
                 Origin.requireNodeId(call.segment(3)),
-                Long.parseUnsignedLong(Objects.toString(call.parameter("logicalTime"), "")),
+                Call.unsigned(Objects.toString(call.parameter("logicalTime"), "")),
                 hasher.head())
             .toCompletableFuture()
             .join()

@@ -46,7 +46,7 @@ final class LogRoutes {
 
   static Reply entry(MemoryNode node, Call call) {
     Origin origin = Origin.parse(call.segment(2));
-    long sequence = Long.parseUnsignedLong(call.segment(3));
+    long sequence = Call.unsigned(call.segment(3));
     return node
         .store()
         .entries(origin, 0, Long.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE)

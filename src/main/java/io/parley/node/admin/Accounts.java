@@ -4,6 +4,7 @@ import io.parley.access.PasswordHash;
 import io.parley.access.Role;
 import io.parley.access.User;
 import io.parley.access.Users;
+import io.parley.crdt.InvalidInputException;
 import io.parley.node.config.Limit;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
@@ -83,8 +84,7 @@ public final class Accounts implements Users {
     Optional<User> inScope = find(User.requireName(name), scope);
     Optional<User> before = inScope.or(() -> find(name));
     if (before.isEmpty() && (password == null || roles == null)) {
-      throw new IllegalArgumentException(
-          "user %s: is new, want password and roles".formatted(name));
+      throw new InvalidInputException("user %s: is new, want password and roles".formatted(name));
     }
     if (inScope.isEmpty()) {
       USERS.require(scope == User.Scope.NODE ? users.size() : cluster.all().size(), 1);

@@ -1,5 +1,6 @@
 package io.parley.node.admin;
 
+import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.Committer;
 import io.parley.gossip.Fork;
@@ -142,8 +143,8 @@ public final class Administration {
   }
 
   /**
-   * Registers a peer, even one that was removed. Fails with {@link IllegalArgumentException} for
-   * this node's own id, and when there is no room.
+   * Registers a peer, even one that was removed. Fails with {@link InvalidInputException} for this
+   * node's own id, and when there is no room.
    */
   public CompletionStage<PeerView> register(String node) {
     return writer.control(
@@ -185,8 +186,8 @@ public final class Administration {
   }
 
   /**
-   * Stores the non-null fields, then applies them at once. Fails with {@link
-   * IllegalArgumentException} if a value is not allowed.
+   * Stores the non-null fields, then applies them at once. Fails with {@link InvalidInputException}
+   * if a value is not allowed.
    */
   public CompletionStage<GossipView> change(GossipChange change) {
     return writer.control(
@@ -218,7 +219,7 @@ public final class Administration {
       List<String> peers = gossip.peers().stream().map(Peer::node).toList();
       for (String node : nodes) {
         if (!peers.contains(node)) {
-          throw new IllegalArgumentException(
+          throw new InvalidInputException(
               "splitFrom: got \"" + node + "\", want only peers of this node: " + peers);
         }
       }

@@ -33,8 +33,8 @@ public record Limit(String what, long max, String setting) {
   public void require(long present, long more) {
     if (!admits(present, more)) {
       throw new LimitReachedException(
-          "%s: got %d beside %d, want at most %d in all%s"
-              .formatted(what, more, present, max, setting.isEmpty() ? "" : ", by " + setting));
+          "Too many %s: this node has %d, the request adds %d, and the limit is %d%s."
+              .formatted(what, present, more, max, setting.isEmpty() ? "" : " (" + setting + ")"));
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.parley.node.config;
 
+import io.parley.crdt.InvalidInputException;
 import io.parley.text.Durations;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -55,53 +55,42 @@ public record Setting<T>(
       return parser.parse(text.strip());
     } catch (IllegalArgumentException | DateTimeParseException | ArithmeticException e) {
       if (secret) {
-        throw new IllegalArgumentException(name + ": got another text, want " + allowed);
+        throw new InvalidInputException(name + ": got another text, want " + allowed);
       }
-      throw new IllegalArgumentException(name + ": got \"" + text + "\", want " + allowed, e);
+      throw new InvalidInputException(name + ": got \"" + text + "\", want " + allowed, e);
     }
   }
 
   static Setting<Integer> number(
       String name, int defaultValue, int min, int max, String unit, String purpose) {
-    String allowed = String.format(Locale.ROOT, "%,d to %,d %s", min, max, unit).strip();
-    return new Setting<>(
-        name,
-        Integer.toString(defaultValue),
-        allowed,
-        purpose,
-        text -> {
-          int value = Integer.parseInt(text);
-          require(value >= min && value <= max, allowed);
-          return value;
-        });
+    return range(name, defaultValue, min, max, between(min, max, unit), purpose, Integer::valueOf);
   }
 
   /** Like {@link #number}, for values that may not fit in an int. */
   static Setting<Long> amount(
       String name, long defaultValue, long min, long max, String unit, String purpose) {
-    String allowed = String.format(Locale.ROOT, "%,d to %,d %s", min, max, unit).strip();
-    return new Setting<>(
-        name,
-        Long.toString(defaultValue),
-        allowed,
-        purpose,
-        text -> {
-          long value = Long.parseLong(text);
-          require(value >= min && value <= max, allowed);
-          return value;
-        });
+    return range(name, defaultValue, min, max, between(min, max, unit), purpose, Long::valueOf);
+  }
+
+  private static String between(long min, long max, String unit) {
+    return String.format(Locale.ROOT, "%,d to %,d %s", min, max, unit).strip();
   }
 
   static Setting<Duration> duration(
       String name, Duration defaultValue, Duration min, Duration max, String purpose) {
     String allowed = "a duration such as 30s or PT30S, from " + min + " to " + max;
+    return range(name, defaultValue, min, max, allowed, purpose, Durations::parse);
+  }
+
+  private static <T extends Comparable<T>> Setting<T> range(
+      String name, T defaultValue, T min, T max, String allowed, String purpose, Parser<T> parser) {
     return new Setting<>(
         name,
         defaultValue.toString(),
         allowed,
         purpose,
         text -> {
-          Duration value = Durations.parse(text);
+          T value = parser.parse(text);
           require(value.compareTo(min) >= 0 && value.compareTo(max) <= 0, allowed);
           return value;
         });
@@ -123,19 +112,12 @@ public record Setting<T>(
 
   /** The path of a file; empty: none. */
   static Setting<Optional<Path>> file(String name, String purpose) {
-    String allowed = "the path of a file";
     return new Setting<>(
         name,
         "",
-        allowed,
+        "the path of a file",
         purpose,
-        text -> {
-          try {
-            return text.isEmpty() ? Optional.empty() : Optional.of(Path.of(text));
-          } catch (InvalidPathException e) {
-            throw new IllegalArgumentException("want " + allowed, e);
-          }
-        });
+        text -> text.isEmpty() ? Optional.empty() : Optional.of(Path.of(text)));
   }
 
   static void require(boolean holds, String allowed) {

@@ -2,7 +2,16 @@ package io.parley.api.problem;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.access.Logged;
+import io.parley.access.PasswordHash;
+import io.parley.access.User;
+import io.parley.checkpoint.CheckpointPolicy;
+import io.parley.crdt.InvalidInputException;
+import io.parley.crdt.Origin;
+import io.parley.node.config.ProtocolSettings;
 import io.parley.node.error.CheckpointVerificationFailedException;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
@@ -12,12 +21,21 @@ import io.parley.node.error.ReplicationException;
 import io.parley.node.error.SerialisationException;
 import io.parley.node.error.StaleStateException;
 import io.parley.node.error.UnknownNameException;
+import io.parley.replica.BarrierCell;
+import io.parley.replica.Replicas;
 import io.parley.replica.StoreException;
+import io.parley.replica.Usage;
+import io.parley.replica.WriteBatch;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,7 +55,7 @@ class ProblemsTest {
         Arguments.of(new StaleStateException("d"), 409, "stale-state"),
         Arguments.of(new UnknownNameException("d"), 404, "unknown-name"),
         Arguments.of(RequestException.tooLarge("d"), 413, "too-large"),
-        Arguments.of(new IllegalArgumentException("d"), 400, "invalid-request"));
+        Arguments.of(new InvalidInputException("d"), 400, "invalid-request"));
   }
 
   @ParameterizedTest
@@ -59,6 +77,41 @@ class ProblemsTest {
     Problem unexpected = Problems.of(new IllegalStateException("secret"));
     assertEquals(500, unexpected.status());
     assertFalse(unexpected.detail().contains("secret"));
+  }
+
+  @Test
+  void anIllegalArgumentFromABugIsALogged500() {
+    RuntimeException bug = assertThrows(IllegalArgumentException.class, () -> new Usage(-1, 0));
+    try (Logged logged = new Logged()) {
+      Problem problem = Problems.of(new CompletionException(bug));
+      assertEquals(500, problem.status());
+      assertFalse(problem.detail().contains("-1"));
+      assertTrue(logged.lines().contains("ERROR A call failed unexpectedly " + bug));
+    }
+  }
+
+  static Stream<Executable> badInput() {
+    WriteBatch batch = Replicas.open("n1").begin(Replicas.NOW);
+    return Stream.of(
+        () -> Origin.parse("n1"),
+        () -> Origin.requireNodeId("a b"),
+        () -> batch.increment("events", 1),
+        () -> batch.increment("", 1),
+        () -> BarrierCell.requireId("a b"),
+        () -> BarrierCell.requireExpected(new TreeSet<>()),
+        () -> BarrierCell.requireTimeout(0),
+        () -> new CheckpointPolicy(Optional.empty(), Duration.ZERO, 1),
+        () -> ProtocolSettings.FANOUT.value("x"),
+        () -> User.requireName("a:b"),
+        () -> PasswordHash.of("", new SecureRandom()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("badInput")
+  void inputThatALowerLayerRefusesIsA400(Executable call) {
+    RuntimeException refusal = assertThrows(IllegalArgumentException.class, call);
+    assertEquals(
+        Problem.of(ProblemKind.INVALID_REQUEST, refusal.getMessage()), Problems.of(refusal));
   }
 
   @Test

@@ -112,7 +112,7 @@ class ApiNodeIT extends ApiTest {
       answer = api.call("PUT", "/peers/" + added.get(added.size() - 1), null);
     } while (answer.status() == 200 && added.size() < 2_000);
     String refused = added.remove(added.size() - 1);
-    assertTrue(answer.is(507).text().contains("beside 1023"), answer.text());
+    assertTrue(answer.is(507).text().contains("has 1023,"), answer.text());
     String opening = "{\"id\":\"of-all-peers\",\"automatic\":false}";
     Answer opened = api.call("POST", "/checkpoints", bytes(opening), "Content-Type", JSON);
     assertEquals(1024, opened.is(201).json().getJsonArray("expectedNodes").size());

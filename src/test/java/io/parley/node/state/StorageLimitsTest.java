@@ -78,8 +78,10 @@ class StorageLimitsTest {
     done(counters.increment("c1", 1));
 
     refused(
-        registers.put("r3", "text/plain", bytes(1), NONE), "got 1 beside 3", "parley.max-names");
-    refused(counters.increment("c2", 1), "got 1 beside 3", "parley.max-names");
+        registers.put("r3", "text/plain", bytes(1), NONE),
+        "has 3, the request adds 1",
+        "parley.max-names");
+    refused(counters.increment("c2", 1), "has 3, the request adds 1", "parley.max-names");
     done(registers.put("r1", "text/plain", bytes(100), NONE));
     done(counters.increment("c1", 1));
 
@@ -123,12 +125,12 @@ class StorageLimitsTest {
     assertEquals(4, used("n1").names());
     assertEquals(used("n2"), used("n1"));
 
-    refused(registers("n1", limits).put("mine", "text/plain", bytes(1), NONE), "beside 4");
+    refused(registers("n1", limits).put("mine", "text/plain", bytes(1), NONE), "has 4,");
     done(registers("n1", limits).put("r3", "text/plain", bytes(20), NONE));
     Usage before = used("n1");
     nodes.restart("n1");
     assertEquals(before, used("n1"));
-    refused(registers("n1", limits).put("mine", "text/plain", bytes(1), NONE), "beside 4");
+    refused(registers("n1", limits).put("mine", "text/plain", bytes(1), NONE), "has 4,");
   }
 
   @Test
@@ -163,11 +165,14 @@ class StorageLimitsTest {
   void keysAreCountedAcrossBatchesRestartsAndForgetting() {
     assertEquals(List.of(1, 2, 3), answered("a", "b", "c"));
     refused(
-        log().append(List.of(new Value("text/plain", bytes(1))), "d"), "keys", "got 1 beside 3");
+        log().append(List.of(new Value("text/plain", bytes(1))), "d"),
+        "keys",
+        "has 3, the request adds 1");
     done(log().append(List.of(new Value("text/plain", bytes(1))), "a"));
     done(log().append(List.of(new Value("text/plain", bytes(1))), null));
     nodes.restart("n1");
-    refused(log().append(List.of(new Value("text/plain", bytes(1))), "d"), "got 1 beside 3");
+    refused(
+        log().append(List.of(new Value("text/plain", bytes(1))), "d"), "has 3, the request adds 1");
     assertEquals(3, nodes.node("n1").store.forget(Long.MAX_VALUE, 10));
     assertEquals(List.of(1), answered("d"));
   }
