@@ -24,7 +24,6 @@ import io.parley.node.state.EventLog;
 import io.parley.node.state.RegisterService;
 import io.parley.node.state.StorageLimits;
 import io.parley.node.writer.NodeClock;
-import io.parley.node.writer.NodeStore;
 import io.parley.node.writer.ReplicationWaits;
 import io.parley.node.writer.Writer;
 import io.parley.node.writer.WriterObserver;
@@ -96,7 +95,7 @@ final class RunningNode implements AutoCloseable {
   final RegisterService registers;
   final Administration administration;
   private final NodeDatabase database;
-  private final NodeStore store;
+  private final JpaStore store;
   final NodeCheckpoints checkpoints;
   final Access access;
   private final ClusterUsers clusterUsers;
@@ -136,11 +135,10 @@ final class RunningNode implements AutoCloseable {
     this.database = database;
     this.relieving = new SerialTask(executor, database::relieve);
     EntityManagerFactory factory = database.factory();
-    JpaStore jpa = database.store();
     Transactions beside = database.beside();
-    this.store = new NodeStore(jpa);
+    this.store = database.store();
     this.storedSettings = new StoredSettings(factory, beside);
-    this.cellReader = new NamedCellReader(jpa);
+    this.cellReader = new NamedCellReader(store);
     this.clusterUsers = new ClusterUsers(() -> cellReader.live(UserCell.KIND), this::writeUser);
     this.reloadingUsers = new SerialTask(executor, clusterUsers::reload);
     this.access =
@@ -148,7 +146,7 @@ final class RunningNode implements AutoCloseable {
     this.audit = new AuditTrail(new StoredAudit(factory, beside), clock::time);
     this.auditing = new SerialTask(executor, audit::flush);
     this.peers = new PeerRegistry(new StoredPeers(factory, beside));
-    this.logReader = new LogReader(jpa);
+    this.logReader = new LogReader(store);
 
     this.metrics = new Metrics();
 
@@ -184,7 +182,7 @@ final class RunningNode implements AutoCloseable {
             executor,
             database.failure(),
             new Observer());
-    RepairStore rows = new JpaRepairStore(jpa);
+    RepairStore rows = new JpaRepairStore(store);
     Repairs repairs =
         new Repairs(replica, rows, gossip, committer, transport, new Random(entropy.nextLong()));
     gossip.onRepair(repairs::receive);
@@ -210,10 +208,10 @@ final class RunningNode implements AutoCloseable {
             integrity::damage);
     this.verifier = new Verifier(store, writer, executor, integrity::verified);
     StorageLimits limits = StorageLimits.of(settings);
-    this.log = new EventLog(writer, store, limits);
+    this.log = new EventLog(writer, store, store.answers(), limits);
     this.cells = new CellService(writer, store, limits);
     this.counters = new CounterService(writer, cells);
-    this.batches = new BatchService(writer, store);
+    this.batches = new BatchService(writer);
     this.registers = new RegisterService(writer, store, limits);
     this.checkpoints =
         new NodeCheckpoints(
@@ -309,7 +307,7 @@ final class RunningNode implements AutoCloseable {
 
   /** Deletes expired idempotency keys in steps, so that writes can run in between. */
   private void forget(long before) {
-    if (store.forget(before, FORGET_AT_ONCE) == FORGET_AT_ONCE) {
+    if (store.answers().forget(before, FORGET_AT_ONCE) == FORGET_AT_ONCE) {
       writer.tell(gossip -> forget(before));
     }
   }

@@ -1,5 +1,12 @@
 package io.parley.persistence;
 
+import io.parley.checkpoint.Checkpoint;
+import io.parley.replica.CheckpointCells;
+import io.parley.replica.Changes;
+import java.util.Optional;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.List;
 
 /**
@@ -22,5 +29,35 @@ public record CheckpointChanges(List<CompletedCheckpoint> completed, List<String
           "completed: got %d ids in %d checkpoints, want each once"
               .formatted(ids, completed.size()));
     }
+  }
+
+  /** The checkpoints that a transaction completes, and those that stop being complete. */
+  static CheckpointChanges of(Changes changes) {
+    if (changes.checkpoints().isEmpty()) {
+      return NONE;
+    }
+    Set<String> touched = new HashSet<>();
+    changes.checkpoints().forEach(cell -> touched.add(cell.id()));
+    changes.removedCheckpoints().forEach(cell -> touched.add(cell.id()));
+    // A remove-all cell has no id, but the cells that it removed do.
+    touched.remove(null);
+    List<CompletedCheckpoint> completed = new ArrayList<>();
+    List<String> gone = new ArrayList<>();
+    for (String id : touched) {
+      Optional<CompletedCheckpoint> before = completed(changes.checkpointsBefore(), id);
+      Optional<CompletedCheckpoint> after = completed(changes.checkpointsAfter(), id);
+      if (!after.equals(before)) {
+        after.ifPresentOrElse(completed::add, () -> gone.add(id));
+      }
+    }
+    return new CheckpointChanges(completed, gone);
+  }
+
+  private static Optional<CompletedCheckpoint> completed(CheckpointCells cells, String id) {
+    return Checkpoint.of(cells, id).filter(Checkpoint::complete).map(CheckpointChanges::summary);
+  }
+
+  private static CompletedCheckpoint summary(Checkpoint checkpoint) {
+    return new CompletedCheckpoint(checkpoint.id(), checkpoint.combined().root(), checkpoint.openedAt(), checkpoint.completedAt(), checkpoint.headers().size(), checkpoint.stateBytes(), checkpoint.minLogicalTime(), checkpoint.maxLogicalTime());
   }
 }

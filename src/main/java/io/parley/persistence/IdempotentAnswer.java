@@ -1,5 +1,6 @@
 package io.parley.persistence;
 
+import io.parley.replica.Attachment;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.crdt.Origin;
@@ -29,7 +30,7 @@ public record IdempotentAnswer(
     long count,
     long timestamp,
     long createdMicros,
-    String response) {
+    String response) implements Attachment {
 
   /** Fits an index key on every supported database. Clients send UUIDs of 36 characters. */
   public static final int MAX_KEY_CHARS = 255;

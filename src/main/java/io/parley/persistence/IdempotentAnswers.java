@@ -8,17 +8,19 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** The answers that are stored under idempotency keys. Any thread may read. */
-public final class IdempotentAnswers implements KeyedStore.Keys {
+/** The answers that are stored under idempotency keys. */
+public final class IdempotentAnswers implements StoredKeys {
+  private static final long NOT_COUNTED = -1;
+
   private final Reads reads;
   private final Commits commits;
+  private long count = NOT_COUNTED;
 
   IdempotentAnswers(Reads reads, Commits commits) {
     this.reads = reads;
     this.commits = commits;
   }
 
-  /** The answer that was given under an idempotency key, however old. */
   @Override
   public Optional<IdempotentAnswer> find(String key) {
     return reads.read(
@@ -45,14 +47,24 @@ public final class IdempotentAnswers implements KeyedStore.Keys {
         row.getLong(6));
   }
 
-  /** How many answers are stored. */
+  /** {@inheritDoc} The rows are counted once after a start or a failure. */
   @Override
   public long count() {
-    return reads.read(
-        "the number of answers",
-        em ->
-            em.createQuery("select count(a) from IdempotentAnswerRow a", Long.class)
-                .getSingleResult());
+    if (count == NOT_COUNTED) {
+      String query = "select count(a) from IdempotentAnswerRow a";
+      count = reads.read("the number of answers", em -> em.createQuery(query, Long.class).getSingleResult());
+    }
+    return count;
+  }
+
+  void resetCount() {
+    count = NOT_COUNTED;
+  }
+
+  void addToCount(int rows) {
+    if (count != NOT_COUNTED) {
+      count += rows;
+    }
   }
 
   /**
@@ -62,7 +74,6 @@ public final class IdempotentAnswers implements KeyedStore.Keys {
    * @param max the maximum count, to bound the transaction
    * @return how many; {@code max} means that there may be more
    */
-  @Override
   public int forget(long createdMicros, int max) {
     List<String> old =
         reads.read(
@@ -82,6 +93,7 @@ public final class IdempotentAnswers implements KeyedStore.Keys {
                   .setParameter("names", old)
                   .executeUpdate());
     }
+    addToCount(-old.size());
     return old.size();
   }
 }

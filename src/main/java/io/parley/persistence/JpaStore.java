@@ -1,5 +1,7 @@
 package io.parley.persistence;
 
+import io.parley.replica.ReplicaState;
+import io.parley.replica.Store;
 import io.parley.crdt.Origin;
 import io.parley.persistence.h2.H2Transactions;
 import io.parley.persistence.schema.Migration;
@@ -35,7 +37,7 @@ import java.util.function.Consumer;
  * <p>Any thread may read. Only one thread at a time may write, and no other process writes to the
  * same database.
  */
-public final class JpaStore implements KeyedStore {
+public final class JpaStore implements Store {
   /** The size of a large value. */
   private static final int PROBE_ROW_BYTES = 256 * 1024;
 
@@ -56,6 +58,7 @@ public final class JpaStore implements KeyedStore {
   private final CellBounds bounds = new CellBounds();
   private final DatabaseHealth health;
   private final StoredVersions versions;
+  private final VisibleOrigins visible = new VisibleOrigins(this);
 
   /**
    * Uses the persistence unit {@code parley}, whose schema is {@link Migration}'s.
@@ -105,7 +108,6 @@ public final class JpaStore implements KeyedStore {
   }
 
   /** The answers that are remembered in the transactions of {@link #write}. */
-  @Override
   public IdempotentAnswers answers() {
     return answers;
   }
@@ -126,7 +128,14 @@ public final class JpaStore implements KeyedStore {
     } catch (RuntimeException e) {
       throw StoreFailure.of("read the origins", e);
     }
+    answers.resetCount();
+    visible.loaded(contents[0].states());
     return contents[0];
+  }
+
+  @Override
+  public ReplicaState visible(ReplicaState published) {
+    return new ReplicaState(published.current(), visible.get(), published.checkpoints());
   }
 
   private Contents load(EntityManager em) {
@@ -265,7 +274,7 @@ public final class JpaStore implements KeyedStore {
 
   @Override
   public void write(Changes changes) {
-    write(changes, List.of());
+    write(changes, changes.attached(IdempotentAnswer.class));
   }
 
   /**
@@ -273,20 +282,22 @@ public final class JpaStore implements KeyedStore {
    * under the same key is replaced; no key may occur twice in {@code answers}.
    */
   public void write(Changes changes, List<IdempotentAnswer> answers) {
-    write(changes, answers, CheckpointChanges.NONE);
+    write(changes, answers, CheckpointChanges.of(changes));
   }
 
   /**
    * As {@link #write(Changes, List)}, with changes to completed checkpoints in the same
    * transaction; {@link GlobalCheckpoints} reads them.
    */
-  @Override
   public void write(
       Changes changes, List<IdempotentAnswer> answers, CheckpointChanges checkpoints) {
     bounds.include(changes.entries());
     bounds.include(changes.put());
+    visible.writing(changes);
     commits.write(new Commit(changes, answers, checkpoints));
     versions.committed(changes.origins());
+    visible.written();
+    this.answers.addToCount(answers.size());
   }
 
   /**

@@ -13,13 +13,16 @@ import java.util.stream.Stream;
  * @param entries new log entries, to insert; in version order for each origin
  * @param put all other new cells, to insert
  * @param removed stored cells to delete, {@link NamedCell#withoutValue without their values}
+ * @param attachments records that stay on this node
+ * @param checkpointsBefore the cells of all checkpoints before the transaction
+ * @param checkpointsAfter the same after it, so that a store can tell which ones it completes
  */
 public record Changes(
     Origin current,
     List<OriginState> origins,
     List<Entry> entries,
     List<NamedCell> put,
-    List<NamedCell> removed) {
+    List<NamedCell> removed, List<Attachment> attachments, CheckpointCells checkpointsBefore, CheckpointCells checkpointsAfter) {
 
   /** Copies the lists. */
   public Changes {
@@ -28,6 +31,17 @@ public record Changes(
     entries = List.copyOf(entries);
     put = List.copyOf(put);
     removed = List.copyOf(removed);
+    attachments = List.copyOf(attachments);
+  }
+
+  /** Changes without attachments that complete no checkpoint. */
+  public Changes(Origin current, List<OriginState> origins, List<Entry> entries, List<NamedCell> put, List<NamedCell> removed) {
+    this(current, origins, entries, put, removed, List.of(), CheckpointCells.EMPTY, CheckpointCells.EMPTY);
+  }
+
+  /** The attachments of one class. */
+  public <A extends Attachment> List<A> attached(Class<A> type) {
+    return only(type, attachments);
   }
 
   /** How many of the new entries and cells this node wrote itself. */
@@ -40,18 +54,15 @@ public record Changes(
 
   /** The new cells of checkpoints. */
   public List<CheckpointCell> checkpoints() {
-    return checkpoints(put);
+    return only(CheckpointCell.class, put);
   }
 
   /** The deleted cells of checkpoints. */
   public List<CheckpointCell> removedCheckpoints() {
-    return checkpoints(removed);
+    return only(CheckpointCell.class, removed);
   }
 
-  private static List<CheckpointCell> checkpoints(List<NamedCell> cells) {
-    return cells.stream()
-        .filter(CheckpointCell.class::isInstance)
-        .map(CheckpointCell.class::cast)
-        .toList();
+  private static <T> List<T> only(Class<T> type, List<?> all) {
+    return all.stream().filter(type::isInstance).map(type::cast).toList();
   }
 }

@@ -53,6 +53,14 @@ public interface Store {
     return named(kind, name).stream().findFirst();
   }
 
+  /**
+   * The writer's state, with versions that cover every named cell read so far. They differ only if
+   * other threads can read a commit before the writer has published it.
+   */
+  default ReplicaState visible(ReplicaState published) {
+    return published;
+  }
+
   /** As {@link #named(CellKind, String)}, but only for one origin. */
   <C extends NamedCell> List<C> named(CellKind<C> kind, String name, Origin origin);
 

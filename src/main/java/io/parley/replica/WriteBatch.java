@@ -1,5 +1,6 @@
 package io.parley.replica;
 
+import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.HybridClock;
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
@@ -52,7 +53,6 @@ public final class WriteBatch {
   private WriteSet writeSet;
   private Origin current;
   private boolean wrote;
-  private boolean required;
   private long latest;
   private @Nullable RuntimeException refusal;
 
@@ -142,7 +142,7 @@ public final class WriteBatch {
 
   private static String notReserved(String name) {
     if (Counters.reserved(Checks.name(name))) {
-      throw new IllegalArgumentException(
+      throw new InvalidInputException(
           "counter: got " + name + ", want one that the log does not keep itself");
     }
     return name;
@@ -373,16 +373,19 @@ public final class WriteBatch {
     }
   }
 
-  /**
-   * Commits this batch even without cells, because the store writes something of its own with it.
-   */
-  public void requireCommit() {
-    required = true;
+  /** Commits an attachment with this batch, in place of one with the same class and key. */
+  public void attach(Attachment attachment) {
+    writeSet.attach(attachment);
+  }
+
+  /** This batch's attachments of one class, by key. */
+  public <A extends Attachment> Map<String, A> attached(Class<A> type) {
+    return writeSet.attached(type);
   }
 
   /** Whether there is anything to commit. */
   public boolean isEmpty() {
-    return !required && writeSet.isEmpty() && current.equals(base.current());
+    return writeSet.isEmpty() && current.equals(base.current());
   }
 
   /** What the transaction has to write. */

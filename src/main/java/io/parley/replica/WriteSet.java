@@ -1,5 +1,6 @@
 package io.parley.replica;
 
+import java.util.Collections;
 import io.parley.crdt.Origin;
 import io.parley.crdt.OriginMap;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ final class WriteSet {
   private final Map<Stamp, NamedCell> put = new LinkedHashMap<>();
   private final Map<CellKey, List<NamedCell>> putByKey = new HashMap<>();
   private final Map<Stamp, NamedCell> removed = new LinkedHashMap<>();
+  private final Map<Class<?>, Map<String, Attachment>> attachments = new LinkedHashMap<>();
   private long replacedBytes;
   private CheckpointCells checkpoints;
   private Usage usage;
@@ -42,6 +44,7 @@ final class WriteSet {
     copy.put.putAll(put);
     putByKey.forEach((key, cells) -> copy.putByKey.put(key, new ArrayList<>(cells)));
     copy.removed.putAll(removed);
+    attachments.forEach((type, byKey) -> copy.attachments.put(type, new LinkedHashMap<>(byKey)));
     copy.replacedBytes = replacedBytes;
     copy.checkpoints = checkpoints;
     copy.usage = usage;
@@ -106,7 +109,16 @@ final class WriteSet {
     return usage;
   }
 
+  @SuppressWarnings("unchecked") // Each attachment is filed under its own class.
+  <A extends Attachment> Map<String, A> attached(Class<A> type) {
+    return Collections.unmodifiableMap((Map<String, A>) attachments.getOrDefault(type, Map.of()));
+  }
+
   // ---- staging ----
+
+  void attach(Attachment attachment) {
+    attachments.computeIfAbsent(attachment.getClass(), type -> new LinkedHashMap<>()).put(attachment.key(), attachment);
+  }
 
   /** Sets an origin's state; {@link #add} adds its cells. */
   void advance(OriginState state) {
@@ -183,7 +195,7 @@ final class WriteSet {
   // ---- results ----
 
   boolean isEmpty() {
-    return origins.isEmpty();
+    return origins.isEmpty() && attachments.isEmpty();
   }
 
   /** The new cells, except those that lost against one of the same batch. */
@@ -198,6 +210,6 @@ final class WriteSet {
         List.copyOf(origins.values()),
         entries,
         List.copyOf(put.values()),
-        List.copyOf(removed.values()));
+        List.copyOf(removed.values()), attachments.values().stream().flatMap(byKey -> byKey.values().stream()).toList(), base.checkpoints(), checkpoints);
   }
 }

@@ -12,7 +12,6 @@ import io.parley.node.state.EventLog;
 import io.parley.node.state.RegisterService;
 import io.parley.node.state.StorageLimits;
 import io.parley.node.writer.NodeClock;
-import io.parley.node.writer.NodeStore;
 import io.parley.node.writer.Writes;
 import io.parley.persistence.NamedPage;
 import io.parley.replica.CellKind;
@@ -36,23 +35,24 @@ import java.util.stream.Stream;
 final class MemoryNode extends Node {
   private static final Settings DEFAULTS = Settings.read(name -> Optional.empty(), "memory");
 
-  private final MemoryStore memory = new MemoryStore();
-  private final NodeStore store = new NodeStore(new MemoryKeyedStore(memory));
+  private final MemoryStore store = new MemoryStore();
+  private final MemoryKeys keys = new MemoryKeys();
   private final StorageLimits limits = StorageLimits.of(DEFAULTS);
   private final LocalNetwork network;
   private final Writes writer;
 
   MemoryNode(String id, LocalNetwork network) {
     this.network = network;
+    store.afterCommit(keys::committed);
     this.writer = new DirectWrites(network.join(id, store), network);
   }
 
   MemoryStore store() {
-    return memory;
+    return store;
   }
 
   void forgetOldKeys() {
-    store.forget(time() - TimeUnit.MICROSECONDS.convert(EventLog.REMEMBERED), Integer.MAX_VALUE);
+    keys.forgetBefore(time() - TimeUnit.MICROSECONDS.convert(EventLog.REMEMBERED));
   }
 
   CheckpointService checkpointService() {
@@ -67,7 +67,7 @@ final class MemoryNode extends Node {
         Comparator.comparing((String name) -> !first.contains(name))
             .thenComparing(Comparator.naturalOrder());
     List<String> names =
-        Stream.concat(first.stream(), memory.names(kind).stream())
+        Stream.concat(first.stream(), store.names(kind).stream())
             .distinct()
             .filter(name -> name.startsWith(prefix))
             .filter(name -> after.isEmpty() || order.compare(name, after) > 0)
@@ -110,7 +110,7 @@ final class MemoryNode extends Node {
 
   @Override
   public EventLog log() {
-    return new EventLog(writer, store, limits);
+    return new EventLog(writer, store, keys, limits);
   }
 
   @Override
@@ -130,6 +130,6 @@ final class MemoryNode extends Node {
 
   @Override
   public BatchService batches() {
-    return new BatchService(writer, store);
+    return new BatchService(writer);
   }
 }

@@ -15,7 +15,7 @@ import io.parley.node.error.ParleyException;
 import io.parley.node.error.StaleStateException;
 import io.parley.node.error.UnknownNameException;
 import io.parley.node.writer.NodeClock;
-import io.parley.node.writer.NodeStore;
+import io.parley.replica.Store;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
@@ -48,10 +48,10 @@ public final class CheckpointService {
   static final int CELL_BYTES = 400;
 
   private final Writes writer;
-  private final NodeStore store;
+  private final Store store;
   private final NodeClock clock;
 
-  public CheckpointService(Writes writer, NodeStore store, NodeClock clock) {
+  public CheckpointService(Writes writer, Store store, NodeClock clock) {
     this.writer = writer;
     this.store = store;
     this.clock = clock;

@@ -10,7 +10,7 @@ import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.state.StorageLimits;
 import io.parley.node.writer.NodeClock;
-import io.parley.node.writer.NodeStore;
+import io.parley.replica.Store;
 import io.parley.node.writer.Writer;
 import io.parley.persistence.CheckpointTotals;
 import io.parley.persistence.CompletedCheckpoint;
@@ -52,7 +52,7 @@ public final class NodeCheckpoints {
   public NodeCheckpoints(
       Settings settings,
       Writer writer,
-      NodeStore replica,
+      Store replica,
       ChunkStore store,
       GlobalCheckpoints completed,
       TransferTransport transport,

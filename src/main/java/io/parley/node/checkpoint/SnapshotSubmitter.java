@@ -6,7 +6,7 @@ import io.parley.checkpoint.ChunkStore;
 import io.parley.checkpoint.Snapshot;
 import io.parley.checkpoint.TornSnapshotException;
 import io.parley.node.writer.NodeClock;
-import io.parley.node.writer.NodeStore;
+import io.parley.replica.Store;
 import io.parley.node.writer.Writer;
 import io.parley.replica.ReplicaState;
 import java.time.Duration;
@@ -44,7 +44,7 @@ final class SnapshotSubmitter {
   private static final Duration COMMIT = Duration.ofSeconds(30);
 
   private final Writer writer;
-  private final NodeStore replica;
+  private final Store replica;
   private final CheckpointService checkpoints;
   private final ChunkStore store;
   private final Pins pins;
@@ -62,7 +62,7 @@ final class SnapshotSubmitter {
 
   SnapshotSubmitter(
       Writer writer,
-      NodeStore replica,
+      Store replica,
       CheckpointService checkpoints,
       ChunkStore store,
       Pins pins,

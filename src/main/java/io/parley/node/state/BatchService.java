@@ -2,7 +2,6 @@ package io.parley.node.state;
 
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.UnconfirmedException;
-import io.parley.node.writer.NodeStore;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Limits;
@@ -19,12 +18,10 @@ public final class BatchService {
   private static final long TURN_NANOS = Duration.ofMillis(250).toNanos();
 
   private final Writes writer;
-  private final NodeStore store;
 
-  /** Writes through the one writer, whose store is {@code store}. */
-  public BatchService(Writes writer, NodeStore store) {
+  /** Writes through the one writer. */
+  public BatchService(Writes writer) {
     this.writer = writer;
-    this.store = store;
   }
 
   /**
@@ -100,7 +97,7 @@ public final class BatchService {
   public Write<List<Part<?>>> inOneCommit(List<Part<?>> parts, boolean atomic) {
     return new Write<>(
         batch -> {
-          store.together(batch, () -> stageAll(parts, batch, atomic));
+          batch.together(() -> stageAll(parts, batch, atomic));
           return parts;
         },
         bytes(parts));

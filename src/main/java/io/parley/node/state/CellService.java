@@ -3,7 +3,7 @@ package io.parley.node.state;
 import io.parley.crdt.Origin;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.ReplicationException;
-import io.parley.node.writer.NodeStore;
+import io.parley.replica.Store;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
@@ -29,11 +29,11 @@ public final class CellService {
   private static final int PAGE = 256;
 
   private final Writes writer;
-  private final NodeStore store;
+  private final Store store;
   private final StorageLimits limits;
 
   /** Writes through the one writer, whose store is {@code store}, while there is room. */
-  public CellService(Writes writer, NodeStore store, StorageLimits limits) {
+  public CellService(Writes writer, Store store, StorageLimits limits) {
     this.writer = writer;
     this.store = store;
     this.limits = limits;
@@ -49,8 +49,7 @@ public final class CellService {
 
   /** The writer's state, with versions that cover every cell read so far. May read the store. */
   public ReplicaState visibleState() {
-    ReplicaState state = writer.state();
-    return new ReplicaState(state.current(), store.visibleOrigins(), state.checkpoints());
+    return store.visible(writer.state());
   }
 
   /** This node's cells of the given kind and name. */

@@ -1,5 +1,6 @@
 package io.parley.node.state;
 
+import io.parley.persistence.StoredKeys;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.crdt.PnCounter;
@@ -9,7 +10,7 @@ import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.error.SerialisationException;
-import io.parley.node.writer.NodeStore;
+import io.parley.replica.Store;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Entry;
@@ -32,16 +33,16 @@ public final class EventLog {
   public static final long PAGE_BYTES = 1L << 20;
 
   private final Writes writer;
-  private final NodeStore store;
+  private final Store store;
   private final StorageLimits limits;
   private final IdempotencyKeys keys;
 
   /** Writes through the one writer, whose store is {@code store}, while there is room. */
-  public EventLog(Writes writer, NodeStore store, StorageLimits limits) {
+  public EventLog(Writes writer, Store store, StoredKeys keys, StorageLimits limits) {
     this.writer = writer;
     this.store = store;
     this.limits = limits;
-    this.keys = new IdempotencyKeys(store, limits.keys());
+    this.keys = new IdempotencyKeys(keys, limits.keys());
   }
 
   /** The keys, which appends share with all other writes. */

@@ -1,9 +1,10 @@
 package io.parley.node.state;
 
+import java.util.Map;
 import io.parley.merkle.Hash;
 import io.parley.node.config.Limit;
 import io.parley.node.error.MergeConflictException;
-import io.parley.node.writer.NodeStore;
+import io.parley.persistence.StoredKeys;
 import io.parley.node.writer.Write;
 import io.parley.persistence.IdempotentAnswer;
 import io.parley.replica.WriteBatch;
@@ -15,11 +16,11 @@ import java.util.function.Supplier;
  * gets it again. A refused write leaves its key unused. Thread-safe.
  */
 public final class IdempotencyKeys {
-  private final NodeStore store;
+  private final StoredKeys stored;
   private final Limit limit;
 
-  IdempotencyKeys(NodeStore store, Limit limit) {
-    this.store = store;
+  IdempotencyKeys(StoredKeys stored, Limit limit) {
+    this.stored = stored;
     this.limit = limit;
   }
 
@@ -32,29 +33,20 @@ public final class IdempotencyKeys {
    */
   public Write<String> once(String key, Hash request, Write<String> write) {
     return new Write<>(
-        batch ->
-            once(
-                    batch,
-                    key,
-                    request,
-                    () ->
-                        new IdempotentAnswer(
-                            key,
-                            request,
-                            batch.current(),
-                            0,
-                            1,
-                            0,
-                            batch.now(),
-                            write.operation().stage(batch)))
-                .response(),
+        batch -> once(batch, key, request, () -> stage(batch, key, request, write)).response(),
         write.bytes());
+  }
+
+  private static IdempotentAnswer stage(WriteBatch batch, String key, Hash request, Write<String> write) {
+    String response = write.operation().stage(batch);
+    return new IdempotentAnswer(key, request, batch.current(), 0, 1, 0, batch.now(), response);
   }
 
   /** The earlier answer under the key, or else that of {@code write}. Runs on the writer. */
   IdempotentAnswer once(
       WriteBatch batch, String key, Hash request, Supplier<IdempotentAnswer> write) {
-    Optional<IdempotentAnswer> earlier = store.answer(key, batch);
+    Map<String, IdempotentAnswer> pending = batch.attached(IdempotentAnswer.class);
+    Optional<IdempotentAnswer> earlier = Optional.ofNullable(pending.get(key)).or(() -> stored.find(key));
     if (earlier.isPresent()) {
       if (!earlier.get().request().equals(request)) {
         throw new MergeConflictException(
@@ -64,9 +56,9 @@ public final class IdempotencyKeys {
       }
       return earlier.get();
     }
-    limit.require(store.answers(batch), 1);
+    limit.require(stored.count() + pending.size(), 1);
     IdempotentAnswer answer = write.get();
-    store.remember(answer, batch);
+    batch.attach(answer);
     return answer;
   }
 }

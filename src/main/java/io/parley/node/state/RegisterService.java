@@ -4,7 +4,7 @@ import io.parley.checkpoint.CheckpointPolicy;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.PreconditionFailedException;
-import io.parley.node.writer.NodeStore;
+import io.parley.replica.Store;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
 import io.parley.replica.DamagedException;
@@ -17,11 +17,11 @@ import java.util.concurrent.CompletionStage;
 /** Named last-writer-wins values. Thread-safe; a write may hold its thread for one commit. */
 public final class RegisterService {
   private final Writes writer;
-  private final NodeStore store;
+  private final Store store;
   private final StorageLimits limits;
 
   /** Writes through the one writer, whose store is {@code store}, while there is room. */
-  public RegisterService(Writes writer, NodeStore store, StorageLimits limits) {
+  public RegisterService(Writes writer, Store store, StorageLimits limits) {
     this.writer = writer;
     this.store = store;
     this.limits = limits;

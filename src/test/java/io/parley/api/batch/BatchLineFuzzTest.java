@@ -38,7 +38,7 @@ class BatchLineFuzzTest {
 
         @Override
         public EventLog log() {
-          return new EventLog(null, null, ROOM);
+          return new EventLog(null, null, null, ROOM);
         }
 
         @Override

@@ -18,7 +18,6 @@ import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.config.WriterSettings;
 import io.parley.node.writer.NodeClock;
-import io.parley.node.writer.NodeStore;
 import io.parley.node.writer.WriteFailure;
 import io.parley.node.writer.Writer;
 import io.parley.node.writer.WriterObserver;
@@ -225,7 +224,7 @@ public final class CheckpointNodes implements AutoCloseable {
     public final Database database;
     final Watched cells;
     final Watched chunks;
-    public final NodeStore store;
+    public final JpaStore store;
     public final Writer writer;
     public final NodeCheckpoints checkpoints;
     private final long incarnation;
@@ -244,7 +243,7 @@ public final class CheckpointNodes implements AutoCloseable {
       LocalTransactions local = new LocalTransactions(database.factory());
       cells = new Watched(local);
       chunks = new Watched(local);
-      store = new NodeStore(new JpaStore(database.factory(), cells));
+      store = new JpaStore(database.factory(), cells);
       Replica replica =
           Replica.open(name, store, incarnation, Replicas.MAX_AHEAD, new SplittableRandom(1));
       Gossip gossip =

@@ -39,10 +39,10 @@ class BatchServiceTest {
     nodes = new CheckpointNodes(folder, "n1");
     node = nodes.node("n1");
     StorageLimits limits = StorageLimits.of(Settings.read(name -> Optional.empty(), "n1"));
-    log = new EventLog(node.writer, node.store, limits);
+    log = new EventLog(node.writer, node.store, node.store.answers(), limits);
     counters = new CounterService(node.writer, new CellService(node.writer, node.store, limits));
     registers = new RegisterService(node.writer, node.store, limits);
-    batches = new BatchService(node.writer, node.store);
+    batches = new BatchService(node.writer);
   }
 
   @AfterEach

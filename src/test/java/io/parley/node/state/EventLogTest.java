@@ -35,7 +35,7 @@ class EventLogTest {
   void start() {
     nodes = new CheckpointNodes(folder, "n1");
     node = nodes.node("n1");
-    log = new EventLog(node.writer, node.store, StorageLimits.of(settings));
+    log = new EventLog(node.writer, node.store, node.store.answers(), StorageLimits.of(settings));
   }
 
   @AfterEach

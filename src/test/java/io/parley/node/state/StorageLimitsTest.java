@@ -149,7 +149,7 @@ class StorageLimitsTest {
   @Test
   void theLogEndsAtTheLimitOfBytes() {
     CheckpointNodes.Member node = nodes.node("n1");
-    EventLog log = new EventLog(node.writer, node.store, limits("parley.max-bytes", 1 << 20));
+    EventLog log = new EventLog(node.writer, node.store, node.store.answers(), limits("parley.max-bytes", 1 << 20));
     for (int i = 0; i < 10; i++) {
       done(log.append(List.of(new Value("text/plain", bytes(100_000))), null));
     }
@@ -173,7 +173,7 @@ class StorageLimitsTest {
     nodes.restart("n1");
     refused(
         log().append(List.of(new Value("text/plain", bytes(1))), "d"), "has 3, the request adds 1");
-    assertEquals(3, nodes.node("n1").store.forget(Long.MAX_VALUE, 10));
+    assertEquals(3, nodes.node("n1").store.answers().forget(Long.MAX_VALUE, 10));
     assertEquals(List.of(1), answered("d"));
   }
 
@@ -188,6 +188,6 @@ class StorageLimitsTest {
 
   private EventLog log() {
     CheckpointNodes.Member node = nodes.node("n1");
-    return new EventLog(node.writer, node.store, limits("parley.max-keys", 3));
+    return new EventLog(node.writer, node.store, node.store.answers(), limits("parley.max-keys", 3));
   }
 }

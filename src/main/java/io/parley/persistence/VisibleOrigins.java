@@ -1,4 +1,4 @@
-package io.parley.node.writer;
+package io.parley.persistence;
 
 import io.parley.crdt.OriginMap;
 import io.parley.replica.Cell;

@@ -1,0 +1,10 @@
+package io.parley.replica;
+
+/**
+ * A node's own record that commits or rolls back with a batch, such as the response under an
+ * idempotency key. It is not replicated, and no digest covers it.
+ */
+public interface Attachment {
+  /** Identifies it among the attachments of its class. */
+  String key();
+}
