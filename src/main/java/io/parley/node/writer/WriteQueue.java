@@ -21,15 +21,6 @@ final class WriteQueue {
   /** After a large write, small writes get this multiple of its duration. */
   private static final int SHARE = 3;
 
-  /**
-   * If this many small writes have waited together lately, large ones keep to their share even
-   * while the writer is idle. The callers need the processors to send more.
-   */
-  static final int CROWD = 32;
-
-  /** How long a crowd is remembered. Few of its writes arrive while large ones use the machine. */
-  static final long CROWD_MICROS = 2_000_000;
-
   /** The cap on the time that small writes get after a large write. */
   private static final long LONGEST_MICROS = 2_000_000;
 
@@ -66,11 +57,6 @@ final class WriteQueue {
   private long due;
   private boolean inWork;
 
-  private long crowdedUntil;
-
-  /** No large write is taken before this time. */
-  private volatile long restUntil;
-
   /**
    * @param elapsed this node's monotonic clock, in microseconds
    */
@@ -78,8 +64,6 @@ final class WriteQueue {
     this.settings = settings;
     this.elapsed = elapsed;
     this.due = elapsed.getAsLong();
-    this.restUntil = due;
-    this.crowdedUntil = due;
     this.small = new BoundedQueue<>(new QueueBounds(settings.queueCount(), settings.queueBytes()));
     this.large = new BoundedQueue<>(new QueueBounds(settings.queueCount(), largeBytes()));
   }
@@ -122,8 +106,7 @@ final class WriteQueue {
    */
   List<PendingWrite<?>> take() {
     long now = elapsed.getAsLong();
-    noteCrowd(now);
-    if (hasLarge() && (small.size() == 0 || now - due >= 0)) {
+    if (large.size() > 0 && (small.size() == 0 || now - due >= 0)) {
       inWork = true;
       taken = now;
       return large.drain(1, settings.batchBytes());
@@ -137,27 +120,7 @@ final class WriteQueue {
       inWork = false;
       long now = elapsed.getAsLong();
       due = now + Math.min(SHARE * (now - taken), LONGEST_MICROS);
-      noteCrowd(now);
-      // Small writes wake the writer when the rest is over. Without them only the next beat would.
-      if (now - crowdedUntil < 0 && small.size() > 0) {
-        restUntil = due;
-      }
     }
-  }
-
-  private void noteCrowd(long now) {
-    if (small.size() >= CROWD) {
-      crowdedUntil = now + CROWD_MICROS;
-    }
-  }
-
-  /** Whether {@link #take} would return a write now. */
-  boolean hasDue() {
-    return small.size() > 0 || hasLarge();
-  }
-
-  private boolean hasLarge() {
-    return large.size() > 0 && elapsed.getAsLong() - restUntil >= 0;
   }
 
   boolean isEmpty() {

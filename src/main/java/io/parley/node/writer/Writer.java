@@ -171,7 +171,7 @@ public final class Writer implements Writes {
 
   /**
    * Handles the beat for retrying a failed store, which is separate from the beat for rounds. It
-   * also resumes a large write that made way for small ones.
+   * also resumes work whose task the server rejected.
    */
   public void retryDue() {
     if (failure.what() != null) {
@@ -216,7 +216,7 @@ public final class Writer implements Writes {
         || mail.get()
         || !controls.isEmpty()
         || !commit.deferred().isEmpty()
-        || queue.hasDue();
+        || !queue.isEmpty();
   }
 
   private void turn(Executor answering) {

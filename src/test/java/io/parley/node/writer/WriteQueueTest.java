@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.node.config.WriterSettings;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -32,39 +31,19 @@ class WriteQueueTest {
   }
 
   @Test
-  void aLargeWriteRestsOnlyAfterItHasHeldUpACrowd() {
+  void aLargeWriteWaitsOnlyWhileSmallOnesDo() {
     add(3, LARGE);
-    largeBeside(WriteQueue.CROWD - 1);
-    assertTrue(queue.hasDue());
-    largeBeside(WriteQueue.CROWD);
-    micros.addAndGet(299);
-    assertFalse(queue.hasDue());
-    assertEquals(List.of(), queue.take());
-    micros.incrementAndGet();
-    assertTrue(queue.hasDue());
-    assertEquals(1, queue.take().size());
+    largeBeside(100);
+    largeBeside(100);
+    assertEquals(LARGE, queue.take().get(0).bytes());
+    assertTrue(queue.isEmpty());
   }
 
   @Test
-  void aCrowdIsRememberedWhileLargeWritesKeepItFromArriving() {
-    add(WriteQueue.CROWD, 200);
-    assertEquals(WriteQueue.CROWD, queue.take().size());
-    add(3, LARGE);
-    largeBeside(1);
-    assertFalse(queue.hasDue());
-    micros.addAndGet(WriteQueue.CROWD_MICROS);
-    largeBeside(1);
-    assertTrue(queue.hasDue());
-  }
-
-  @Test
-  void largeWritesDoNotRestOnceTheCrowdHasLeft() {
-    add(WriteQueue.CROWD, 200);
-    assertEquals(WriteQueue.CROWD, queue.take().size());
-    add(2, LARGE);
-    assertEquals(1, queue.take().size());
-    micros.addAndGet(100);
-    queue.worked();
-    assertTrue(queue.hasDue());
+  void largeWritesLeaveAQuarterOfTheBytesToSmallOnes() {
+    add(48, LARGE);
+    assertTrue(queue.add(batch -> true, LARGE).isCompletedExceptionally());
+    add(256, 64 * 1024);
+    assertTrue(queue.add(batch -> true, 1).isCompletedExceptionally());
   }
 }
