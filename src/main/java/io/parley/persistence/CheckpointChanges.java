@@ -1,13 +1,13 @@
 package io.parley.persistence;
 
 import io.parley.checkpoint.Checkpoint;
-import io.parley.replica.CheckpointCells;
 import io.parley.replica.Changes;
-import java.util.Optional;
+import io.parley.replica.CheckpointCells;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Set;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * The changes to the completed checkpoints in one transaction of {@link JpaStore#write}.
@@ -58,6 +58,14 @@ public record CheckpointChanges(List<CompletedCheckpoint> completed, List<String
   }
 
   private static CompletedCheckpoint summary(Checkpoint checkpoint) {
-    return new CompletedCheckpoint(checkpoint.id(), checkpoint.combined().root(), checkpoint.openedAt(), checkpoint.completedAt(), checkpoint.headers().size(), checkpoint.stateBytes(), checkpoint.minLogicalTime(), checkpoint.maxLogicalTime());
+    return new CompletedCheckpoint(
+        checkpoint.id(),
+        checkpoint.combined().root(),
+        checkpoint.openedAt(),
+        checkpoint.completedAt(),
+        checkpoint.headers().size(),
+        checkpoint.stateBytes(),
+        checkpoint.minLogicalTime(),
+        checkpoint.maxLogicalTime());
   }
 }

@@ -1,10 +1,10 @@
 package io.parley.persistence;
 
-import io.parley.replica.Attachment;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
+import io.parley.replica.Attachment;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
@@ -30,7 +30,8 @@ public record IdempotentAnswer(
     long count,
     long timestamp,
     long createdMicros,
-    String response) implements Attachment {
+    String response)
+    implements Attachment {
 
   /** Fits an index key on every supported database. Clients send UUIDs of 36 characters. */
   public static final int MAX_KEY_CHARS = 255;

@@ -52,7 +52,9 @@ public final class IdempotentAnswers implements StoredKeys {
   public long count() {
     if (count == NOT_COUNTED) {
       String query = "select count(a) from IdempotentAnswerRow a";
-      count = reads.read("the number of answers", em -> em.createQuery(query, Long.class).getSingleResult());
+      count =
+          reads.read(
+              "the number of answers", em -> em.createQuery(query, Long.class).getSingleResult());
     }
     return count;
   }

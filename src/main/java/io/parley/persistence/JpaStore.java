@@ -1,7 +1,5 @@
 package io.parley.persistence;
 
-import io.parley.replica.ReplicaState;
-import io.parley.replica.Store;
 import io.parley.crdt.Origin;
 import io.parley.persistence.h2.H2Transactions;
 import io.parley.persistence.schema.Migration;
@@ -20,7 +18,9 @@ import io.parley.replica.Entry;
 import io.parley.replica.Limits;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
+import io.parley.replica.ReplicaState;
 import io.parley.replica.Restamping;
+import io.parley.replica.Store;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;

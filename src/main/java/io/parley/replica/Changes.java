@@ -22,7 +22,10 @@ public record Changes(
     List<OriginState> origins,
     List<Entry> entries,
     List<NamedCell> put,
-    List<NamedCell> removed, List<Attachment> attachments, CheckpointCells checkpointsBefore, CheckpointCells checkpointsAfter) {
+    List<NamedCell> removed,
+    List<Attachment> attachments,
+    CheckpointCells checkpointsBefore,
+    CheckpointCells checkpointsAfter) {
 
   /** Copies the lists. */
   public Changes {
@@ -35,8 +38,21 @@ public record Changes(
   }
 
   /** Changes without attachments that complete no checkpoint. */
-  public Changes(Origin current, List<OriginState> origins, List<Entry> entries, List<NamedCell> put, List<NamedCell> removed) {
-    this(current, origins, entries, put, removed, List.of(), CheckpointCells.EMPTY, CheckpointCells.EMPTY);
+  public Changes(
+      Origin current,
+      List<OriginState> origins,
+      List<Entry> entries,
+      List<NamedCell> put,
+      List<NamedCell> removed) {
+    this(
+        current,
+        origins,
+        entries,
+        put,
+        removed,
+        List.of(),
+        CheckpointCells.EMPTY,
+        CheckpointCells.EMPTY);
   }
 
   /** The attachments of one class. */

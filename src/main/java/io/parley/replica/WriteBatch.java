@@ -1,7 +1,7 @@
 package io.parley.replica;
 
-import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.HybridClock;
+import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
 import io.parley.crdt.VersionVector;

@@ -1,9 +1,9 @@
 package io.parley.replica;
 
-import java.util.Collections;
 import io.parley.crdt.Origin;
 import io.parley.crdt.OriginMap;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,7 +117,9 @@ final class WriteSet {
   // ---- staging ----
 
   void attach(Attachment attachment) {
-    attachments.computeIfAbsent(attachment.getClass(), type -> new LinkedHashMap<>()).put(attachment.key(), attachment);
+    attachments
+        .computeIfAbsent(attachment.getClass(), type -> new LinkedHashMap<>())
+        .put(attachment.key(), attachment);
   }
 
   /** Sets an origin's state; {@link #add} adds its cells. */
@@ -210,6 +212,9 @@ final class WriteSet {
         List.copyOf(origins.values()),
         entries,
         List.copyOf(put.values()),
-        List.copyOf(removed.values()), attachments.values().stream().flatMap(byKey -> byKey.values().stream()).toList(), base.checkpoints(), checkpoints);
+        List.copyOf(removed.values()),
+        attachments.values().stream().flatMap(byKey -> byKey.values().stream()).toList(),
+        base.checkpoints(),
+        checkpoints);
   }
 }

@@ -15,12 +15,12 @@ import io.parley.node.error.ParleyException;
 import io.parley.node.error.StaleStateException;
 import io.parley.node.error.UnknownNameException;
 import io.parley.node.writer.NodeClock;
-import io.parley.replica.Store;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
 import io.parley.replica.BarrierCell;
 import io.parley.replica.RegisterCell;
+import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -156,11 +156,6 @@ public final class CheckpointService {
   }
 
   /** Aborts an open checkpoint, or removes a finished one. */
-  public CompletionStage<Checkpoints.Ended> end(String id) {
-    return writer.submit(ending(id).operation(), CELL_BYTES);
-  }
-
-  /** As {@link #end}, for the caller to commit. */
   public Write<Checkpoints.Ended> ending(String id) {
     return new Write<>(granted(batch -> Checkpoints.end(batch, id)), CELL_BYTES);
   }
@@ -238,12 +233,6 @@ public final class CheckpointService {
    *
    * @param fields as {@link CheckpointPolicy#text} writes them
    */
-  public CompletionStage<CheckpointPolicy> change(Map<Field, String> fields) {
-    Write<CheckpointPolicy> write = changing(fields);
-    return writer.submit(write.operation(), write.bytes());
-  }
-
-  /** As {@link #change}, for the caller to commit. */
   public Write<CheckpointPolicy> changing(Map<Field, String> fields) {
     return new Write<>(
         batch -> {

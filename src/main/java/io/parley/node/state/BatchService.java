@@ -110,7 +110,7 @@ public final class BatchService {
         throw new PartRefusedException(
             i,
             new LimitReachedException(
-                "batch: it replaces more than %d bytes of values, want less in one that is atomic or has a key"
+                "The batch replaces more than %d bytes of values, the limit for one that is atomic or has a key. Split it."
                     .formatted(Limits.MAX_REPLACED_BYTES)));
       }
       parts.get(i).stage(batch);

@@ -1,6 +1,5 @@
 package io.parley.node.state;
 
-import io.parley.persistence.StoredKeys;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.crdt.PnCounter;
@@ -10,11 +9,12 @@ import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.error.SerialisationException;
-import io.parley.replica.Store;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
+import io.parley.persistence.StoredKeys;
 import io.parley.replica.Entry;
 import io.parley.replica.Feed;
+import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package io.parley.node.state;
 
-import java.util.Map;
 import io.parley.merkle.Hash;
 import io.parley.node.config.Limit;
 import io.parley.node.error.MergeConflictException;
-import io.parley.persistence.StoredKeys;
 import io.parley.node.writer.Write;
 import io.parley.persistence.IdempotentAnswer;
+import io.parley.persistence.StoredKeys;
 import io.parley.replica.WriteBatch;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -37,7 +37,8 @@ public final class IdempotencyKeys {
         write.bytes());
   }
 
-  private static IdempotentAnswer stage(WriteBatch batch, String key, Hash request, Write<String> write) {
+  private static IdempotentAnswer stage(
+      WriteBatch batch, String key, Hash request, Write<String> write) {
     String response = write.operation().stage(batch);
     return new IdempotentAnswer(key, request, batch.current(), 0, 1, 0, batch.now(), response);
   }
@@ -46,7 +47,8 @@ public final class IdempotencyKeys {
   IdempotentAnswer once(
       WriteBatch batch, String key, Hash request, Supplier<IdempotentAnswer> write) {
     Map<String, IdempotentAnswer> pending = batch.attached(IdempotentAnswer.class);
-    Optional<IdempotentAnswer> earlier = Optional.ofNullable(pending.get(key)).or(() -> stored.find(key));
+    Optional<IdempotentAnswer> earlier =
+        Optional.ofNullable(pending.get(key)).or(() -> stored.find(key));
     if (earlier.isPresent()) {
       if (!earlier.get().request().equals(request)) {
         throw new MergeConflictException(

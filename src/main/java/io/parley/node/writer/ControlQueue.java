@@ -38,7 +38,7 @@ final class ControlQueue {
     if (!waiting.offer(() -> serve(action, answer), 1)) {
       answer.completeExceptionally(
           new ReplicationException(
-              "writer: " + MAX + " requests are waiting already; try again later"));
+              MAX + " requests are already waiting for the writer. Try again later."));
     }
     return answer;
   }

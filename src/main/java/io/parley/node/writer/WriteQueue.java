@@ -79,7 +79,7 @@ final class WriteQueue {
         new ReplicationException(
             stopped
                 ? "writer: this node is stopping, try another one"
-                : "writer's queue: %d writes of %d bytes wait, limits are %d and %d; try again later"
+                : "The write queue is full: %d writes of %d bytes are waiting, and the limits are %d and %d. Try again later."
                     .formatted(
                         size(),
                         small.weight() + large.weight(),

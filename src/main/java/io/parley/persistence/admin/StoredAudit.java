@@ -1,7 +1,6 @@
 package io.parley.persistence.admin;
 
 import io.parley.persistence.transaction.Reads;
-import io.parley.persistence.transaction.StoreFailure;
 import io.parley.persistence.transaction.Transactions;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -47,23 +46,20 @@ public final class StoredAudit {
    * other events.
    */
   public void add(List<StoredEvent> events, int kept) {
-    try {
-      transactions.run(
-          em -> {
-            long last =
-                em.createQuery("select coalesce(max(a.id), 0) from AuditRow a", Long.class)
-                    .getSingleResult();
-            for (StoredEvent event : events) {
-              em.persist(new AuditRow(++last, event));
-            }
-            events.stream()
-                .map(StoredAudit::alike)
-                .distinct()
-                .forEach(those -> forget(em, those, kept));
-          });
-    } catch (RuntimeException e) {
-      throw StoreFailure.of("write the audit", e);
-    }
+    transactions.write(
+        "write the audit",
+        em -> {
+          long last =
+              em.createQuery("select coalesce(max(a.id), 0) from AuditRow a", Long.class)
+                  .getSingleResult();
+          for (StoredEvent event : events) {
+            em.persist(new AuditRow(++last, event));
+          }
+          events.stream()
+              .map(StoredAudit::alike)
+              .distinct()
+              .forEach(those -> forget(em, those, kept));
+        });
   }
 
   /** The condition for the rows that this event may push out. */

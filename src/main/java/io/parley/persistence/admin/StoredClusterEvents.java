@@ -1,7 +1,6 @@
 package io.parley.persistence.admin;
 
 import io.parley.persistence.transaction.Reads;
-import io.parley.persistence.transaction.StoreFailure;
 import io.parley.persistence.transaction.Transactions;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.List;
@@ -40,21 +39,18 @@ public final class StoredClusterEvents {
 
   /** Appends events and keeps only the last {@code kept}. */
   public void add(List<ClusterEvent> events, int kept) {
-    try {
-      transactions.run(
-          em -> {
-            long last =
-                em.createQuery("select coalesce(max(e.id), 0) from ClusterEventRow e", Long.class)
-                    .getSingleResult();
-            for (ClusterEvent event : events) {
-              em.persist(new ClusterEventRow(++last, event));
-            }
-            em.createQuery("delete from ClusterEventRow e where e.id <= :old")
-                .setParameter("old", last - kept)
-                .executeUpdate();
-          });
-    } catch (RuntimeException e) {
-      throw StoreFailure.of("write what happened", e);
-    }
+    transactions.write(
+        "write what happened",
+        em -> {
+          long last =
+              em.createQuery("select coalesce(max(e.id), 0) from ClusterEventRow e", Long.class)
+                  .getSingleResult();
+          for (ClusterEvent event : events) {
+            em.persist(new ClusterEventRow(++last, event));
+          }
+          em.createQuery("delete from ClusterEventRow e where e.id <= :old")
+              .setParameter("old", last - kept)
+              .executeUpdate();
+        });
   }
 }

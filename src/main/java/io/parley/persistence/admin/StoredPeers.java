@@ -1,7 +1,6 @@
 package io.parley.persistence.admin;
 
 import io.parley.persistence.transaction.Reads;
-import io.parley.persistence.transaction.StoreFailure;
 import io.parley.persistence.transaction.Transactions;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.Collection;
@@ -49,20 +48,17 @@ public final class StoredPeers {
 
   /** Writes peers, in this order, and forgets others, in one transaction. */
   public void change(List<StoredPeer> written, Collection<String> forgotten) {
-    try {
-      transactions.run(
-          em -> {
-            forgotten.forEach(
-                node -> Optional.ofNullable(em.find(PeerRow.class, node)).ifPresent(em::remove));
-            long last =
-                em.createQuery("select coalesce(max(p.changed), 0) from PeerRow p", Long.class)
-                    .getSingleResult();
-            for (StoredPeer peer : written) {
-              em.merge(new PeerRow(peer, ++last));
-            }
-          });
-    } catch (RuntimeException e) {
-      throw StoreFailure.of("write peers", e);
-    }
+    transactions.write(
+        "write peers",
+        em -> {
+          forgotten.forEach(
+              node -> Optional.ofNullable(em.find(PeerRow.class, node)).ifPresent(em::remove));
+          long last =
+              em.createQuery("select coalesce(max(p.changed), 0) from PeerRow p", Long.class)
+                  .getSingleResult();
+          for (StoredPeer peer : written) {
+            em.merge(new PeerRow(peer, ++last));
+          }
+        });
   }
 }

@@ -2,7 +2,6 @@ package io.parley.persistence.admin;
 
 import io.parley.persistence.transaction.Reads;
 import io.parley.persistence.transaction.SettingRow;
-import io.parley.persistence.transaction.StoreFailure;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManagerFactory;
@@ -48,12 +47,9 @@ public final class StoredSettings {
   /** Writes these settings in one transaction; others stay as they are. */
   public void put(Map<String, String> settings) {
     settings.forEach(StoredSettings::check);
-    try {
-      transactions.run(
-          em -> settings.forEach((name, value) -> em.merge(new SettingRow(name, value))));
-    } catch (RuntimeException e) {
-      throw StoreFailure.of("write settings", e);
-    }
+    transactions.write(
+        "write settings",
+        em -> settings.forEach((name, value) -> em.merge(new SettingRow(name, value))));
   }
 
   private static void check(String name, String value) {

@@ -4,14 +4,11 @@ import io.parley.access.PasswordHash;
 import io.parley.access.Role;
 import io.parley.access.User;
 import io.parley.persistence.transaction.Reads;
-import io.parley.persistence.transaction.StoreFailure;
 import io.parley.persistence.transaction.Transactions;
-import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -54,22 +51,14 @@ public final class StoredUsers {
   /** Inserts or replaces a user. */
   public void put(User user) {
     String roles = user.roles().stream().map(Role::label).sorted().collect(Collectors.joining(" "));
-    change(
+    transactions.write(
         "write a user", em -> em.merge(new UserRow(user.name(), roles, user.password().encoded())));
   }
 
   /** Removes a user, if there is one of this name. */
   public void remove(String name) {
-    change(
+    transactions.write(
         "remove a user",
         em -> Optional.ofNullable(em.find(UserRow.class, name)).ifPresent(em::remove));
-  }
-
-  private void change(String what, Consumer<EntityManager> change) {
-    try {
-      transactions.run(change);
-    } catch (RuntimeException e) {
-      throw StoreFailure.of(what, e);
-    }
   }
 }

@@ -6,7 +6,6 @@ import io.parley.checkpoint.Manifest;
 import io.parley.checkpoint.StateHead;
 import io.parley.merkle.Hash;
 import io.parley.persistence.transaction.Reads;
-import io.parley.persistence.transaction.StoreFailure;
 import io.parley.persistence.transaction.Transactions;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -15,10 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -41,7 +36,6 @@ public final class JpaChunkStore implements ChunkStore {
 
   private final Transactions transactions;
   private final Reads reads;
-  private final Lock lock = new ReentrantLock();
   private final Map<Long, PendingState> begun = new HashMap<>();
 
   /** The last number that was given to a state; none is given twice, committed or not. */
@@ -54,14 +48,11 @@ public final class JpaChunkStore implements ChunkStore {
   }
 
   @Override
-  public long begin() {
-    return alone(
-        () -> {
-          long number = nextNumber();
-          write("begin a state", em -> em.persist(new StateRow(number)));
-          begun.put(number, new PendingState());
-          return number;
-        });
+  public synchronized long begin() {
+    long number = nextNumber();
+    transactions.write("begin a state", em -> em.persist(new StateRow(number)));
+    begun.put(number, new PendingState());
+    return number;
   }
 
   /**
@@ -71,31 +62,28 @@ public final class JpaChunkStore implements ChunkStore {
    *     many chunks, or one comes after a short one, which is the last
    */
   @Override
-  public long append(long number, List<Chunk> next) {
+  public synchronized long append(long number, List<Chunk> next) {
     requireFew(next);
-    return alone(
-        () -> {
-          PendingState state = begun(number);
-          state.require(next);
-          if (next.isEmpty()) {
-            return 0L;
+    PendingState state = begun(number);
+    state.require(next);
+    if (next.isEmpty()) {
+      return 0L;
+    }
+    long[] stored = new long[1];
+    boolean doubtful = state.doubtful();
+    state.attempted();
+    transactions.write(
+        "store chunks",
+        em -> {
+          ChunkWriter writer = new ChunkWriter(em);
+          if (doubtful) {
+            writer.remove(number, state.chunks(), MAX);
           }
-          long[] stored = new long[1];
-          boolean doubtful = state.doubtful();
-          state.attempted();
-          write(
-              "store chunks",
-              em -> {
-                ChunkWriter writer = new ChunkWriter(em);
-                if (doubtful) {
-                  writer.remove(number, state.chunks(), MAX);
-                }
-                stored[0] = writer.store(next);
-                writer.place(number, state.chunks(), next);
-              });
-          state.appended(next);
-          return stored[0];
+          stored[0] = writer.store(next);
+          writer.place(number, state.chunks(), next);
         });
+    state.appended(next);
+    return stored[0];
   }
 
   /**
@@ -105,47 +93,40 @@ public final class JpaChunkStore implements ChunkStore {
    *     differs
    */
   @Override
-  public void finish(long number, StateHead head) {
-    alone(
-        () -> {
-          PendingState state = begun(number);
-          state.require(head);
-          write(
-              "finish a state",
-              em -> {
-                ChunkWriter writer = new ChunkWriter(em);
-                if (state.doubtful()) {
-                  writer.remove(number, state.chunks(), MAX);
-                }
-                // If the root is already known, the new rows stay until a sweep removes them.
-                if (!writer.known(head.root())) {
-                  writer.name(number, head);
-                }
-              });
-          return begun.remove(number);
+  public synchronized void finish(long number, StateHead head) {
+    PendingState state = begun(number);
+    state.require(head);
+    transactions.write(
+        "finish a state",
+        em -> {
+          ChunkWriter writer = new ChunkWriter(em);
+          if (state.doubtful()) {
+            writer.remove(number, state.chunks(), MAX);
+          }
+          // If the root is already known, the new rows stay until a sweep removes them.
+          if (!writer.known(head.root())) {
+            writer.name(number, head);
+          }
         });
+    begun.remove(number);
   }
 
   /** {@inheritDoc} Does nothing if this process does not write such a state. Never fails. */
   @Override
-  public void abandon(long number) {
-    alone(() -> begun.remove(number));
+  public synchronized void abandon(long number) {
+    begun.remove(number);
   }
 
   @Override
-  public void list(Manifest manifest) {
-    alone(
-        () -> {
-          long number = nextNumber();
-          write(
-              "list a state",
-              em -> {
-                ChunkWriter writer = new ChunkWriter(em);
-                if (!writer.known(manifest.head().root())) {
-                  writer.list(number, manifest);
-                }
-              });
-          return number;
+  public synchronized void list(Manifest manifest) {
+    long number = nextNumber();
+    transactions.write(
+        "list a state",
+        em -> {
+          ChunkWriter writer = new ChunkWriter(em);
+          if (!writer.known(manifest.head().root())) {
+            writer.list(number, manifest);
+          }
         });
   }
 
@@ -223,17 +204,14 @@ public final class JpaChunkStore implements ChunkStore {
   }
 
   @Override
-  public int put(List<Chunk> chunks) {
+  public synchronized int put(List<Chunk> chunks) {
     requireFew(chunks);
     if (chunks.isEmpty()) {
       return 0;
     }
-    return alone(
-        () -> {
-          int[] stored = new int[1];
-          write("store chunks", em -> stored[0] = new ChunkWriter(em).storeMissing(chunks));
-          return stored[0];
-        });
+    int[] stored = new int[1];
+    transactions.write("store chunks", em -> stored[0] = new ChunkWriter(em).storeMissing(chunks));
+    return stored[0];
   }
 
   @Override
@@ -250,28 +228,19 @@ public final class JpaChunkStore implements ChunkStore {
   }
 
   @Override
-  public void forget(Hash name) {
-    alone(
-        () -> {
-          write("forget a chunk", em -> new ChunkWriter(em).forget(name));
-          return name;
-        });
+  public synchronized void forget(Hash name) {
+    transactions.write("forget a chunk", em -> new ChunkWriter(em).forget(name));
   }
 
   @Override
-  public void unlist(Hash root) {
-    alone(
-        () -> {
-          write(
-              "forget a list",
-              em ->
-                  em.createQuery(
-                          "select s.stateNo from StateRow s where s.root = :root", Long.class)
-                      .setParameter("root", root.hex())
-                      .getResultList()
-                      .forEach(new ChunkWriter(em)::unname));
-          return root;
-        });
+  public synchronized void unlist(Hash root) {
+    transactions.write(
+        "forget a list",
+        em ->
+            em.createQuery("select s.stateNo from StateRow s where s.root = :root", Long.class)
+                .setParameter("root", root.hex())
+                .getResultList()
+                .forEach(new ChunkWriter(em)::unname));
   }
 
   /**
@@ -284,16 +253,13 @@ public final class JpaChunkStore implements ChunkStore {
    * @throws IllegalArgumentException if {@code max} is less than 1
    */
   @Override
-  public boolean sweep(Set<Hash> keep, int max) {
+  public synchronized boolean sweep(Set<Hash> keep, int max) {
     if (max < 1) {
       throw new IllegalArgumentException("max: got " + max + ", want >= 1");
     }
-    return alone(
-        () -> {
-          int[] left = {max};
-          write("remove chunks", em -> left[0] = sweep(em, keep, max));
-          return left[0] == 0;
-        });
+    int[] left = {max};
+    transactions.write("remove chunks", em -> left[0] = sweep(em, keep, max));
+    return left[0] == 0;
   }
 
   /** Returns the unused part of {@code max}. */
@@ -351,22 +317,5 @@ public final class JpaChunkStore implements ChunkStore {
                                 .getSingleResult()));
     last = Optional.of(next);
     return next;
-  }
-
-  private <T> T alone(Supplier<T> change) {
-    lock.lock();
-    try {
-      return change.get();
-    } finally {
-      lock.unlock();
-    }
-  }
-
-  private void write(String doing, Consumer<EntityManager> work) {
-    try {
-      transactions.run(work);
-    } catch (RuntimeException e) {
-      throw StoreFailure.of(doing, e);
-    }
   }
 }

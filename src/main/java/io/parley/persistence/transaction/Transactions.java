@@ -25,4 +25,13 @@ public interface Transactions {
    * @throws RuntimeException what {@code work} threw, or why it could not be committed
    */
   void run(Consumer<EntityManager> work);
+
+  /** As {@link #run}, but a failure becomes a {@link io.parley.replica.StoreException}. */
+  default void write(String doing, Consumer<EntityManager> work) {
+    try {
+      run(work);
+    } catch (RuntimeException e) {
+      throw StoreFailure.of(doing, e);
+    }
+  }
 }

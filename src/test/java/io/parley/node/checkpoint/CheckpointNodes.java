@@ -18,6 +18,7 @@ import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.config.WriterSettings;
 import io.parley.node.writer.NodeClock;
+import io.parley.node.writer.Write;
 import io.parley.node.writer.WriteFailure;
 import io.parley.node.writer.Writer;
 import io.parley.node.writer.WriterObserver;
@@ -397,7 +398,11 @@ public final class CheckpointNodes implements AutoCloseable {
     }
 
     public void end(String id) {
-      checkpoints.service().end(id).toCompletableFuture().join();
+      commit(checkpoints.service().ending(id));
+    }
+
+    void commit(Write<?> write) {
+      writer.submit(write.operation(), write.bytes()).join();
     }
 
     /** Ticks until the keeper has swept twice for unused data. */

@@ -55,7 +55,7 @@ class CheckpointSchedulerTest {
   }
 
   private static void change(CheckpointNodes.Member at, Map<Field, String> fields) {
-    at.checkpoints.service().change(fields).toCompletableFuture().join();
+    at.commit(at.checkpoints.service().changing(fields));
   }
 
   private static List<Checkpoint> all(CheckpointNodes.Member at) {

@@ -149,7 +149,9 @@ class StorageLimitsTest {
   @Test
   void theLogEndsAtTheLimitOfBytes() {
     CheckpointNodes.Member node = nodes.node("n1");
-    EventLog log = new EventLog(node.writer, node.store, node.store.answers(), limits("parley.max-bytes", 1 << 20));
+    EventLog log =
+        new EventLog(
+            node.writer, node.store, node.store.answers(), limits("parley.max-bytes", 1 << 20));
     for (int i = 0; i < 10; i++) {
       done(log.append(List.of(new Value("text/plain", bytes(100_000))), null));
     }
@@ -188,6 +190,7 @@ class StorageLimitsTest {
 
   private EventLog log() {
     CheckpointNodes.Member node = nodes.node("n1");
-    return new EventLog(node.writer, node.store, node.store.answers(), limits("parley.max-keys", 3));
+    return new EventLog(
+        node.writer, node.store, node.store.answers(), limits("parley.max-keys", 3));
   }
 }
