@@ -1,5 +1,6 @@
 package io.parley.access;
 
+import io.parley.limit.FairShares;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -62,7 +63,7 @@ final class PasswordLogin {
   private final Semaphore waiting = new Semaphore(HASHING + MAX_WAITING);
   private final ConcurrentMap<Attempt, CompletableFuture<Login>> running =
       new ConcurrentHashMap<>();
-  private final ConcurrentMap<String, Integer> checking = new ConcurrentHashMap<>();
+  private final FairShares checking = new FairShares(Long.MAX_VALUE, MAX_OF_NETWORK);
   private final LoginCache cache = new LoginCache();
 
   PasswordLogin(Users users, SecureRandom random, LongSupplier nanos) {
@@ -122,12 +123,13 @@ final class PasswordLogin {
     if (other != null) {
       return joined(other, name, address);
     }
+    if (!checking.tryTake(network, 1)) {
+      return busy();
+    }
     try {
-      return begins(network)
-          ? whileWaiting(() -> checkFirst(fingerprint, name, user, password, address))
-          : busy();
+      return whileWaiting(() -> checkFirst(fingerprint, name, user, password, address));
     } finally {
-      ends(network);
+      checking.release(network, 1);
     }
   }
 
@@ -188,24 +190,12 @@ final class PasswordLogin {
     }
   }
 
-  /**
-   * Counts a check and returns whether the network is within its limit. Always call {@link #ends}
-   * afterwards.
-   */
-  private boolean begins(String network) {
-    return checking.merge(network, 1, Integer::sum) <= MAX_OF_NETWORK;
-  }
-
-  private void ends(String network) {
-    checking.computeIfPresent(network, (a, count) -> count == 1 ? null : count - 1);
-  }
-
   private Login hash(
       ByteBuffer fingerprint, String name, Optional<User> user, String password, String address)
       throws InterruptedException {
     if (!hashing.tryAcquire(PATIENCE.toNanos(), TimeUnit.NANOSECONDS)) {
       return new Login.Busy(
-          "passwords: the check has waited %d s for a processor; try again in a moment"
+          "The password check waited %d s for a processor. Try again in a moment."
               .formatted(PATIENCE.toSeconds()));
     }
     boolean right;
@@ -240,7 +230,7 @@ final class PasswordLogin {
   }
 
   private static Login busy() {
-    return new Login.Busy("passwords: too many are being checked; try again in a moment");
+    return new Login.Busy("Too many passwords are being checked. Try again in a moment.");
   }
 
   private ByteBuffer fingerprint(String name, String password) {

@@ -1,32 +1,15 @@
 package io.parley.access;
 
+import io.parley.limit.FairShares;
+import io.parley.limit.TokenBuckets;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
-/**
- * Limits each caller's concurrent calls and calls per second, with a burst. Thread-safe.
- *
- * <p>A caller's bucket is stored as the time when it is full again (the virtual scheduling
- * algorithm of ITU-T I.371). A caller with a full bucket and no open call is evicted. So memory
- * grows only with the number of callers within one refill time.
- */
+/** Limits each caller's concurrent calls and calls per second, with a burst. Thread-safe. */
 public final class Quotas {
-  /** Full buckets are evicted at this number of callers, and again whenever the number doubles. */
-  private static final int FEW = 1024;
-
-  private static final class Allowance {
-    private int calls;
-    private long full;
-  }
-
   private final int atOnce;
-  private final long interval;
-  private final long burst;
-  private final Map<String, Allowance> callers = new HashMap<>();
-  private int many = FEW;
+  private final FairShares open;
+  private final TokenBuckets rate;
 
   /**
    * @param atOnce calls that one caller may have open
@@ -35,9 +18,9 @@ public final class Quotas {
    */
   public Quotas(int atOnce, int perSecond, int burst) {
     this.atOnce = atOnce;
-    this.interval = perSecond == 0 ? 0 : Duration.ofSeconds(1).toNanos() / perSecond;
-    // Call times may be slightly out of order, even without a rate limit.
-    this.burst = interval == 0 ? Long.MAX_VALUE : interval * burst;
+    this.open = new FairShares(Long.MAX_VALUE, atOnce);
+    this.rate =
+        new TokenBuckets(burst, perSecond == 0 ? 0 : Duration.ofSeconds(1).toNanos() / perSecond);
   }
 
   /** Calls that one caller may have open. */
@@ -52,43 +35,23 @@ public final class Quotas {
    * @return how long to wait if the call is refused; empty if it is admitted
    */
   public synchronized Optional<Duration> entered(String name, long nanos) {
-    Allowance caller = callers.get(name);
-    if (caller == null) {
-      forgetSome(nanos);
-      caller = new Allowance();
-      caller.full = nanos;
-      callers.put(name, caller);
-    }
-    if (caller.calls >= atOnce) {
+    if (!open.tryTake(name, 1)) {
       return Optional.of(Duration.ZERO);
     }
-    long full = Math.max(0, caller.full - nanos) + interval;
-    if (full > burst) {
-      return Optional.of(Duration.ofNanos(full - burst));
+    if (!rate.tryTake(name, nanos)) {
+      open.release(name, 1);
+      return Optional.of(Duration.ofNanos(rate.delay(name, nanos)));
     }
-    caller.full = nanos + full;
-    caller.calls++;
     return Optional.empty();
   }
 
   /** Records the end of a call. */
-  public synchronized void left(String name, long nanos) {
-    Allowance caller = Objects.requireNonNull(callers.get(name), name);
-    caller.calls--;
-    if (caller.calls == 0 && caller.full - nanos <= 0) {
-      callers.remove(name);
-    }
+  public void left(String name, long nanos) {
+    open.release(name, 1);
   }
 
-  private void forgetSome(long nanos) {
-    if (callers.size() >= many) {
-      callers.values().removeIf(caller -> caller.calls == 0 && caller.full - nanos <= 0);
-      many = Math.max(FEW, 2 * callers.size());
-    }
-  }
-
-  /** The number of tracked callers. */
+  /** The number of records kept about callers. */
   synchronized int size() {
-    return callers.size();
+    return open.owners() + rate.size();
   }
 }

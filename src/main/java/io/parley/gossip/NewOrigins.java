@@ -1,13 +1,12 @@
 package io.parley.gossip;
 
 import io.parley.crdt.Origin;
+import io.parley.limit.TokenBuckets;
 import io.parley.replica.Delta;
 import io.parley.replica.WriteBatch;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -38,12 +37,9 @@ final class NewOrigins {
 
   private static final long INCARNATION_MICROS = 3_600_000_000L;
 
-  /** By peer, when its budget is full again: one map for all origins, one for its own. */
-  private final Map<String, Long> any = new TreeMap<>();
-
-  private final Map<String, Long> own = new TreeMap<>();
-
-  private final Map<String, Long> incarnations = new TreeMap<>();
+  private final TokenBuckets any = new TokenBuckets(BURST - OWN, REFILL_MICROS);
+  private final TokenBuckets own = new TokenBuckets(OWN, REFILL_MICROS);
+  private final TokenBuckets incarnations = new TokenBuckets(INCARNATIONS, INCARNATION_MICROS);
 
   /**
    * The earliest new origins in these deltas, as many as the peer may introduce.
@@ -58,8 +54,8 @@ final class NewOrigins {
             .sorted(Comparator.comparingLong(NewOrigins::begins))
             .map(Delta::origin)
             .toList();
-    long leftOwn = leftOwn(peer, elapsed);
-    long left = left(peer, elapsed);
+    long leftOwn = own.available(peer, elapsed);
+    long left = any.available(peer, elapsed);
     Set<Origin> admitted = new TreeSet<>();
     for (Origin origin : earliest) {
       if (leftOwn > 0 && origin.node().equals(peer)) {
@@ -81,47 +77,29 @@ final class NewOrigins {
     return delta.cells().isEmpty() ? Long.MAX_VALUE : delta.cells().get(0).timestamp();
   }
 
-  private long left(String peer, long elapsed) {
-    return Math.max(0, BURST - OWN - spent(any, peer, elapsed));
-  }
-
-  private long leftOwn(String peer, long elapsed) {
-    return Math.max(0, OWN - spent(own, peer, elapsed));
-  }
-
-  private static long spent(Map<String, Long> whole, String peer, long elapsed) {
-    long debt = Math.max(0, whole.getOrDefault(peer, elapsed) - elapsed);
-    return (debt + REFILL_MICROS - 1) / REFILL_MICROS;
-  }
-
   /** Whether the peer may introduce this origin now. */
   boolean mayBring(String peer, Origin origin, long elapsed) {
-    return left(peer, elapsed) > 0 || (origin.node().equals(peer) && leftOwn(peer, elapsed) > 0);
+    return any.available(peer, elapsed) > 0
+        || (origin.node().equals(peer) && own.available(peer, elapsed) > 0);
   }
 
   /** Charges this origin to the peer's budget. */
   void spend(String peer, Origin origin, long elapsed) {
-    boolean isOwn = origin.node().equals(peer) && leftOwn(peer, elapsed) > 0;
-    (isOwn ? own : any)
-        .merge(peer, elapsed + REFILL_MICROS, (was, is) -> Math.max(was, elapsed) + REFILL_MICROS);
+    boolean isOwn = origin.node().equals(peer) && own.available(peer, elapsed) > 0;
+    (isOwn ? own : any).charge(peer, elapsed);
   }
 
   /**
    * Whether this node may start a new incarnation because of the peer; if so, charges its budget.
    */
   boolean takeIncarnation(String peer, long elapsed) {
-    long from = Math.max(elapsed, incarnations.getOrDefault(peer, elapsed));
-    boolean may = from - elapsed <= (INCARNATIONS - 1) * INCARNATION_MICROS;
-    if (may) {
-      incarnations.put(peer, from + INCARNATION_MICROS);
-    }
-    return may;
+    return incarnations.tryTake(peer, elapsed);
   }
 
   /** Forgets a peer, so that only peers with a place have a budget. */
   void forget(String peer) {
-    any.remove(peer);
-    own.remove(peer);
-    incarnations.remove(peer);
+    any.forget(peer);
+    own.forget(peer);
+    incarnations.forget(peer);
   }
 }

@@ -1,6 +1,7 @@
 package io.parley.gossip;
 
 import io.parley.crdt.Origin;
+import io.parley.limit.TokenBuckets;
 import io.parley.replica.Delta;
 import io.parley.replica.WriteBatch;
 import java.util.List;
@@ -26,13 +27,16 @@ import java.util.stream.Collectors;
  * origins could deliver nothing more.
  */
 final class Trust {
+  /** Several times what a node sends to one peer with the shortest interval of rounds. */
+  static final int MESSAGES_PER_SECOND = 200;
+
   private final Peers peers;
   private final Supplier<GossipSettings> settings;
   private final NewOrigins newOrigins = new NewOrigins();
-  private final MessageBudget questions = new MessageBudget();
-  private final MessageBudget claims = new MessageBudget();
-  private final MessageBudget excess = new MessageBudget();
-  private final MessageBudget vainPages = new MessageBudget();
+  private final TokenBuckets questions = messageBudget();
+  private final TokenBuckets claims = messageBudget();
+  private final TokenBuckets excess = messageBudget();
+  private final TokenBuckets vainPages = messageBudget();
   private final Map<Origin, Insisted> insisted = new TreeMap<>();
 
   /**
@@ -49,14 +53,22 @@ final class Trust {
     this.settings = settings;
   }
 
+  /**
+   * Limits one kind of message from each peer (I12). Excess messages are dropped as if they were
+   * lost. They cost the receiver more than the sender, so thousands would delay everyone.
+   */
+  private static TokenBuckets messageBudget() {
+    return new TokenBuckets(MESSAGES_PER_SECOND, 1_000_000 / MESSAGES_PER_SECOND);
+  }
+
   /** Whether to accept another digest from this peer; if so, charges its budget. */
   boolean takesQuestion(String peer, long elapsed) {
-    return questions.take(peer, elapsed);
+    return questions.tryTake(peer, elapsed);
   }
 
   /** Whether to accept another fork claim from this peer; if so, charges its budget. */
   boolean takesClaim(String peer, long elapsed) {
-    return claims.take(peer, elapsed);
+    return claims.tryTake(peer, elapsed);
   }
 
   /**
@@ -64,17 +76,17 @@ final class Trust {
    * healthy peer has many messages queued here, but a flood has more.
    */
   boolean isFlood(String peer, long elapsed) {
-    return !excess.take(peer, elapsed);
+    return !excess.tryTake(peer, elapsed);
   }
 
   /** Whether to accept another page from this peer. */
   boolean takesPage(String peer, long elapsed) {
-    return vainPages.hasRoom(peer, elapsed);
+    return vainPages.available(peer, elapsed) > 0;
   }
 
   /** Charges the peer for a page that brought nothing new. */
   void vainPage(String peer, long elapsed) {
-    vainPages.spend(peer, elapsed);
+    vainPages.charge(peer, elapsed);
   }
 
   /** How much of some deltas may be accepted. */

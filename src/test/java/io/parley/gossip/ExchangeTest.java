@@ -120,7 +120,7 @@ class ExchangeTest {
   void i12UselessPagesAndClaimsHaveBudgetsOfTheirOwn() {
     Origin sender = a.replica.state().current();
     Hash any = Hash.sha256(new byte[1]);
-    for (int i = 0; i <= MessageBudget.A_SECOND; i++) {
+    for (int i = 0; i <= Trust.MESSAGES_PER_SECOND; i++) {
       b.receive(
           new PageMessage(sender, VersionVector.EMPTY, List.of(), false),
           new ForkMessage(sender, new Fork(sender, 1, any, any)));
@@ -132,7 +132,7 @@ class ExchangeTest {
   void i12ARemovedPeerThatFloodsIsIgnored() {
     Origin sender = a.replica.state().current();
     b.gossip.remove(a.id);
-    for (int i = 0; i <= MessageBudget.A_SECOND; i++) {
+    for (int i = 0; i <= Trust.MESSAGES_PER_SECOND; i++) {
       assertEquals(List.of(), b.ignored);
       b.receive(new PageMessage(sender, VersionVector.EMPTY, List.of(), false));
     }

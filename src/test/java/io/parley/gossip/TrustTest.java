@@ -131,13 +131,13 @@ class TrustTest {
     b.append();
     Server.settle(group);
     VersionVector nothing = VersionVector.EMPTY;
-    for (int i = 0; i < 20 * MessageBudget.A_SECOND; i++) {
+    for (int i = 0; i < 20 * Trust.MESSAGES_PER_SECOND; i++) {
       Digest none = new Digest(new TreeMap<>());
       c.receive(new DigestMessage(origin(evil), i, 0, none, Want.ALL, Answer.ALWAYS));
       c.receive(new PageMessage(origin(evil), nothing, List.of(), true));
     }
     int answers = c.take().size();
-    assertTrue(answers <= 2 * MessageBudget.A_SECOND, "answers: " + answers);
+    assertTrue(answers <= 2 * Trust.MESSAGES_PER_SECOND, "answers: " + answers);
     c.elapsed += 1_000_000;
     c.receive(page(entry(origin(evil), 1, 0, Replicas.NOW + 10)));
     assertEquals(1, c.replica.state().version(origin(evil)), "a second later it is heard again");

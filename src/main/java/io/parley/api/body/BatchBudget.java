@@ -3,6 +3,7 @@ package io.parley.api.body;
 import io.parley.api.guard.AccessControl;
 import io.parley.api.http.Lines;
 import io.parley.api.server.AnsweredListener;
+import io.parley.limit.FairShares;
 import io.parley.node.error.ReplicationException;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.servlet.http.HttpServletRequest;
@@ -37,7 +38,7 @@ public class BatchBudget {
     if (!lease.tryGrow(
         Math.min(total, 2L * body.length + LINE_BYTES * Math.min(lines, maxLines)))) {
       throw new ReplicationException(
-          "batch: too many lines wait for their answers; nothing was written, try again in a moment");
+          "Too many batches are in progress. Nothing was written. Try again in a moment.");
     }
     return lease::release;
   }

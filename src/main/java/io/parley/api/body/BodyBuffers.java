@@ -8,11 +8,11 @@ import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.server.Scheduler;
 import io.parley.api.server.StreamEnds;
+import io.parley.limit.FairShares;
 import io.parley.node.Node;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.error.ReplicationException;
 import jakarta.annotation.PostConstruct;
-import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.AsyncContext;
@@ -21,11 +21,9 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.core.HttpHeaders;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 
 /**
@@ -38,8 +36,6 @@ public class BodyBuffers {
   private static final Pattern STATE = Pattern.compile(".*/checkpoints/[^/]+/nodes/[^/]+");
 
   private static final String THREAD = BodyBuffers.class.getName() + ".thread";
-
-  private static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
   /** An eighth of the heap. The parsed bodies take the same amount again. */
   private static final int SHARE = 8;
@@ -64,25 +60,15 @@ public class BodyBuffers {
 
   private final Set<BufferedBody> waiting = ConcurrentHashMap.newKeySet();
 
-  private final LargeCalls large = new LargeCalls(System::nanoTime);
-
   private final FairShares senders = new FairShares(SENDER_THREADS);
-
-  private Future<?> looks;
 
   @PostConstruct
   void start() {
-    looks = scheduler.every(LOOK_EVERY, this::look);
+    scheduler.sweep(this::look);
   }
 
   private void look() {
-    large.look();
     waiting.stream().filter(BufferedBody::isSilent).forEach(one -> ends.execute(one::giveUp));
-  }
-
-  @PreDestroy
-  void stop() {
-    looks.cancel(false);
   }
 
   /**
@@ -103,7 +89,6 @@ public class BodyBuffers {
                 max(),
                 pieces,
                 waiting,
-                large,
                 AccessControl.callerOf(request).name(),
                 System::nanoTime));
   }
@@ -127,8 +112,7 @@ public class BodyBuffers {
       return Optional.empty();
     }
     String detail =
-        "bodies of %s: got one beside all that this server can wait for, want it sent at once, or"
-            + " later";
+        "Too many request bodies of user %s are still arriving. Send the body at once, or try again later.";
     return Optional.of(
         Problem.of(ProblemKind.TOO_MANY_REQUESTS, detail.formatted(caller))
             .with(HttpHeaders.RETRY_AFTER, "1"));
@@ -144,14 +128,13 @@ public class BodyBuffers {
             : () -> {};
     return isState(request)
         ? Optional.empty()
-        : Optional.of(
-            new BlockingBody(large, AccessControl.callerOf(request).name(), pieces, whole));
+        : Optional.of(new BlockingBody(AccessControl.callerOf(request).name(), pieces, whole));
   }
 
   /** The error for a body that does not fit in the buffers. */
   static ReplicationException full() {
     return new ReplicationException(
-        "body: unanswered requests fill this user's share of the heap; try again in a moment");
+        "Requests in progress fill this user's share of the heap. Try again in a moment.");
   }
 
   private int max() {

@@ -3,6 +3,7 @@ package io.parley.api.body;
 import io.parley.api.http.LimitedBody;
 import io.parley.api.http.Pace;
 import io.parley.api.server.AnsweredListener;
+import io.parley.limit.FairShares;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
@@ -47,7 +48,6 @@ public final class BufferedBody implements ReadListener {
   private final FairShares.Lease pieces;
   private final Set<BufferedBody> waiting;
   private final LongSupplier nanos;
-  private final LargeCalls.Ticket turn;
   private final Pace pace = new Pace(PATIENCE);
   private final List<byte[]> arrived = new ArrayList<>();
   private @Nullable AsyncContext call;
@@ -61,8 +61,7 @@ public final class BufferedBody implements ReadListener {
    * @param max the size limit; a longer body is not kept, and reading it fails
    * @param pieces the memory limit for all bodies, in {@link #PIECE}s
    * @param waiting holds this body while it waits for its client
-   * @param large schedules the call if the body is large
-   * @param caller the caller whose turn a large body uses
+   * @param caller the caller whose share of the memory it uses
    * @param nanos a monotonic clock
    */
   BufferedBody(
@@ -70,7 +69,6 @@ public final class BufferedBody implements ReadListener {
       int max,
       FairShares pieces,
       Set<BufferedBody> waiting,
-      LargeCalls large,
       String caller,
       LongSupplier nanos) {
     this.in = in;
@@ -78,7 +76,6 @@ public final class BufferedBody implements ReadListener {
     this.pieces = pieces.lease(caller);
     this.waiting = waiting;
     this.nanos = nanos;
-    this.turn = large.turn(caller, this::goOn, this::refuseLate);
   }
 
   /** Starts receiving the body. The call is dispatched again when that ends. */
@@ -152,17 +149,7 @@ public final class BufferedBody implements ReadListener {
 
   @Override
   public void onAllDataRead() {
-    if (ends(() -> -1)) {
-      if (isLarge()) {
-        turn.ask();
-      } else {
-        goOn();
-      }
-    }
-  }
-
-  private synchronized boolean isLarge() {
-    return refusal == null && length > LargeCalls.BYTES;
+    finish(() -> -1);
   }
 
   @Override
@@ -203,19 +190,9 @@ public final class BufferedBody implements ReadListener {
   }
 
   private void finish(End found) {
-    if (ends(found)) {
-      goOn();
+    if (!ends(found)) {
+      return;
     }
-  }
-
-  private void refuseLate() {
-    synchronized (this) {
-      refuse(LargeCalls.late());
-    }
-    goOn();
-  }
-
-  private void goOn() {
     try {
       Objects.requireNonNull(call).dispatch();
     } catch (RuntimeException e) {
@@ -236,12 +213,9 @@ public final class BufferedBody implements ReadListener {
     return true;
   }
 
-  private void answered() {
+  private synchronized void answered() {
     waiting.remove(this);
-    synchronized (this) {
-      letGo();
-    }
-    turn.end();
+    letGo();
   }
 
   private void letGo() {

@@ -1,7 +1,7 @@
 package io.parley.api.grizzly;
 
+import io.parley.limit.FairShares;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -15,8 +15,6 @@ import org.glassfish.grizzly.nio.NIOConnection;
  * hosts. Not thread-safe.
  */
 final class Crowd {
-  private record Ranked(NIOConnection connection, int inItsHost) {}
-
   private Map<NIOConnection, Long> since = Map.of();
 
   /** Takes the present members. Returns how long each has been one without a break. */
@@ -38,18 +36,12 @@ final class Crowd {
     if (ages.size() <= keep) {
       return List.of();
     }
-    List<NIOConnection> newestFirst =
+    List<NIOConnection> oldestFirst =
         ages.entrySet().stream()
-            .sorted(Map.Entry.comparingByValue())
+            .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
             .map(Map.Entry::getKey)
             .toList();
-    Map<String, Integer> hosts = new HashMap<>();
-    List<Ranked> ranked = new ArrayList<>();
-    for (NIOConnection connection : newestFirst) {
-      ranked.add(new Ranked(connection, hosts.merge(host(connection), 1, Integer::sum)));
-    }
-    ranked.sort(Comparator.comparingInt(Ranked::inItsHost));
-    return ranked.stream().skip(keep).map(Ranked::connection).toList();
+    return FairShares.excess(oldestFirst, Crowd::host, keep);
   }
 
   /** One client controls a whole IPv6 /64 network, so only the first eight bytes count. */

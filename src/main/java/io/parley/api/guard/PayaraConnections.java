@@ -1,21 +1,22 @@
 package io.parley.api.guard;
 
 import io.parley.api.grizzly.GrizzlyConnections;
+import io.parley.api.http.Pace;
 import io.parley.api.http.Payara;
 import io.parley.api.server.Scheduler;
 import io.parley.api.server.StreamEnds;
-import io.parley.node.Node;
+import io.parley.node.NodeStatus;
+import io.parley.node.Service;
 import io.parley.node.config.AccessSettings;
 import io.parley.node.config.LimitSettings;
+import io.parley.node.config.Settings;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.ServletRequestWrapper;
 import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Method;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +35,10 @@ public class PayaraConnections {
   private static final List<String> TO_CONNECTION =
       List.of("getUnwrappedCoyoteRequest", "getCoyoteRequest", "getContext", "getConnection");
 
-  private static final Duration LOOK_EVERY = Duration.ofMillis(500);
+  private record Watch(List<Method> getters, GrizzlyConnections connections, Runnable endSweeps) {}
 
-  private record Watch(List<Method> getters, GrizzlyConnections connections, Future<?> looks) {}
-
-  @Inject private Node node;
+  @Inject private NodeStatus node;
+  @Inject private Service<Settings> settings;
 
   @Inject private Scheduler scheduler;
 
@@ -65,7 +65,7 @@ public class PayaraConnections {
         type = getter.getReturnType();
       }
       GrizzlyConnections connections = new GrizzlyConnections(ends);
-      watch = new Watch(getters, connections, scheduler.every(LOOK_EVERY, () -> look(connections)));
+      watch = new Watch(getters, connections, scheduler.sweep(() -> look(connections)));
       look(connections);
     } catch (ReflectiveOperationException | LinkageError e) {
       warn(e);
@@ -99,8 +99,8 @@ public class PayaraConnections {
     boolean started = node.started();
     try {
       connections.look(
-          started ? node.settings().get(AccessSettings.MAX_CONNECTIONS) : 0,
-          started ? node.settings().get(LimitSettings.READ_PATIENCE) : SlowReaders.BEFORE_THE_START,
+          started ? settings.get().get(AccessSettings.MAX_CONNECTIONS) : 0,
+          started ? settings.get().get(LimitSettings.READ_PATIENCE) : Pace.DEFAULT_PATIENCE,
           System.nanoTime());
     } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
       warn(e);
@@ -125,7 +125,7 @@ public class PayaraConnections {
     Watch started = watch;
     if (--filters == 0 && started != null) {
       watch = null;
-      started.looks().cancel(false);
+      started.endSweeps().run();
       started.connections().release();
     }
   }

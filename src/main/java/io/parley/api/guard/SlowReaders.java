@@ -4,10 +4,11 @@ import io.parley.api.http.Pace;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.server.Scheduler;
-import io.parley.node.Node;
+import io.parley.node.NodeStatus;
+import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
+import io.parley.node.config.Settings;
 import jakarta.annotation.PostConstruct;
-import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.ServletOutputStream;
@@ -20,7 +21,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class SlowReaders {
-  /** The patience with a client until the settings are read. */
-  static final Duration BEFORE_THE_START = Duration.ofSeconds(20);
-
-  private static final Duration LOOK_EVERY = Duration.ofMillis(500);
-
   /**
    * A response is slow after this time. On a typical network a page takes less, and a state more.
    */
@@ -52,17 +47,16 @@ public class SlowReaders {
   /** How many threads may wait for strangers before the page's files are refused. */
   private static final int MAX_WAITING = Math.min(MAX_SLOW, 64);
 
-  @Inject private Node node;
+  @Inject private NodeStatus node;
+  @Inject private Service<Settings> settings;
 
   @Inject private Scheduler scheduler;
 
   private final Set<PacedOutput> writing = ConcurrentHashMap.newKeySet();
 
-  private Future<?> looks;
-
   @PostConstruct
   void start() {
-    looks = scheduler.every(LOOK_EVERY, this::look);
+    scheduler.sweep(this::look);
   }
 
   private void look() {
@@ -97,14 +91,9 @@ public class SlowReaders {
         : Optional.of(
             Problem.of(
                     ProblemKind.TOO_MANY_REQUESTS,
-                    "files of the page: %d clients are slow to take theirs, want fewer than %d; try again later"
+                    "%d clients are reading the page's files slowly, and the limit is %d. Try again later."
                         .formatted(waiting, MAX_WAITING))
                 .with(HttpHeaders.RETRY_AFTER, "1"));
-  }
-
-  @PreDestroy
-  void stop() {
-    looks.cancel(false);
   }
 
   /**
@@ -132,7 +121,7 @@ public class SlowReaders {
 
   private PacedOutput paced(ServletOutputStream out, String caller, BooleanSupplier welcome) {
     Duration patience =
-        node.started() ? node.settings().get(LimitSettings.READ_PATIENCE) : BEFORE_THE_START;
+        node.started() ? settings.get().get(LimitSettings.READ_PATIENCE) : Pace.DEFAULT_PATIENCE;
     return new PacedOutput(out, new Pace(patience), System::nanoTime, writing, caller, welcome);
   }
 }

@@ -39,6 +39,10 @@ public final class Lines {
    * @param maxBytes the maximum length of a value
    */
   public static List<Line> split(byte[] body, int maxLines, int maxBytes) {
+    return ParseLimit.parse(body, () -> lines(body, maxLines, maxBytes));
+  }
+
+  private static List<Line> lines(byte[] body, int maxLines, int maxBytes) {
     byte separator = separator(body);
     if (separator == '\r' && JsonText.fault(TextBody.text(body)).isEmpty()) {
       // CR is also a blank within one value.
@@ -69,6 +73,10 @@ public final class Lines {
 
   /** The items of a JSON array. */
   public static List<Line> ofArray(byte[] body, int maxItems) {
+    return ParseLimit.parse(body, () -> items(body, maxItems));
+  }
+
+  private static List<Line> items(byte[] body, int maxItems) {
     String text = TextBody.text(body);
     TextBody.reject(JsonText.faultOfArray(text));
     if (firstByte(body) != '[') {

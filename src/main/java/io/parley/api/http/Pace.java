@@ -10,6 +10,9 @@ public final class Pace {
   /** Slower than any network on which anybody sends states. */
   public static final int MIN_BYTES_PER_SECOND = 16 * 1024;
 
+  /** The patience with a client until the settings are read. */
+  public static final Duration DEFAULT_PATIENCE = Duration.ofSeconds(20);
+
   private static final long SECOND = 1_000_000_000L;
 
   private static final long MAX_BYTES = 1L << 46;

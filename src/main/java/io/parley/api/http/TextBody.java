@@ -16,6 +16,10 @@ public final class TextBody {
 
   /** The body's text. Other encodings cause a {@link RequestException} that names them. */
   public static String text(byte[] body) {
+    return ParseLimit.parse(body, () -> decode(body));
+  }
+
+  private static String decode(byte[] body) {
     try {
       return Utf8.decode(body);
     } catch (EncodingException e) {
@@ -31,7 +35,7 @@ public final class TextBody {
     if (!MediaTypes.isJson(mediaType)) {
       return body;
     }
-    reject(JsonText.fault(text(body)));
+    reject(ParseLimit.parse(body, () -> JsonText.fault(text(body))));
     int start = afterBom(body, 0);
     return start == 0 ? body : Arrays.copyOfRange(body, start, body.length);
   }

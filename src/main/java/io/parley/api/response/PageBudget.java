@@ -76,7 +76,7 @@ public class PageBudget {
     int making = (int) Math.min(total, COST * bytes / KIB + forOrigins);
     if (!kibibytes.tryAcquire(making)) {
       throw new ReplicationException(
-          "pages: those that are being read fill an eighth of the heap; try again in a moment");
+          "Too many pages are being read: they fill an eighth of the heap. Try again in a moment.");
     }
     request.setAttribute(HELD, making);
     byte[] body = page.get();

@@ -19,6 +19,8 @@ import java.util.concurrent.TimeUnit;
 public class Scheduler {
   private static final System.Logger LOG = System.getLogger(Scheduler.class.getName());
 
+  private static final Duration SWEEP_PERIOD = Duration.ofMillis(500);
+
   @Resource private ManagedThreadFactory threads;
 
   private ScheduledThreadPoolExecutor executor;
@@ -48,6 +50,12 @@ public class Scheduler {
   public Future<?> every(Duration period, Runnable task) {
     return executor.scheduleAtFixedRate(
         () -> run(task), period.toMillis(), period.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Runs a check for slow clients until the application ends or the returned action is run. */
+  public Runnable sweep(Runnable check) {
+    Future<?> sweeps = every(SWEEP_PERIOD, check);
+    return () -> sweeps.cancel(false);
   }
 
   /** Runs a task and logs failures, which would otherwise cancel all later runs. */

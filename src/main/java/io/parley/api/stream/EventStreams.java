@@ -7,9 +7,14 @@ import io.parley.api.server.Scheduler;
 import io.parley.api.server.StreamEnds;
 import io.parley.api.server.UndertowConnection;
 import io.parley.crdt.VersionVector;
-import io.parley.node.Node;
+import io.parley.node.CommitEvents;
+import io.parley.node.NodeStatus;
+import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
+import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
+import io.parley.node.state.CellService;
+import io.parley.node.state.EventLog;
 import io.parley.node.writer.Bulkhead;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -67,7 +72,11 @@ public class EventStreams {
 
   private static final System.Logger LOG = System.getLogger(EventStreams.class.getName());
 
-  @Inject private Node node;
+  @Inject private NodeStatus node;
+  @Inject private Service<Settings> settings;
+  @Inject private Service<EventLog> log;
+  @Inject private Service<CellService> cells;
+  @Inject private Service<CommitEvents> commits;
 
   @Inject private Scheduler scheduler;
 
@@ -97,9 +106,9 @@ public class EventStreams {
       }
     }
     if (!hasRoom(caller)) {
-      int max = node.settings().get(LimitSettings.MAX_STREAMS);
+      int max = settings.get().get(LimitSettings.MAX_STREAMS);
       throw new ReplicationException(
-          "streams: %d are open, %d of them by %s, want %d at most (%s), and %d by one user; try again later"
+          "%d streams are open, %d of them by %s. The limit is %d (%s), and %d for one user. Try again later."
               .formatted(
                   all().size(),
                   openedBy(caller),
@@ -124,7 +133,7 @@ public class EventStreams {
   }
 
   private synchronized boolean hasRoom(Caller caller) {
-    int max = node.settings().get(LimitSettings.MAX_STREAMS);
+    int max = settings.get().get(LimitSettings.MAX_STREAMS);
     return !closed && streams.size() < max && openedBy(caller) < Bulkhead.share(max);
   }
 
@@ -148,7 +157,7 @@ public class EventStreams {
 
   /** Opens a stream of entries that lasts while the caller's login is valid. */
   public void openLog(SseEventSink sink, Sse sse, VersionVector after, HttpServletRequest request) {
-    open(sink, sse, new LogEvents(node.log(), after), false, request);
+    open(sink, sse, new LogEvents(log.get(), after), false, request);
   }
 
   /**
@@ -168,7 +177,7 @@ public class EventStreams {
         sink,
         sse,
         new CellEvents(
-            watched, after, syncedData, node::state, node.cells(), () -> changed.set(true)),
+            watched, after, syncedData, node::state, cells.get(), () -> changed.set(true)),
         true,
         request);
   }
@@ -188,7 +197,7 @@ public class EventStreams {
             ends,
             this::remove);
     synchronized (this) {
-      if (closed || streams.size() >= node.settings().get(LimitSettings.MAX_STREAMS) + AT_ONCE) {
+      if (closed || streams.size() >= settings.get().get(LimitSettings.MAX_STREAMS) + AT_ONCE) {
         ends.execute(sink::close);
         return;
       }
@@ -199,7 +208,7 @@ public class EventStreams {
         Future<?> ticks = scheduler.every(TICK, this::tick);
         alarms =
             List.of(
-                node.onCommit(this::committed),
+                commits.get().onCommit(this::committed),
                 () -> beats.cancel(false),
                 () -> checks.cancel(false),
                 () -> ticks.cancel(false));

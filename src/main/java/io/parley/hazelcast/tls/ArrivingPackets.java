@@ -1,5 +1,6 @@
 package io.parley.hazelcast.tls;
 
+import io.parley.limit.FairShares;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +45,7 @@ final class ArrivingPackets<C> {
       arriving.put(connection, length);
       bytes += length;
       while (bytes > max) {
-        C one = Connections.firstOfMost(List.copyOf(arriving.keySet()), host);
+        C one = FairShares.excess(List.copyOf(arriving.keySet()), host, arriving.size() - 1).get(0);
         ends(one);
         closing.add(one);
       }

@@ -3,6 +3,7 @@ package io.parley.hazelcast.tls;
 import com.hazelcast.internal.networking.Channel;
 import com.hazelcast.internal.server.ServerConnection;
 import io.parley.identity.MemberIdentity;
+import io.parley.limit.FairShares;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -11,8 +12,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,8 +23,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import javax.crypto.Mac;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -143,7 +140,7 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
       List<TlsSession> strangers =
           unproved.keySet().stream().filter(one -> !one.channel().isClientMode()).toList();
       if (strangers.size() >= MAX_WITHOUT_PROOF) {
-        oldest = firstOfMost(strangers, Connections::host);
+        oldest = FairShares.excess(strangers, Connections::host, strangers.size() - 1).get(0);
       }
       unproved.put(
           session,
@@ -160,13 +157,6 @@ public final class Connections implements AutoCloseable, TlsSession.Observer {
     return session.channel().remoteSocketAddress() instanceof InetSocketAddress address
         ? address.getAddress()
         : session;
-  }
-
-  /** The first item of the largest group, so that a host with many connections loses its own. */
-  static <T> T firstOfMost(List<T> all, Function<T, Object> group) {
-    Map<Object, List<T>> groups =
-        all.stream().collect(Collectors.groupingBy(group, LinkedHashMap::new, Collectors.toList()));
-    return Collections.max(groups.values(), Comparator.comparingInt(List::size)).get(0);
   }
 
   @Override

@@ -1,9 +1,8 @@
 package io.parley.hazelcast.tls;
 
 import com.hazelcast.internal.nio.Packet;
-import java.util.HashMap;
+import io.parley.limit.FairShares;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
@@ -21,11 +20,9 @@ final class PacketBudget {
 
   private record UnreadPacket(Object connection, int bytes, long since) {}
 
-  private final long max;
+  private final FairShares bytes;
   private final LongSupplier nanos;
   private final IdentityHashMap<Packet, UnreadPacket> waiting = new IdentityHashMap<>();
-  private final Map<Object, Long> perConnection = new HashMap<>();
-  private long bytes;
   private long looked;
 
   /**
@@ -33,7 +30,7 @@ final class PacketBudget {
    * @param nanos a clock, of which only differences matter
    */
   PacketBudget(long max, LongSupplier nanos) {
-    this.max = max;
+    this.bytes = new FairShares(max, max / 2);
     this.nanos = nanos;
   }
 
@@ -44,21 +41,16 @@ final class PacketBudget {
       return true;
     }
     long now = nanos.getAsLong();
-    if (!hasRoom(length, connection) && now - looked > LOOK_NANOS) {
+    boolean admitted = bytes.tryTake(connection, length);
+    if (!admitted && now - looked > LOOK_NANOS) {
       looked = now;
       waiting.values().removeIf(one -> now - one.since() > FORGOTTEN_NANOS && release(one));
+      admitted = bytes.tryTake(connection, length);
     }
-    if (!hasRoom(length, connection)) {
-      return false;
+    if (admitted) {
+      waiting.put(packet, new UnreadPacket(connection, length, now));
     }
-    waiting.put(packet, new UnreadPacket(connection, length, now));
-    perConnection.merge(connection, (long) length, Long::sum);
-    bytes += length;
-    return true;
-  }
-
-  private boolean hasRoom(int length, Object connection) {
-    return bytes + length <= max && perConnection.getOrDefault(connection, 0L) + length <= max / 2;
+    return admitted;
   }
 
   /** Releases a packet's room when reading begins. */
@@ -70,9 +62,7 @@ final class PacketBudget {
   }
 
   private boolean release(UnreadPacket one) {
-    bytes -= one.bytes();
-    perConnection.computeIfPresent(
-        one.connection(), (c, held) -> held == one.bytes() ? null : held - one.bytes());
+    bytes.release(one.connection(), one.bytes());
     return true;
   }
 }

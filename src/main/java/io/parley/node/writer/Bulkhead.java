@@ -1,8 +1,7 @@
 package io.parley.node.writer;
 
+import io.parley.limit.FairShares;
 import io.parley.node.error.ReplicationException;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * Limits concurrent operations to a number of places. One user may hold at most three quarters of
@@ -11,7 +10,7 @@ import java.util.Map;
 public final class Bulkhead {
   private final String what;
   private final int max;
-  private final Map<String, Integer> taken = new HashMap<>();
+  private final FairShares places;
 
   /** A place that a user holds. */
   public interface Permit extends AutoCloseable {
@@ -27,6 +26,7 @@ public final class Bulkhead {
   public Bulkhead(String what, int max) {
     this.what = what;
     this.max = max;
+    this.places = new FairShares(max, share(max));
   }
 
   /** How many of {@code max} places one user may hold. */
@@ -39,27 +39,13 @@ public final class Bulkhead {
    *
    * @throws ReplicationException if there is none for this user
    */
-  public synchronized Permit take(String user) {
-    int all = taken.values().stream().mapToInt(i -> i).sum();
-    int own = taken.getOrDefault(user, 0);
-    if (all >= max || own >= share(max)) {
+  public Permit take(String user) {
+    FairShares.Lease place = places.lease(user);
+    if (!place.tryGrow(1)) {
       throw new ReplicationException(
-          "%s: there are %d here, %d of them by %s, want %d at most, and %d by one user; try again later, or at another node"
-              .formatted(what, all, own, user, max, share(max)));
+          "There are too many %s: this node allows %d, and %d for user %s. Try again later or at another node."
+              .formatted(what, max, share(max), user));
     }
-    taken.put(user, own + 1);
-    return new Permit() {
-      private boolean closed;
-
-      @Override
-      public void close() {
-        synchronized (Bulkhead.this) {
-          if (!closed) {
-            closed = true;
-            taken.computeIfPresent(user, (name, count) -> count == 1 ? null : count - 1);
-          }
-        }
-      }
-    };
+    return place::release;
   }
 }

@@ -3,6 +3,7 @@ package io.parley.api.body;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.parley.limit.FairShares;
 import io.parley.node.error.ReplicationException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,6 @@ class BlockingBodyTest {
   private static final int PIECES = 100;
 
   private final FairShares pieces = new FairShares(PIECES);
-  private final LargeCalls calls = new LargeCalls(System::nanoTime);
   private final AtomicInteger ended = new AtomicInteger();
 
   @Test
@@ -23,7 +23,7 @@ class BlockingBodyTest {
         ReplicationException.class,
         () -> {
           for (int i = 0; i <= PIECES; i++) {
-            BlockingBody body = new BlockingBody(calls, "user" + i, pieces, ended::incrementAndGet);
+            BlockingBody body = new BlockingBody("user" + i, pieces, ended::incrementAndGet);
             bodies.add(body);
             for (int j = 0; j < 20; j++) {
               body.arrived(BufferedBody.PIECE / 10);
@@ -34,7 +34,7 @@ class BlockingBodyTest {
     // The server reads the rest of the body.
     bodies.get(PIECES).arrived(1_000_000);
     bodies.get(PIECES).whole();
-    BlockingBody small = new BlockingBody(calls, "ann", pieces, ended::incrementAndGet);
+    BlockingBody small = new BlockingBody("ann", pieces, ended::incrementAndGet);
     small.arrived(BufferedBody.PIECE);
     small.whole();
     bodies.forEach(BlockingBody::end);
@@ -45,16 +45,11 @@ class BlockingBodyTest {
   }
 
   @Test
-  void aLargeOneHasItsTurnWhateverItsLengthWasSaidToBe() {
-    BlockingBody first = new BlockingBody(calls, "ann", pieces, ended::incrementAndGet);
-    first.arrived(LargeCalls.BYTES + 1);
+  void theThreadStopsWaitingWhenTheBodyIsComplete() {
+    BlockingBody first = new BlockingBody("ann", pieces, ended::incrementAndGet);
+    first.arrived(20 * BufferedBody.PIECE + 1);
     assertEquals(0, ended.get());
     first.whole();
     assertEquals(1, ended.get());
-    LargeCalls.Ticket next = calls.turn("ann", () -> {}, () -> {});
-    next.ask();
-    assertEquals(1, calls.waiting());
-    first.end();
-    assertEquals(0, calls.waiting());
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.api.problem.RequestException;
+import io.parley.limit.FairShares;
 import io.parley.node.error.ReplicationException;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.AsyncEvent;
@@ -104,9 +105,7 @@ class BufferedBodyTest {
   }
 
   private final Input in = new Input();
-  private final LargeCalls large = new LargeCalls(() -> nanos);
-  private final BufferedBody body =
-      new BufferedBody(in, MAX, pieces, waiting, large, "ann", () -> nanos);
+  private final BufferedBody body = new BufferedBody(in, MAX, pieces, waiting, "ann", () -> nanos);
 
   private void comes(byte[] bytes, Duration after) throws IOException {
     nanos += after.toNanos();
@@ -189,7 +188,7 @@ class BufferedBodyTest {
   }
 
   /** Returns a large body that has fully arrived. Its dispatch fails if {@code gone} is set. */
-  private BufferedBody large(String name, boolean gone) throws IOException {
+  private BufferedBody large(String name, boolean gone, FairShares memory) throws IOException {
     AsyncContext its =
         proxy(
             AsyncContext.class,
@@ -202,8 +201,7 @@ class BufferedBodyTest {
               }
               return null;
             });
-    BufferedBody one =
-        new BufferedBody(in, 1 << 20, new FairShares(64), waiting, large, "ann", () -> nanos);
+    BufferedBody one = new BufferedBody(in, 1 << 20, memory, waiting, "ann", () -> nanos);
     one.await(its);
     for (int i = 0; i < 20; i++) {
       in.next = new byte[16 * 1024];
@@ -214,20 +212,13 @@ class BufferedBodyTest {
   }
 
   @Test
-  void largeOnesGoOnInTurnAlsoWhenOneOfThemCannot() throws Exception {
-    LargeCalls.Ticket before = large.turn("ann", () -> {}, () -> {});
-    before.ask();
-    large("first", true);
-    BufferedBody second = large("second", false);
-    BufferedBody third = large("third", false);
-    assertEquals(List.of(), told);
-    before.end();
+  void aBodyThatCannotBeDispatchedReleasesItsMemory() throws Exception {
+    FairShares memory = new FairShares(64);
+    large("first", true, memory);
+    assertEquals(64, memory.free());
+    BufferedBody second = large("second", false, memory);
     assertEquals(List.of("first", "second"), told);
     assertEquals(20 * 16 * 1024, second.content().readAllBytes().length);
-    nanos += LargeCalls.LONGEST_WAIT.toNanos() + 1;
-    large.look();
-    assertEquals(List.of("first", "second", "third"), told);
-    assertThrows(ReplicationException.class, () -> third.content().read());
     assertEquals(Set.of(), waiting);
   }
 }

@@ -8,13 +8,6 @@ import org.junit.jupiter.api.Test;
 
 class ConnectionsTest {
   @Test
-  void whoOpensManyConnectionsWithoutProofEndsHisOwn() {
-    List<String> all = List.of("member 1", "flood 1", "flood 2", "other 1", "flood 3");
-    assertEquals("flood 1", Connections.firstOfMost(all, one -> one.split(" ", -1)[0]));
-    assertEquals("member 1", Connections.firstOfMost(all.subList(0, 2), one -> one));
-  }
-
-  @Test
   void ofManyConnectionsWithANodeTheOldestAndTheNewestCount() {
     assertEquals(List.of(), Connections.few(List.of()));
     assertEquals(List.of(1), Connections.few(List.of(1)));

@@ -174,11 +174,28 @@ class ApiUnderPressureIT extends ApiTest {
     }
   }
 
+  /** Member names cost the most heap to validate. The line is refused only after that. */
+  @Test
+  @Order(2)
+  void largeBodiesThatArriveTogetherFitInTheHeap() throws IOException {
+    StringBuilder line = new StringBuilder("{\"op\":\"append\",\"json\":1");
+    for (int i = 0; line.length() < 4_000_000; i++) {
+      line.append(",\"_").append(Integer.toString(i, 36)).append("\":0");
+    }
+    Set<Integer> statuses = ConcurrentHashMap.newKeySet();
+    someAtOnce(
+        Collections.nCopies(24, bytes(line + "}\n")),
+        body -> statuses.add(api.call("POST", "/batch", body, "Content-Type", LINES).status()));
+    statuses.remove(503);
+    assertEquals(Set.of(400), statuses);
+    assertFalse(server.log().contains("java.lang.OutOfMemoryError"), "the server's log");
+  }
+
   /** Each line is refused with a long answer, and each batch waits for a node that is not there. */
   @Test
   @Order(2)
   void batchesThatWaitForOtherNodesAreBoundedAndLeaveRoomForOtherUsers() {
-    // Just too small to take turns as a large call. Seven of them fill a share of 512 MiB.
+    // Seven of them fill a share of 512 MiB.
     byte[] batch = bytes("{\"op\":\"increment\",\"name\":\"events\"}\n".repeat(7000));
     Set<Integer> statuses = ConcurrentHashMap.newKeySet();
     String other = Tokens.good(Role.WRITER);

@@ -18,7 +18,10 @@ class BulkheadTest {
       anns.add(places.take("ann"));
     }
     String why = assertThrows(ReplicationException.class, () -> places.take("ann")).getMessage();
-    assertTrue(why.startsWith("states being read: there are 6 here, 6 of them by ann"), why);
+    assertTrue(
+        why.startsWith(
+            "There are too many states being read: this node allows 8, and 6 for user ann"),
+        why);
     places.take("bob");
     places.take("bob");
     assertThrows(ReplicationException.class, () -> places.take("eve"));

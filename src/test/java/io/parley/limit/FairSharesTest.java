@@ -1,4 +1,4 @@
-package io.parley.api.body;
+package io.parley.limit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -45,5 +45,25 @@ class FairSharesTest {
     assertFalse(shares.lease("bob").tryGrow(1));
     assertTrue(only.tryGrow(1));
     assertEquals(0, shares.free());
+  }
+
+  @Test
+  void aFixedShareBindsEvenAnOnlyLease() {
+    FairShares fixed = new FairShares(10, 6);
+    assertFalse(fixed.lease("ann").tryGrow(7));
+    assertTrue(fixed.tryTake("ann", 6));
+    assertFalse(fixed.tryTake("ann", 1));
+    assertFalse(fixed.tryTake("bob", 5));
+    fixed.release("ann", 6);
+    assertEquals(0, fixed.owners());
+    assertTrue(fixed.tryTake("bob", 5));
+  }
+
+  @Test
+  void theOwnerWithTheMostLosesItsOldest() {
+    List<String> all = List.of("member 1", "flood 1", "flood 2", "other 1", "flood 3");
+    assertEquals(List.of("flood 1"), FairShares.excess(all, one -> one.charAt(0), 4));
+    assertEquals(List.of("flood 2", "flood 1"), FairShares.excess(all, one -> one.charAt(0), 3));
+    assertEquals(List.of("member 1"), FairShares.excess(all.subList(0, 2), one -> one, 1));
   }
 }
