@@ -79,7 +79,9 @@ public final class JsonFields {
    * @param raw a field that may hold any JSON; read it only with {@link #raw}
    */
   public static JsonFields ofLine(byte[] line, String raw) {
-    return read(new String(line, StandardCharsets.UTF_8), raw, "got no JSON object, want one");
+    return ParseLimit.parse(
+        line,
+        () -> read(new String(line, StandardCharsets.UTF_8), raw, "got no JSON object, want one"));
   }
 
   private static JsonFields read(String text, String raw, String noObject) {
