@@ -2,6 +2,8 @@ package io.parley.api.guard;
 
 import io.parley.api.http.Paths;
 import io.parley.api.http.RequestBody;
+import io.parley.api.problem.Problem;
+import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.WebApplicationException;
@@ -26,6 +28,11 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
     if (failure instanceof WebApplicationException http) {
       Response response = http.getResponse();
       return response.getStatus() < 400 ? response : withHeaders(response, failure);
+    }
+    if (failure instanceof IllegalArgumentException && uri.getMatchedResources().isEmpty()) {
+      // No resource has run: the server's router could not parse a header, such as "a/b;q=x".
+      return Problem.of(ProblemKind.INVALID_REQUEST, String.valueOf(failure.getMessage()))
+          .response(Paths.of(uri));
     }
     return Problems.of(failure).response(Paths.of(uri));
   }

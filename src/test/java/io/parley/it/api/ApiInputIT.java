@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.Tier;
 import io.parley.it.api.ApiClient.Answer;
+import io.parley.it.server.ServerSetup;
 import jakarta.json.JsonObject;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -202,6 +204,39 @@ class ApiInputIT extends ApiTest {
       assertEquals(200, stream.statusCode());
       assertEquals(List.of("no-cache, no-transform"), stream.headers().allValues("Cache-Control"));
       assertEquals(List.of("no"), stream.headers().allValues("X-Accel-Buffering"));
+    }
+  }
+
+  /** The server's own parsers refuse text with a plain IllegalArgumentException. */
+  @Test
+  void headersThatTheServerParsesNeverCauseA500() throws Exception {
+    String[][] headers = {
+      {"Content-Type", "text/plain;"},
+      {"Content-Type", "text/plain;;a=b"},
+      {"Content-Type", "text/plain;a=b;a=c"},
+      {"Content-Type", "text/plain;charset=unknown"},
+      {"Content-Type", "text/plain;charset=\"a b\""},
+      {"Content-Type", "text/plain;a=\"\";b=\";=,\""},
+      {"Content-Type", "a!#$%&/b^`|~"},
+      {"Accept-Language", "x;q=y"},
+      {"Accept-Encoding", "x;q=y"},
+      {"Cookie", "$Version=x; =;"},
+      {"If-Modified-Since", "x"}
+    };
+    List<String> failed = new ArrayList<>();
+    for (String[] header : headers) {
+      String path = "/registers/odd-headers";
+      for (var response :
+          List.of(api.call("PUT", path, new byte[] {'a'}, header), api.get(path, header))) {
+        if (response.status() >= 500) {
+          failed.add(String.join(": ", header) + " " + response.text());
+        }
+      }
+    }
+    assertEquals(List.of(), failed);
+    // Payara's router responds to this with 500 without asking the application.
+    if (ServerSetup.tested().product().equals("wildfly")) {
+      api.get("/registers/odd-headers", "Content-Type", "text/plain;q=x").is(400);
     }
   }
 }
