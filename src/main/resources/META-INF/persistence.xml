@@ -8,6 +8,7 @@
     <jta-data-source>jdbc/parley</jta-data-source>
     <class>io.parley.persistence.OriginRow</class>
     <class>io.parley.persistence.EntryRow</class>
+    <class>io.parley.persistence.LogStartRow</class>
     <class>io.parley.persistence.TileRow</class>
     <class>io.parley.persistence.CellRow</class>
     <class>io.parley.persistence.GlobalCheckpointRow</class>

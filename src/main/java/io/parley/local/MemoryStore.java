@@ -197,7 +197,7 @@ public final class MemoryStore implements Store {
     for (Cell cell : List.copyOf(of.tailMap(restamping.first()).values())) {
       Stamp stamp = new Stamp(origin, cell.version(), restamping.timestamp(cell.version()));
       if (cell instanceof Entry e) {
-        Entry moved = new Entry(stamp, e.sequence(), e.mediaType(), e.salt(), e.payload());
+        Entry moved = e.at(stamp);
         of.put(e.version(), moved);
         logOf(origin).put(e.version(), moved);
       } else if (!(cell instanceof CheckpointCell)) {

@@ -17,12 +17,11 @@ import java.util.concurrent.ConcurrentHashMap;
  * too narrow. Thread-safe.
  */
 final class CellBounds {
-  /** Two lookups by key for each origin. */
+  /** One lookup by key for each origin. */
   private static final String FIRST =
       String.format(
           Locale.ROOT,
-          "select o.node, o.incarnation, o.version,"
-              + " (select e.stamp from parley_entry e where e.id = o.origin_no * %1$d),"
+          "select o.node, o.incarnation, o.version, o.origin_no,"
               + " (select c.stamp from parley_cell c where c.id >= o.origin_no * %1$d"
               + " and c.id < (o.origin_no + 1) * %1$d order by c.id fetch first 1 row only)"
               + " from parley_origin o",
@@ -39,20 +38,23 @@ final class CellBounds {
   private volatile boolean loaded;
 
   void load(EntityManager em) {
+    Map<Integer, Long> entries = EntryTable.firstTimestamps(em);
     Statements.query(
             em,
             FIRST,
             row ->
                 Map.entry(
                     new Origin(row.getString(1), row.getLong(2)),
-                    new Bound(Math.min(stamp(row, 4), stamp(row, 5)), row.getLong(3))))
+                    new Bound(firstTimestamp(row, entries), row.getLong(3))))
         .forEach(one -> bounds.merge(one.getKey(), one.getValue(), Bound::widened));
     loaded = true;
   }
 
-  private static long stamp(ResultSet row, int column) throws SQLException {
-    long stamp = row.getLong(column);
-    return row.wasNull() ? Long.MAX_VALUE : stamp;
+  private static long firstTimestamp(ResultSet row, Map<Integer, Long> entries)
+      throws SQLException {
+    long entry = entries.getOrDefault(row.getInt(4), Long.MAX_VALUE);
+    long cell = row.getLong(5);
+    return row.wasNull() ? entry : Math.min(entry, cell);
   }
 
   /** Call it before the cells are written. */

@@ -1,11 +1,9 @@
 package io.parley.persistence;
 
-import io.parley.crdt.Origin;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Cell;
 import io.parley.replica.Entry;
 import io.parley.replica.NamedCell;
-import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,23 +18,19 @@ final class CellReader {
   /** A stored cell and the size of its value. */
   private record Sized(long version, long bytes) {}
 
-  private final EntityManager em;
   private final Origins origins;
-  private final Origin origin;
-  private final int number;
+  private final EntryTable table;
   private final long after;
   private long first;
   private @Nullable LogTree tree;
 
   /**
-   * @param number the origin's number
+   * @param table the origin's entries
    * @param after exclusive
    */
-  CellReader(EntityManager em, Origins origins, Origin origin, int number, long after) {
-    this.em = em;
+  CellReader(Origins origins, EntryTable table, long after) {
     this.origins = origins;
-    this.origin = origin;
-    this.number = number;
+    this.table = table;
     this.after = after;
   }
 
@@ -47,7 +41,7 @@ final class CellReader {
 
   /** All but the entries. */
   List<NamedCell> named(long upTo, int max, long bytes) {
-    return within(CellRow.cells(em, origins, rows(upTo, max, bytes)), bytes);
+    return within(CellRow.cells(table.em(), origins, rows(upTo, max, bytes)), bytes);
   }
 
   /**
@@ -55,7 +49,7 @@ final class CellReader {
    * read.
    */
   private CellReader behind(long version) {
-    return new CellReader(em, origins, origin, number, version);
+    return new CellReader(origins, table, version);
   }
 
   List<Cell> cells(long upTo, int max, long bytes) {
@@ -101,7 +95,7 @@ final class CellReader {
 
   private LogTree tree() {
     if (tree == null) {
-      tree = new LogTree(em, number, origin);
+      tree = new LogTree(table);
     }
     return tree;
   }
@@ -109,16 +103,13 @@ final class CellReader {
   /** Also checks the rows on either side, because a damaged version would hide its entry. */
   private List<Sized> entrySizes(long upTo, int max) {
     long size = tree().size();
-    first = Math.min(size, origins.sequenceAfter(em, number, after));
+    first = Math.min(size, origins.sequenceAfter(table, after));
     // Sequences have no gaps, so the query scans only the wanted rows.
     long end = Math.min(Math.min(size, upTo), first + max);
-    long next = Math.max(0, first - 1);
+    long next = Math.max(table.first(), first - 1);
     List<Sized> sizes = new ArrayList<>();
     long version = after;
-    for (EntryRow row : EntryRow.headers(em, number, next, end)) {
-      if (row.sequence() != next) {
-        break;
-      }
+    for (EntryRow row : table.consecutiveHeaders(next, end)) {
       if (next < first || row.version != version + 1 || row.version > upTo) {
         tree().check(row);
       }
@@ -131,14 +122,14 @@ final class CellReader {
       }
     }
     if (next < end) {
-      throw tree().damaged(next);
+      throw table.damaged(next);
     }
     return sizes;
   }
 
   private List<Entry> entryRows(List<Sized> sizes, long upTo) {
     long count = sizes.stream().filter(one -> one.version() <= upTo).count();
-    return EntryRow.range(em, number, first, first + count).stream().map(tree()::entry).toList();
+    return tree().entries(first, first + count);
   }
 
   /** The rows of named cells, unchecked. */
@@ -162,19 +153,19 @@ final class CellReader {
   }
 
   private List<NamedCell> namedRows(long upTo, int max) {
-    return CellRow.cells(em, origins, named(CellRow.COLUMNS, CellRow::new, upTo, max));
+    return CellRow.cells(table.em(), origins, named(CellRow.COLUMNS, CellRow::new, upTo, max));
   }
 
   /** Plain SQL, because each snapshot reads all of these rows. */
   private <R> List<R> named(String columns, Statements.RowMapper<R> mapper, long upTo, int max) {
     return Statements.query(
-        em,
+        table.em(),
         "select "
             + columns
             + " from parley_cell where id > ? and id <= ? order by id fetch first ? rows only",
         mapper,
-        OriginKey.of(number, after),
-        OriginKey.of(number, upTo),
+        OriginKey.of(table.originNo(), after),
+        OriginKey.of(table.originNo(), upTo),
         max);
   }
 

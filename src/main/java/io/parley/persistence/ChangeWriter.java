@@ -53,7 +53,7 @@ final class ChangeWriter {
       em.merge(new SettingRow(SettingRow.CURRENT_ORIGIN, changes.current().toString()));
     }
     writeOrigins(changes.origins());
-    new EntryInsert(em).insert(changes.entries(), this::number);
+    EntryTable.insert(em, changes.entries(), this::number);
     writeTiles(changes.entries());
     remove(
         "parley_cell where id",
@@ -69,7 +69,7 @@ final class ChangeWriter {
     for (Entry entry : entries) {
       Optional<List<Hash>> leaves = tiles.add(entry);
       if ((entry.sequence() + 1) % TileRow.WIDTH == 0) {
-        TileWriter writer = new TileWriter(em, number(entry.origin()), entry.origin());
+        TileWriter writer = new TileWriter(origins.entries(em, entry.origin()).orElseThrow());
         long index = entry.sequence() / TileRow.WIDTH;
         leaves.ifPresentOrElse(
             known -> writer.completed(index, known), () -> writer.completed(index));
@@ -109,7 +109,7 @@ final class ChangeWriter {
       em.persist(new OriginRow(number, state));
       numbers.put(state.origin(), number);
     }
-    // Flush before the native insert of rows that refer to these origins.
+    // Flush before the insert of rows that refer to these origins.
     em.flush();
     em.clear();
   }

@@ -1,11 +1,8 @@
 package io.parley.persistence;
 
-import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
-import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Damage;
 import io.parley.replica.Entry;
-import jakarta.persistence.EntityManager;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -13,22 +10,18 @@ import java.util.stream.Stream;
 
 /** Replaces damaged entries of one span of a log with a peer's copies, in one transaction. */
 final class EntryRepair {
-  private final EntityManager em;
-  private final int originNo;
-  private final Origin origin;
+  private final EntryTable table;
   private final LogTree tree;
 
-  EntryRepair(EntityManager em, int originNo, Origin origin) {
-    this.em = em;
-    this.originNo = originNo;
-    this.origin = origin;
-    this.tree = new LogTree(em, originNo, origin);
+  EntryRepair(EntryTable table) {
+    this.table = table;
+    this.tree = new LogTree(table);
   }
 
   /** As {@link io.parley.replica.RepairStore#restore}. Returns the damage left in the span. */
   List<Damage> restore(List<Entry> copies, List<Hash> peerLeaves) {
     Entry first = copies.get(0);
-    if (first.sequence() >= tree.size()) {
+    if (first.sequence() < table.first() || first.sequence() >= tree.size()) {
       return List.of();
     }
     LogTree.Span span = tree.span(0, first.sequence());
@@ -41,7 +34,7 @@ final class EntryRepair {
     }
     List<Hash> leaves = known.get();
     if (span.isTile() && !leaves.equals(tree.recorded(span))) {
-      new TileWriter(em, originNo, origin).repaired(span.index(), leaves);
+      new TileWriter(table).repaired(span.index(), leaves);
     }
     for (Entry copy : copies) {
       if (span.has(copy.sequence())
@@ -52,7 +45,7 @@ final class EntryRepair {
     List<Hash> rows = tree.computed(span);
     return IntStream.range(0, span.count())
         .filter(i -> !rows.get(i).equals(leaves.get(i)))
-        .mapToObj(i -> Damage.entry(origin, span.from() + i))
+        .mapToObj(i -> Damage.entry(table.origin(), span.from() + i))
         .toList();
   }
 
@@ -69,11 +62,9 @@ final class EntryRepair {
   }
 
   private void write(Entry entry) {
-    if (EntryRow.range(em, originNo, entry.sequence(), entry.sequence() + 1).stream()
-        .noneMatch(row -> row.unchecked(origin).equals(Optional.of(entry)))) {
-      Statements.update(
-          em, "delete from parley_entry where id = ?", OriginKey.of(originNo, entry.sequence()));
-      new EntryInsert(em).insert(List.of(entry), same -> originNo);
+    if (table.rows(entry.sequence(), entry.sequence() + 1).stream()
+        .noneMatch(row -> row.unchecked(table.origin()).equals(Optional.of(entry)))) {
+      table.replace(entry);
     }
   }
 }

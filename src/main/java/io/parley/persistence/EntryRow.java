@@ -3,26 +3,20 @@ package io.parley.persistence;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
-import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryBody;
+import io.parley.replica.EntryHeader;
 import io.parley.replica.Stamp;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
-import jakarta.persistence.EntityManager;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 
 /** A log entry; it changes only when it is repaired or restamped. */
 @Entity
 @Table(name = "parley_entry")
 class EntryRow {
-  private static final String HEADER = "select id, version, stamp, media_type, size_bytes, digest";
-  private static final String RANGE = " from parley_entry where id >= ? and id < ? order by id";
 
   /** {@link OriginKey} with the sequence. */
   @Id long id;
@@ -39,10 +33,14 @@ class EntryRow {
   @Column(name = "size_bytes", nullable = false)
   int sizeBytes;
 
-  @Column(nullable = false)
-  byte[] salt;
+  /** The {@link EntryBody#prefix}. */
+  @Column(name = "salt", nullable = false)
+  byte[] prefix;
 
-  /** The {@link Entry#digest}, which would keep the entry provable if its payload were erased. */
+  /**
+   * The digest of a plain header. Any other header is here whole, which is always longer. So new
+   * fields need no new column, for which H2 would copy the table.
+   */
   @Column(nullable = false)
   byte[] digest;
 
@@ -51,40 +49,29 @@ class EntryRow {
 
   protected EntryRow() {}
 
-  /** The rows of sequences in [{@code from}, {@code to}), without salts and payloads. */
-  static List<EntryRow> headers(EntityManager em, int originNo, long from, long to) {
-    return Statements.query(
-        em,
-        HEADER + RANGE,
-        EntryRow::header,
-        OriginKey.of(originNo, from),
-        OriginKey.of(originNo, to));
+  EntryRow(int originNo, Entry entry) {
+    EntryHeader header = entry.header();
+    id = OriginKey.of(originNo, header.sequence());
+    version = entry.version();
+    stamp = entry.timestamp();
+    mediaType = header.mediaType();
+    sizeBytes = header.size();
+    digest = header.isPlain() ? header.digest().bytes() : header.encode();
+    prefix = entry.body().prefix();
+    payload = entry.payload();
   }
 
-  /** Whole rows. Plain SQL, because a node that catches up reads millions of them from its peer. */
-  static List<EntryRow> range(EntityManager em, int originNo, long from, long to) {
-    return Statements.query(
-        em,
-        HEADER + ", salt, payload" + RANGE,
-        columns -> {
-          EntryRow row = header(columns);
-          row.salt = columns.getBytes(7);
-          row.payload = columns.getBytes(8);
-          return row;
-        },
-        OriginKey.of(originNo, from),
-        OriginKey.of(originNo, to));
-  }
-
-  private static EntryRow header(ResultSet columns) throws SQLException {
-    EntryRow row = new EntryRow();
-    row.id = columns.getLong(1);
-    row.version = columns.getLong(2);
-    row.stamp = columns.getLong(3);
-    row.mediaType = columns.getString(4);
-    row.sizeBytes = columns.getInt(5);
-    row.digest = columns.getBytes(6);
-    return row;
+  private EntryHeader header() {
+    if (digest.length == Hash.SIZE) {
+      return new EntryHeader(sequence(), mediaType, sizeBytes, Hash.of(digest));
+    }
+    EntryHeader header = EntryHeader.decode(digest);
+    if (header.sequence() != sequence()
+        || header.size() != sizeBytes
+        || !header.mediaType().equals(mediaType)) {
+      throw new IllegalArgumentException("The header contradicts its row");
+    }
+    return header;
   }
 
   long sequence() {
@@ -94,13 +81,7 @@ class EntryRow {
   /** The leaf that the columns other than salt and payload give. */
   Hash leaf(Origin origin) {
     try {
-      return MerkleTree.leafHash(
-          Entry.canonical(
-              new Stamp(origin, version, stamp),
-              sequence(),
-              mediaType,
-              sizeBytes,
-              Hash.of(digest)));
+      return MerkleTree.leafHash(header().canonical(new Stamp(origin, version, stamp)));
     } catch (IllegalArgumentException e) {
       return LogTree.UNKNOWN;
     }
@@ -110,10 +91,7 @@ class EntryRow {
   Optional<Entry> unchecked(Origin origin) {
     try {
       return Optional.of(
-              new Entry(new Stamp(origin, version, stamp), sequence(), mediaType, salt, payload))
-          .filter(
-              entry ->
-                  sizeBytes == payload.length && Arrays.equals(digest, entry.digest().bytes()));
+          new Entry(new Stamp(origin, version, stamp), header(), new EntryBody(prefix, payload)));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

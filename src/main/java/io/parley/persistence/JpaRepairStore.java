@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Finds and replaces the damaged rows of a {@link JpaStore}. */
 public final class JpaRepairStore implements RepairStore {
@@ -39,28 +40,26 @@ public final class JpaRepairStore implements RepairStore {
     return store.suspects().take();
   }
 
-  private interface OriginRead<T> {
-    List<T> read(EntityManager em, int originNo);
+  @Override
+  public long firstToCheck(Origin origin) {
+    return store.firstSequence(origin);
   }
 
-  private <T> List<T> read(Origin origin, OriginRead<T> read) {
+  private <T> List<T> read(Origin origin, Function<EntryTable, List<T>> read) {
     return store
         .reads()
-        .read(
-            "rows to check",
-            em ->
-                origins.number(em, origin).map(number -> read.read(em, number)).orElse(List.of()));
+        .read("rows to check", em -> origins.entries(em, origin).map(read).orElse(List.of()));
   }
 
   @Override
   public List<Optional<Entry>> entries(Origin origin, long sequence, long bytes) {
     return read(
         origin,
-        (em, number) -> {
-          LogTree tree = new LogTree(em, number, origin);
+        table -> {
+          LogTree tree = new LogTree(table);
           long end = Math.min(blockEnd(tree, sequence), sequence + Math.min(bytes, BLOCK));
           long sum = 0;
-          for (EntryRow row : EntryRow.headers(em, number, sequence, end)) {
+          for (EntryRow row : table.headers(sequence, end)) {
             sum += Math.max(0, row.sizeBytes);
             if (sum >= bytes) {
               end = row.sequence() + 1;
@@ -68,13 +67,13 @@ public final class JpaRepairStore implements RepairStore {
             }
           }
           Map<Long, Entry> intact = new HashMap<>();
-          for (EntryRow row : EntryRow.range(em, number, sequence, end)) {
+          for (EntryRow row : table.rows(sequence, end)) {
             tree.intact(row).ifPresent(entry -> intact.put(entry.sequence(), entry));
           }
           List<Optional<Entry>> entries = new ArrayList<>();
           for (long at = sequence; at < end; at++) {
             entries.add(Optional.ofNullable(intact.get(at)));
-            if (!intact.containsKey(at)) {
+            if (at >= table.first() && !intact.containsKey(at)) {
               suspect(Damage.entry(origin, at));
             }
           }
@@ -90,8 +89,8 @@ public final class JpaRepairStore implements RepairStore {
   public List<Hash> leaves(Origin origin, long sequence) {
     return read(
         origin,
-        (em, number) -> {
-          LogTree tree = new LogTree(em, number, origin);
+        table -> {
+          LogTree tree = new LogTree(table);
           long from = sequence - sequence % BLOCK;
           List<Hash> leaves = new ArrayList<>();
           while (from + leaves.size() < blockEnd(tree, sequence)) {
@@ -107,7 +106,7 @@ public final class JpaRepairStore implements RepairStore {
     store.repair(
         copies,
         em ->
-            new EntryRepair(em, number(em, origin), origin)
+            new EntryRepair(origins.entries(em, origin).orElseThrow())
                 .restore(copies, leaves)
                 .forEach(this::suspect));
   }
@@ -116,8 +115,8 @@ public final class JpaRepairStore implements RepairStore {
   public List<Row> rows(Origin origin, long after, long upTo, long bytes) {
     return read(
         origin,
-        (em, number) ->
-            new CellReader(em, origins, origin, number, after)
+        table ->
+            new CellReader(origins, table, after)
                 .rows(upTo, MAX_ROWS, bytes).stream().map(row -> row(origin, row)).toList());
   }
 

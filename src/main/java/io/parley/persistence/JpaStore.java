@@ -243,6 +243,12 @@ public final class JpaStore implements Store {
   }
 
   @Override
+  public long firstSequence(Origin origin) {
+    return reads.read(
+        "the start of a log", em -> origins.entries(em, origin).map(EntryTable::first).orElse(0L));
+  }
+
+  @Override
   public long earliest(Origin origin, long after) {
     return bounds.earliest(origin, after);
   }
@@ -267,9 +273,7 @@ public final class JpaStore implements Store {
 
   private Optional<CellReader> reader(EntityManager em, Origin origin, long after, long upTo) {
     versions.require(origin, upTo);
-    return origins
-        .number(em, origin)
-        .map(number -> new CellReader(em, origins, origin, number, after));
+    return origins.entries(em, origin).map(table -> new CellReader(origins, table, after));
   }
 
   @Override

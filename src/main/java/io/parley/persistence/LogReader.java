@@ -10,8 +10,10 @@ import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Reads the log for people: pages in log order, and single entries. Shows nothing beyond the
@@ -19,8 +21,6 @@ import java.util.Optional;
  * io.parley.replica.StoreException} when the database is unavailable or fails.
  */
 public final class LogReader {
-  /** Entries in one statement that loads payloads. */
-  private static final int CHUNK = 64;
 
   private final JpaStore store;
   private final Reads reads;
@@ -42,15 +42,9 @@ public final class LogReader {
         "an entry",
         em ->
             origins
-                .number(em, origin)
-                .map(
-                    number -> {
-                      LogTree tree = new LogTree(em, number, origin);
-                      return EntryRow.range(em, number, sequence, sequence + 1).stream()
-                          .findFirst()
-                          .map(tree::entry)
-                          .orElseThrow(() -> tree.damaged(sequence));
-                    }));
+                .entries(em, origin)
+                .filter(table -> sequence >= table.first())
+                .map(table -> new LogTree(table).entries(sequence, sequence + 1).get(0)));
   }
 
   /**
@@ -63,16 +57,11 @@ public final class LogReader {
   public LogPage page(ReplicaState state, Origin origin, long from, int max, long bytes) {
     return reads.read(
         "a log",
-        em ->
-            origins
-                .number(em, origin)
-                .map(
-                    number -> {
-                      LogScan scan = new LogScan(em, origins, state, max, bytes);
-                      scan.one(origin, number, from);
-                      return new LogPage(load(em, scan.chosen()), scan.more());
-                    })
-                .orElse(new LogPage(List.of(), false)));
+        em -> {
+          LogScan scan = new LogScan(em, origins, state, max, bytes);
+          origins.entries(em, origin).ifPresent(table -> scan.one(table, from));
+          return new LogPage(load(em, scan.chosen()), scan.more());
+        });
   }
 
   /**
@@ -121,52 +110,42 @@ public final class LogReader {
           long count = 0;
           for (OriginState origin : state.origins().values()) {
             long version = cursor.get(origin.origin());
-            if (version == 0) {
-              count += origin.log().size();
-            } else if (version < origin.version()) {
-              int number = origins.number(em, origin.origin()).orElseThrow();
-              count +=
-                  Math.max(0, origin.log().size() - origins.sequenceAfter(em, number, version));
+            if (version < origin.version()) {
+              EntryTable table = origins.entries(em, origin.origin()).orElseThrow();
+              long from = version == 0 ? table.first() : origins.sequenceAfter(table, version);
+              count += Math.max(0, origin.log().size() - from);
             }
           }
           return count;
         });
   }
 
+  /** A page has one range of each origin's log. */
   private List<Entry> load(EntityManager em, List<LogPosition> chosen) {
+    Map<Origin, LongSummaryStatistics> ranges =
+        chosen.stream()
+            .collect(
+                Collectors.groupingBy(
+                    LogPosition::origin, Collectors.summarizingLong(LogPosition::sequence)));
+    Map<LogPosition, Entry> loaded = new HashMap<>();
+    ranges.forEach(
+        (origin, range) -> {
+          EntryTable table = origins.entries(em, origin).orElseThrow();
+          LogTree tree = new LogTree(table);
+          if (range.getMax() - range.getMin() >= range.getCount()) {
+            // Only a damaged timestamp leaves a hole. Find it without loading more than the page.
+            table.headers(range.getMin(), range.getMax() + 1).forEach(tree::check);
+          }
+          tree.entries(range.getMin(), range.getMax() + 1)
+              .forEach(entry -> loaded.put(LogPosition.of(entry), entry));
+        });
     List<Entry> entries = new ArrayList<>();
-    Map<Integer, LogTree> trees = new HashMap<>();
-    for (int from = 0; from < chosen.size(); from += CHUNK) {
-      List<LogPosition> some = chosen.subList(from, Math.min(chosen.size(), from + CHUNK));
-      Map<LogPosition, Entry> loaded = new HashMap<>();
-      em
-          .createQuery("select e from EntryRow e where e.id in :ids", EntryRow.class)
-          .setParameter(
-              "ids",
-              some.stream()
-                  .map(
-                      at ->
-                          OriginKey.of(
-                              origins.number(em, at.origin()).orElseThrow(), at.sequence()))
-                  .toList())
-          .getResultList()
-          .stream()
-          .map(
-              row ->
-                  trees
-                      .computeIfAbsent(
-                          OriginKey.originNo(row.id),
-                          number -> new LogTree(em, number, origins.origin(em, number)))
-                      .entry(row))
-          .forEach(entry -> loaded.put(LogPosition.of(entry), entry));
-      for (LogPosition at : some) {
-        Entry entry = loaded.get(at);
-        if (entry == null) {
-          throw new IllegalStateException("entry at " + at + ": got none, want the one that was");
-        }
-        entries.add(entry);
+    for (LogPosition at : chosen) {
+      Entry entry = loaded.get(at);
+      if (entry == null) {
+        throw new IllegalStateException("entry at " + at + ": got none, want the one that was");
       }
-      em.clear();
+      entries.add(entry);
     }
     return entries;
   }

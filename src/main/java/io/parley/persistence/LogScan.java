@@ -1,9 +1,6 @@
 package io.parley.persistence;
 
 import io.parley.crdt.Origin;
-import io.parley.replica.Damage;
-import io.parley.replica.DamagedException;
-import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayDeque;
@@ -30,18 +27,16 @@ final class LogScan {
 
   /** One origin's log from some place on. */
   private final class Log {
-    private final Origin origin;
-    private final int number;
+    private final EntryTable table;
     private final long end;
     private final Deque<Found> read = new ArrayDeque<>();
     private int rows = FIRST_ROWS;
     private long next;
 
-    Log(Origin origin, int number, long from) {
-      this.origin = origin;
-      this.number = number;
-      this.end = state.of(origin).log().size();
-      this.next = from;
+    Log(EntryTable table, long from) {
+      this.table = table;
+      this.end = state.of(table.origin()).log().size();
+      this.next = Math.max(table.first(), from);
     }
 
     LogPosition position() {
@@ -50,24 +45,12 @@ final class LogScan {
 
     boolean hasNext() {
       if (read.isEmpty() && next < end) {
-        for (Object[] row :
-            em.createQuery(
-                    "select e.id, e.stamp, e.sizeBytes from EntryRow e"
-                        + " where e.id >= :from and e.id < :to order by e.id",
-                    Object[].class)
-                .setParameter("from", OriginKey.of(number, next))
-                .setParameter("to", OriginKey.of(number, end))
-                .setMaxResults(Math.min(rows, max + 1))
-                .getResultList()) {
-          LogPosition at = new LogPosition((Long) row[1], origin, OriginKey.number((Long) row[0]));
-          if (at.sequence() != next) {
-            break;
-          }
-          read.add(new Found(at, (Integer) row[2]));
-          next = at.sequence() + 1;
+        long to = Math.min(end, next + Math.min(rows, max + 1L));
+        for (EntryRow row : table.consecutiveHeaders(next, to)) {
+          read.add(new Found(new LogPosition(row.stamp, table.origin(), next++), row.sizeBytes));
         }
         if (read.isEmpty()) {
-          throw new DamagedException(Damage.entry(origin, next));
+          throw table.damaged(next);
         }
         rows = MAX_ROWS;
       }
@@ -100,8 +83,8 @@ final class LogScan {
     return more;
   }
 
-  void one(Origin origin, int number, long from) {
-    Log log = new Log(origin, number, from);
+  void one(EntryTable table, long from) {
+    Log log = new Log(table, from);
     while (log.hasNext() && take(log.read.remove())) {
       // The next one.
     }
@@ -142,28 +125,17 @@ final class LogScan {
   }
 
   private Log open(Origin origin, @Nullable LogPosition after) {
-    int number = origins.number(em, origin).orElseThrow();
+    EntryTable table = origins.entries(em, origin).orElseThrow();
     if (after == null) {
-      return new Log(origin, number, 0);
+      return new Log(table, 0);
     }
-    long from = firstFrom(em, number, state.of(origin), after.timestamp());
-    Log log = new Log(origin, number, from);
+    long from = LogSearch.fromTimestamp(table, after.timestamp(), state.of(origin).log().size());
+    Log log = new Log(table, from);
     // An origin has at most one entry with that timestamp.
     if (log.hasNext() && log.position().compareTo(after) <= 0) {
       log.read.remove();
     }
     return log;
-  }
-
-  /** The sequence of an origin's first entry at or after a timestamp; the log's size if none. */
-  static long firstFrom(EntityManager em, int number, OriginState of, long timestamp) {
-    long size = of.log().size();
-    long from = new LogSearch(em, number).fromTimestamp(timestamp, size);
-    // A damaged timestamp would mislead the search.
-    LogTree tree = new LogTree(em, number, of.origin());
-    EntryRow.headers(em, number, Math.max(0, from - 1), Math.min(size, from + 1))
-        .forEach(tree::check);
-    return from;
   }
 
   /** False when the page is full, with the entry left out. */

@@ -1,50 +1,41 @@
 package io.parley.persistence;
 
-import jakarta.persistence.EntityManager;
-import java.util.List;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /**
  * Finds places in the log of one origin. Versions and timestamps grow with the sequence, so a few
  * single-row lookups replace an index.
  */
 final class LogSearch {
-  private static final int VERSION = 0;
-  private static final int TIMESTAMP = 1;
-
-  private final EntityManager em;
-  private final int originNo;
-
-  LogSearch(EntityManager em, int originNo) {
-    this.em = em;
-    this.originNo = originNo;
-  }
+  private LogSearch() {}
 
   /**
    * The first sequence with a later version; beyond the end of the log if there is none.
    *
    * @param guess the likely sequence; the nearer it is, the fewer rows are looked at
    */
-  long afterVersion(long version, long guess) {
+  static long afterVersion(EntryTable table, long version, long guess) {
     // A version is greater than its sequence.
-    return first(sequence -> value(sequence, VERSION) > version, Math.min(guess, version), version);
+    return search(table, row -> row.version > version, guess, version);
   }
 
   /**
    * The first sequence with this timestamp or a later one; {@code size} if there is none. Searches
    * from the end, where most readers are.
    */
-  long fromTimestamp(long timestamp, long size) {
-    return first(sequence -> value(sequence, TIMESTAMP) >= timestamp, size - 1, size);
+  static long fromTimestamp(EntryTable table, long timestamp, long size) {
+    long from = search(table, row -> row.stamp >= timestamp, size - 1, size);
+    // A damaged timestamp would mislead the search.
+    table.headers(from - 1, Math.min(size, from + 1)).forEach(new LogTree(table)::check);
+    return from;
   }
 
-  /** The entry's version or timestamp; {@code Long.MAX_VALUE} if there is no such entry. */
-  private long value(long sequence, int which) {
-    List<Object[]> rows =
-        em.createQuery("select e.version, e.stamp from EntryRow e where e.id = :id", Object[].class)
-            .setParameter("id", OriginKey.of(originNo, sequence))
-            .getResultList();
-    return rows.isEmpty() ? Long.MAX_VALUE : (Long) rows.get(0)[which];
+  /** Takes a missing row for one beyond the end of the log. */
+  private static long search(EntryTable table, Predicate<EntryRow> wanted, long guess, long end) {
+    long start = table.first();
+    LongPredicate found = i -> table.headers(start + i, start + i + 1).stream().allMatch(wanted);
+    return start + first(found, guess - start, end - start);
   }
 
   /**

@@ -1,7 +1,5 @@
 package io.parley.persistence;
 
-import io.parley.replica.Damage;
-import io.parley.replica.DamagedException;
 import io.parley.replica.OriginState;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
@@ -37,12 +35,16 @@ final class LogTail {
             .sorted(Comparator.comparingLong(OriginState::timestamp).reversed())
             .toList();
     for (OriginState state : byTime) {
+      EntryTable table = origins.entries(em, state.origin()).orElseThrow();
       // This origin and the remaining ones have only older entries.
       if (latest.size() == max && state.timestamp() < latest.firstKey().timestamp()) {
-        candidates += state.log().size();
-        break;
+        candidates += state.log().size() - table.first();
+        if (candidates > max) {
+          break;
+        }
+      } else {
+        read(state, table);
       }
-      read(state);
     }
     List<LogPosition> chosen = new ArrayList<>();
     long sum = 0;
@@ -61,40 +63,26 @@ final class LogTail {
     return candidates;
   }
 
-  private long countBefore(LogPosition end, OriginState state, int number) {
+  private long countBefore(LogPosition end, OriginState state, EntryTable table) {
     // Origins break ties, and each has at most one entry with a timestamp.
     long timestamp = end.timestamp() + (state.origin().compareTo(end.origin()) < 0 ? 1 : 0);
-    return LogScan.firstFrom(em, number, state, timestamp);
+    return LogSearch.fromTimestamp(table, timestamp, state.log().size());
   }
 
-  private void read(OriginState state) {
-    int number = origins.number(em, state.origin()).orElseThrow();
-    long size = before.map(end -> countBefore(end, state, number)).orElse(state.log().size());
-    candidates += size;
-    long next = Math.max(0, size - max);
+  private void read(OriginState state, EntryTable table) {
+    long size = before.map(end -> countBefore(end, state, table)).orElse(state.log().size());
+    candidates += size - table.first();
+    long next = Math.max(table.first(), size - max);
     // Sequences have no gaps, so the last ones are known; H2 would read all of them to find the
     // end.
-    for (Object[] row :
-        em.createQuery(
-                "select e.id, e.stamp, e.sizeBytes from EntryRow e"
-                    + " where e.id >= :from and e.id < :to order by e.id",
-                Object[].class)
-            .setParameter("from", OriginKey.of(number, next))
-            .setParameter("to", OriginKey.of(number, size))
-            .getResultList()) {
-      if (OriginKey.number((Long) row[0]) != next) {
-        break;
-      }
-      next++;
-      latest.put(
-          new LogPosition((Long) row[1], state.origin(), OriginKey.number((Long) row[0])),
-          (Integer) row[2]);
+    for (EntryRow row : table.consecutiveHeaders(next, size)) {
+      latest.put(new LogPosition(row.stamp, state.origin(), next++), row.sizeBytes);
       if (latest.size() > max) {
         latest.pollFirstEntry();
       }
     }
     if (next < size) {
-      throw new DamagedException(Damage.entry(state.origin(), next));
+      throw table.damaged(next);
     }
   }
 }

@@ -1,14 +1,11 @@
 package io.parley.persistence;
 
-import io.parley.crdt.Origin;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import io.parley.persistence.transaction.Statements;
-import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
-import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -46,22 +43,18 @@ final class LogTree {
     }
   }
 
-  private final EntityManager em;
-  private final int originNo;
-  private final Origin origin;
+  private final EntryTable table;
   private final Frontier frontier;
   private final Map<Span, List<Hash>> recorded = new HashMap<>();
 
-  LogTree(EntityManager em, int originNo, Origin origin) {
-    this.em = em;
-    this.originNo = originNo;
-    this.origin = origin;
+  LogTree(EntryTable table) {
+    this.table = table;
     this.frontier =
         Statements.query(
-                em,
+                table.em(),
                 "select frontier from parley_origin where origin_no = ?",
                 row -> Frontier.decode(row.getBytes(1)),
-                originNo)
+                table.originNo())
             .stream()
             .findFirst()
             .orElse(Frontier.EMPTY);
@@ -73,23 +66,32 @@ final class LogTree {
 
   /** The entry of a row, unless it is damaged. */
   Optional<Entry> intact(EntryRow row) {
-    return row.unchecked(origin).filter(entry -> has(entry.sequence(), entry.leaf()));
+    return row.unchecked(table.origin()).filter(entry -> has(entry.sequence(), entry.leaf()));
   }
 
-  /** The entry of a row. A damaged one is refused with a {@link DamagedException}. */
-  Entry entry(EntryRow row) {
-    return intact(row).orElseThrow(() -> damaged(row.sequence()));
+  /**
+   * The entries in [{@code from}, {@code to}). Throws a {@link DamagedException} unless all are
+   * intact.
+   */
+  List<Entry> entries(long from, long to) {
+    List<Entry> entries = new ArrayList<>();
+    for (EntryRow row : table.rows(from, to)) {
+      if (row.sequence() != from + entries.size()) {
+        break;
+      }
+      entries.add(intact(row).orElseThrow(() -> table.damaged(row.sequence())));
+    }
+    if (from + entries.size() < to) {
+      throw table.damaged(from + entries.size());
+    }
+    return entries;
   }
 
   /** Checks a row that was read without its payload. */
   void check(EntryRow row) {
-    if (!has(row.sequence(), row.leaf(origin))) {
-      throw damaged(row.sequence());
+    if (!has(row.sequence(), row.leaf(table.origin()))) {
+      throw table.damaged(row.sequence());
     }
-  }
-
-  DamagedException damaged(long sequence) {
-    return new DamagedException(Damage.entry(origin, sequence));
   }
 
   /** Whether this is the recorded leaf of an entry. */
@@ -141,8 +143,8 @@ final class LogTree {
   List<Hash> computed(Span span) {
     List<Hash> hashes = new ArrayList<>(unknown(span));
     if (span.level() == 0) {
-      for (EntryRow row : EntryRow.headers(em, originNo, span.from(), span.from() + span.count())) {
-        hashes.set(span.offset(row.sequence()), row.leaf(origin));
+      for (EntryRow row : table.headers(span.from(), span.from() + span.count())) {
+        hashes.set(span.offset(row.sequence()), row.leaf(table.origin()));
       }
     } else {
       for (int i = 0; i < span.count(); i++) {
@@ -159,10 +161,10 @@ final class LogTree {
 
   private Optional<List<Hash>> tile(Span span) {
     return Statements.query(
-            em,
+            table.em(),
             "select hashes from parley_tile where id = ?",
             row -> row.getBytes(1),
-            TileRow.id(originNo, span.level(), span.index()))
+            TileRow.id(table.originNo(), span.level(), span.index()))
         .stream()
         .filter(bytes -> bytes.length == TileRow.WIDTH * Hash.SIZE)
         .findFirst()

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The small numbers that stand for origins in the rows. Committed numbers are cached, because they
@@ -18,6 +20,9 @@ final class Origins {
   /** A search hint per origin: how many cells before the last position were not entries. */
   private final Map<Integer, Long> others = new ConcurrentHashMap<>();
 
+  /** The first sequences other than 0, by number; null until they are read. */
+  private volatile @Nullable Map<Integer, Long> firstSequences;
+
   /** Remembers a committed number. */
   void add(Origin origin, int number) {
     numbers.put(origin, number);
@@ -28,16 +33,33 @@ final class Origins {
   void clear() {
     numbers.clear();
     origins.clear();
+    firstSequences = null;
+  }
+
+  /** The entries of an origin, if it has a number. */
+  Optional<EntryTable> entries(EntityManager em, Origin origin) {
+    return number(em, origin).map(number -> new EntryTable(em, number, origin, first(em, number)));
+  }
+
+  private long first(EntityManager em, int number) {
+    Map<Integer, Long> known = firstSequences;
+    if (known == null) {
+      known =
+          em.createQuery("select s from LogStartRow s", LogStartRow.class).getResultList().stream()
+              .collect(Collectors.toMap(row -> row.originNo, row -> row.firstSequence));
+      firstSequences = known;
+    }
+    return known.getOrDefault(number, 0L);
   }
 
   /**
    * The sequence of an origin's first entry after a version; beyond its log if there is none.
    * Sequential paging takes two lookups per page.
    */
-  long sequenceAfter(EntityManager em, int number, long version) {
-    long before = others.getOrDefault(number, 0L);
-    long sequence = new LogSearch(em, number).afterVersion(version, version - before);
-    others.put(number, version - sequence);
+  long sequenceAfter(EntryTable table, long version) {
+    long before = others.getOrDefault(table.originNo(), 0L);
+    long sequence = LogSearch.afterVersion(table, version, version - before);
+    others.put(table.originNo(), version - sequence);
     return sequence;
   }
 

@@ -8,6 +8,8 @@ import io.parley.replica.Cell;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryBody;
+import io.parley.replica.EntryHeader;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.Stamp;
@@ -29,7 +31,10 @@ final class RedoRecord {
   /**
    * The first byte. A release must read all earlier formats, because a killed node leaves records.
    */
-  private static final int FORM = 1;
+  private static final int FORM = 2;
+
+  /** Has an entry's sequence and media type in place of its header. */
+  private static final int FORM_WITHOUT_HEADERS = 1;
 
   /** Supplies the data that a record omits. */
   interface Stored {
@@ -96,9 +101,8 @@ final class RedoRecord {
           changes.entries(),
           entry -> {
             stamp(entry);
-            out.writeLong(entry.sequence());
-            out.writeUTF(entry.mediaType());
-            bytes(entry.salt());
+            bytes(entry.header().encode());
+            bytes(entry.body().prefix());
             bytes(entry.payload());
           });
       all(
@@ -156,12 +160,16 @@ final class RedoRecord {
   private record Input(DataInputStream in, Stored stored) {
     Commit commit() throws IOException {
       int form = in.read();
-      if (form != FORM) {
-        throw new IOException("form: got " + form + ", want " + FORM);
+      if (form != FORM && form != FORM_WITHOUT_HEADERS) {
+        throw new IOException("form: got " + form + ", want 1 to " + FORM);
       }
       return new Commit(
           new Changes(
-              origin(), all(this::state), all(this::entry), all(this::put), all(this::removed)),
+              origin(),
+              all(this::state),
+              all(() -> entry(form)),
+              all(this::put),
+              all(this::removed)),
           all(this::answer),
           new CheckpointChanges(all(this::checkpoint), all(in::readUTF)));
     }
@@ -190,8 +198,10 @@ final class RedoRecord {
           new Usage(in.readLong(), in.readLong()));
     }
 
-    private Entry entry() throws IOException {
-      return new Entry(stamp(), in.readLong(), in.readUTF(), bytes(), bytes());
+    private Entry entry(int form) throws IOException {
+      return form != FORM_WITHOUT_HEADERS
+          ? new Entry(stamp(), EntryHeader.decode(bytes()), new EntryBody(bytes(), bytes()))
+          : new Entry(stamp(), in.readLong(), in.readUTF(), bytes(), bytes());
     }
 
     private NamedCell put() throws IOException {

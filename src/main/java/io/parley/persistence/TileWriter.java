@@ -1,9 +1,7 @@
 package io.parley.persistence;
 
-import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.persistence.transaction.Statements;
-import jakarta.persistence.EntityManager;
 import java.util.List;
 
 /** Writes the tiles of one log, each once, in the transaction that completes it. */
@@ -11,14 +9,10 @@ final class TileWriter {
   /** Enough for the longest log. */
   private static final int LEVELS = 5;
 
-  private final EntityManager em;
-  private final int originNo;
-  private final Origin origin;
+  private final EntryTable table;
 
-  TileWriter(EntityManager em, int originNo, Origin origin) {
-    this.em = em;
-    this.originNo = originNo;
-    this.origin = origin;
+  TileWriter(EntryTable table) {
+    this.table = table;
   }
 
   /**
@@ -34,10 +28,10 @@ final class TileWriter {
     for (LogTree.Span span = tile(0, index);
         span.isTile();
         span = tree.span(span.level() + 1, span.index())) {
-      long id = TileRow.id(originNo, span.level(), span.index());
-      Statements.update(em, "delete from parley_tile where id = ?", id);
+      long id = TileRow.id(table.originNo(), span.level(), span.index());
+      Statements.update(table.em(), "delete from parley_tile where id = ?", id);
       Statements.update(
-          em,
+          table.em(),
           TileRow.INSERT,
           id,
           TileRow.encode(id, span.level() == 0 ? leaves : tree.computed(span)));
@@ -53,9 +47,11 @@ final class TileWriter {
   void changed(long first, long size) {
     long index = first / TileRow.WIDTH;
     for (int level = 0; level < LEVELS; level++) {
-      em.createQuery("delete from TileRow t where t.id >= :from and t.id < :to")
-          .setParameter("from", TileRow.id(originNo, level, index))
-          .setParameter("to", TileRow.id(originNo, level + 1, 0))
+      table
+          .em()
+          .createQuery("delete from TileRow t where t.id >= :from and t.id < :to")
+          .setParameter("from", TileRow.id(table.originNo(), level, index))
+          .setParameter("to", TileRow.id(table.originNo(), level + 1, 0))
           .executeUpdate();
       index /= TileRow.WIDTH;
     }
@@ -65,8 +61,8 @@ final class TileWriter {
   }
 
   private void write(int level, long index, List<Hash> hashes) {
-    long id = TileRow.id(originNo, level, index);
-    Statements.update(em, TileRow.INSERT, id, TileRow.encode(id, hashes));
+    long id = TileRow.id(table.originNo(), level, index);
+    Statements.update(table.em(), TileRow.INSERT, id, TileRow.encode(id, hashes));
     if ((index + 1) % TileRow.WIDTH == 0) {
       long above = index / TileRow.WIDTH;
       write(level + 1, above, tree().computed(tile(level + 1, above)));
@@ -74,7 +70,7 @@ final class TileWriter {
   }
 
   private LogTree tree() {
-    return new LogTree(em, originNo, origin);
+    return new LogTree(table);
   }
 
   private static LogTree.Span tile(int level, long index) {

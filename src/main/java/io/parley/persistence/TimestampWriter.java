@@ -2,7 +2,6 @@ package io.parley.persistence;
 
 import io.parley.replica.CellKinds;
 import io.parley.replica.CheckpointCell;
-import io.parley.replica.Limits;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginPages;
 import io.parley.replica.OriginState;
@@ -23,19 +22,14 @@ final class TimestampWriter {
 
   void write(Restamping restamping) {
     OriginState state = restamping.state();
-    int number = origins.number(em, state.origin()).orElseThrow();
-    long firstEntry = origins.sequenceAfter(em, number, restamping.first() - 1);
-    em.createQuery(
-            "update EntryRow e set e.stamp = e.version + :offset"
-                + " where e.id >= :first and e.id <= :last")
-        .setParameter("offset", restamping.offset())
-        .setParameter("first", OriginKey.of(number, firstEntry))
-        .setParameter("last", OriginKey.of(number, Limits.MAX_VERSION))
-        .executeUpdate();
-    new TileWriter(em, number, state.origin()).changed(firstEntry, state.log().size());
+    EntryTable table = origins.entries(em, state.origin()).orElseThrow();
+    int number = table.originNo();
+    long firstEntry = origins.sequenceAfter(table, restamping.first() - 1);
+    table.restamp(firstEntry, restamping.offset());
+    new TileWriter(table).changed(firstEntry, state.log().size());
     OriginPages.Read<NamedCell> moved =
         (origin, after, upTo, max, bytes) ->
-            new CellReader(em, origins, origin, number, Math.max(after, restamping.first() - 1))
+            new CellReader(origins, table, Math.max(after, restamping.first() - 1))
                 .named(upTo, max, bytes);
     for (List<NamedCell> page : OriginPages.of(moved, state)) {
       for (NamedCell cell : page) {

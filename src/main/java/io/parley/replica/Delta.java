@@ -45,6 +45,9 @@ public record Delta(Origin origin, long from, long to, List<Cell> cells, @Nullab
             "cell's timestamp: got " + cell.timestamp() + ", want > " + timestamp);
       }
       if (cell instanceof Entry entry) {
+        if (!entry.hasBody()) {
+          throw new IllegalArgumentException("body of " + entry + ": got none, want one");
+        }
         if (sequence >= 0 && entry.sequence() != sequence + 1) {
           throw new IllegalArgumentException(
               "sequence: got " + entry.sequence() + ", want " + (sequence + 1));

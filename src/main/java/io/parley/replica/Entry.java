@@ -2,29 +2,23 @@ package io.parley.replica;
 
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A log entry: immutable, one per (origin, sequence).
  *
- * <p>Its canonical bytes hold only a salted hash of the payload. So an entry can be proved without
- * being shown, and its payload can be erased without touching the log's tree.
+ * <p>It is a header and a body that may be absent. Its canonical bytes hold only the header, so an
+ * entry can be proved without being shown.
  */
 public final class Entry implements Cell {
   /** Long enough that nobody can guess a salt. */
   public static final int SALT_BYTES = 16;
 
-  private static final int TAG = 1;
-
   private final Stamp stamp;
-  private final long sequence;
-  private final String mediaType;
-  private final byte[] salt;
-  private final byte[] payload;
+  private final EntryHeader header;
+  private final @Nullable EntryBody body;
 
-  // Computed on demand. Racing threads compute the same values.
-  private @Nullable Hash digest;
+  // Computed on demand. Racing threads compute the same value.
   private @Nullable Hash leaf;
 
   /**
@@ -36,22 +30,49 @@ public final class Entry implements Cell {
    * @param payload at most {@link Limits#MAX_VALUE_BYTES} bytes
    */
   public Entry(Stamp stamp, long sequence, String mediaType, byte[] salt, byte[] payload) {
-    Checks.atLeast("sequence", sequence, 0);
-    Checks.mediaType(mediaType);
-    Checks.bytes("payload", payload, Limits.MAX_VALUE_BYTES);
-    if (salt.length != SALT_BYTES && salt.length != 0) {
+    this(stamp, sequence, mediaType, new EntryBody(salt, payload));
+  }
+
+  private Entry(Stamp stamp, long sequence, String mediaType, EntryBody body) {
+    this(stamp, new EntryHeader(sequence, mediaType, body.payload().length, body.digest()), body);
+  }
+
+  /** Refuses parts that do not belong together with an {@link IllegalArgumentException}. */
+  public Entry(Stamp stamp, EntryHeader header, @Nullable EntryBody body) {
+    if (header.sequence() >= stamp.version()) {
       throw new IllegalArgumentException(
-          "salt: got " + salt.length + " bytes, want " + SALT_BYTES + " or none");
+          "sequence: got " + header.sequence() + ", want < version " + stamp.version());
     }
-    if (sequence >= stamp.version()) {
-      throw new IllegalArgumentException(
-          "sequence: got " + sequence + ", want < version " + stamp.version());
+    if (body != null
+        && (body.payload().length != header.size() || !body.digest().equals(header.digest()))) {
+      throw new IllegalArgumentException("body: got another size or digest, want the header's");
     }
     this.stamp = stamp;
-    this.sequence = sequence;
-    this.mediaType = mediaType;
-    this.salt = salt;
-    this.payload = payload;
+    this.header = header;
+    this.body = body;
+  }
+
+  /** The same header and body under another stamp. */
+  public Entry at(Stamp other) {
+    return new Entry(other, header, body);
+  }
+
+  /** What its leaf holds beside the stamp. */
+  public EntryHeader header() {
+    return header;
+  }
+
+  /** Without a body, {@link #body}, {@link #salt} and {@link #payload} throw. */
+  public boolean hasBody() {
+    return body != null;
+  }
+
+  /** Throws an {@link IllegalStateException} if it is absent. */
+  public EntryBody body() {
+    if (body == null) {
+      throw new IllegalStateException(this + " has no body");
+    }
+    return body;
   }
 
   @Override
@@ -61,32 +82,27 @@ public final class Entry implements Cell {
 
   /** Its number at its origin, from 0. */
   public long sequence() {
-    return sequence;
+    return header.sequence();
   }
 
   /** The media type of its payload. */
   public String mediaType() {
-    return mediaType;
+    return header.mediaType();
   }
 
   /** Not a copy; do not change it. */
   public byte[] salt() {
-    return salt;
+    return body().salt();
   }
 
   /** Not a copy; do not change it. */
   public byte[] payload() {
-    return payload;
+    return body().payload();
   }
 
   /** The SHA-256 of the salt followed by the payload. */
   public Hash digest() {
-    Hash known = digest;
-    if (known == null) {
-      known = Hash.sha256(salt, payload);
-      digest = known;
-    }
-    return known;
+    return header.digest();
   }
 
   /** Its hash in the Merkle tree of its log. */
@@ -101,7 +117,7 @@ public final class Entry implements Cell {
 
   @Override
   public int weight() {
-    return 112 + 3 * mediaType.length() + payload.length;
+    return 112 + 3 * mediaType().length() + header.size();
   }
 
   @Override
@@ -111,7 +127,7 @@ public final class Entry implements Cell {
 
   @Override
   public byte[] canonical() {
-    return canonical(stamp, sequence, mediaType, payload.length, digest());
+    return header.canonical(stamp);
   }
 
   /**
@@ -121,23 +137,15 @@ public final class Entry implements Cell {
   public static byte[] canonical(
       Stamp stamp, long sequence, String mediaType, int size, Hash digest) {
     return CanonicalWriter.cell(
-        stamp,
-        new CanonicalWriter(TAG)
-            .number(sequence)
-            .text(mediaType)
-            .number(size)
-            .hash(digest)
-            .toByteArray());
+        stamp, EntryHeader.required(sequence, mediaType, size, digest).toByteArray());
   }
 
   @Override
   public boolean equals(@Nullable Object o) {
     return o instanceof Entry e
         && stamp.equals(e.stamp)
-        && sequence == e.sequence
-        && mediaType.equals(e.mediaType)
-        && Arrays.equals(salt, e.salt)
-        && Arrays.equals(payload, e.payload);
+        && header.equals(e.header)
+        && hasBody() == e.hasBody();
   }
 
   @Override
@@ -147,16 +155,7 @@ public final class Entry implements Cell {
 
   @Override
   public String toString() {
-    return "Entry["
-        + origin()
-        + " v"
-        + version()
-        + " #"
-        + sequence
-        + " @"
-        + timestamp()
-        + " "
-        + payload.length
-        + " B]";
+    return "Entry[%s v%s #%s @%s %s B]"
+        .formatted(origin(), version(), sequence(), timestamp(), header.size());
   }
 }

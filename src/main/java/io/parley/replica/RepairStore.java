@@ -37,6 +37,11 @@ public interface RepairStore {
   /** Returns and forgets what was suspected. A read that raced with a write may have been wrong. */
   List<Damage> takeSuspects();
 
+  /** Where a check of a log begins: at its {@link Store#firstSequence}. */
+  default long firstToCheck(Origin origin) {
+    return 0;
+  }
+
   /**
    * Consecutive entries of one block, each empty if it is damaged; none beyond the end of the log.
    *

@@ -88,7 +88,7 @@ public record Restamping(
     private Cell at(Cell cell, long timestamp) {
       Stamp stamp = new Stamp(cell.origin(), cell.version(), timestamp);
       if (cell instanceof Entry e) {
-        return new Entry(stamp, e.sequence(), e.mediaType(), e.salt(), e.payload());
+        return e.at(stamp);
       }
       if (!(cell instanceof CheckpointCell checkpoint)) {
         return CellKinds.read(stamp, ((NamedCell) cell).content());

@@ -55,6 +55,7 @@ public final class Scrub {
 
     Progress(OriginState begun) {
       this.begun = begun;
+      this.sequence = store.firstToCheck(begun.origin());
     }
 
     boolean checkCells(ReplicaState state) {

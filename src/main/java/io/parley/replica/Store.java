@@ -83,6 +83,11 @@ public interface Store {
     return 0;
   }
 
+  /** The sequence at which an origin's stored log begins. Earlier entries do not count as lost. */
+  default long firstSequence(Origin origin) {
+    return 0;
+  }
+
   /** As {@link #cells}, but only entries. */
   List<Entry> entries(Origin origin, long after, long upTo, int max, long bytes);
 

@@ -22,6 +22,8 @@ import io.parley.replica.Cell;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Delta;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryBody;
+import io.parley.replica.EntryHeader;
 import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
 import io.parley.replica.PageEnd;
@@ -265,16 +267,24 @@ final class Decoding {
       io.parley.wire.proto.Cell cell, Origin origin, long version, long timestamp, long sequence) {
     Stamp stamp = new Stamp(origin, version, timestamp);
     return switch (cell.getKindCase()) {
-      case ENTRY ->
-          new Entry(
-              stamp,
-              sequence,
-              cell.getEntry().getMediaType(),
-              cell.getEntry().getSalt().toByteArray(),
-              cell.getEntry().getPayload().toByteArray());
+      case ENTRY -> entry(cell.getEntry(), stamp, sequence);
       case CONTENT -> CellKinds.read(stamp, cell.getContent().toByteArray(), highest);
       case KIND_NOT_SET -> throw new IllegalArgumentException("cell: got no kind that is known");
     };
+  }
+
+  private static Entry entry(io.parley.wire.proto.Entry entry, Stamp stamp, long sequence) {
+    byte[] prefix = entry.getSalt().toByteArray();
+    byte[] payload = entry.getPayload().toByteArray();
+    if (entry.getHeader().isEmpty()) {
+      return new Entry(stamp, sequence, entry.getMediaType(), prefix, payload);
+    }
+    EntryHeader header = EntryHeader.decode(entry.getHeader().toByteArray());
+    if (header.sequence() != sequence || !entry.getMediaType().isEmpty()) {
+      throw new IllegalArgumentException(
+          "header: got another sequence or a second media type, want neither");
+    }
+    return new Entry(stamp, header, new EntryBody(prefix, payload));
   }
 
   static Origin origin(io.parley.wire.proto.Origin origin) {

@@ -216,11 +216,16 @@ final class Encoding {
   private static io.parley.wire.proto.Cell.Builder cell(Cell cell) {
     io.parley.wire.proto.Cell.Builder built = io.parley.wire.proto.Cell.newBuilder();
     if (cell instanceof Entry entry) {
-      built.setEntry(
-          io.parley.wire.proto.Entry.newBuilder()
-              .setMediaType(entry.mediaType())
-              .setSalt(UnsafeByteOperations.unsafeWrap(entry.salt()))
-              .setPayload(UnsafeByteOperations.unsafeWrap(entry.payload())));
+      var fields =
+          built
+              .getEntryBuilder()
+              .setSalt(UnsafeByteOperations.unsafeWrap(entry.body().prefix()))
+              .setPayload(UnsafeByteOperations.unsafeWrap(entry.payload()));
+      if (entry.header().isPlain()) {
+        fields.setMediaType(entry.mediaType());
+      } else {
+        fields.setHeader(UnsafeByteOperations.unsafeWrap(entry.header().encode()));
+      }
     } else if (cell instanceof NamedCell named) {
       built.setContent(UnsafeByteOperations.unsafeWrap(named.content()));
     }

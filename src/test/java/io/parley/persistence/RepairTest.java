@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
 import io.parley.gossip.Message;
 import io.parley.gossip.RepairMessage;
 import io.parley.persistence.schema.Migration;
@@ -22,6 +23,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -76,6 +79,7 @@ class RepairTest {
             "payload = salt",
             "salt = digest",
             "digest = salt",
+            "payload = substring(payload from 1 for 0)",
             "version = 99999",
             "version = 1",
             "stamp = stamp + 1",
@@ -119,6 +123,56 @@ class RepairTest {
       assertEquals("x", value("other"));
       assertRepaired(change);
     }
+  }
+
+  @Test
+  void readersStartAtTheFirstSequenceAndSeeNoDamageBeforeIt() {
+    assertEquals(0, b.store.firstSequence(A));
+    b.database.execute("insert into parley_log_start values (1, 512)");
+    b.database.execute("delete from parley_entry where id < " + OriginKey.of(1, 512));
+    b.start();
+    ReplicaState state = b.replica.state();
+    long version = state.of(A).version();
+    List<Entry> kept = a.store.entries(A, 0, version, ENTRIES, 1 << 20).subList(512, ENTRIES);
+    LogReader log = new LogReader(b.store);
+
+    assertEquals(512, b.store.firstSequence(A));
+    assertEquals(kept, b.store.entries(A, 0, version, ENTRIES, 1 << 20));
+    assertEquals(kept, log.page(state, A, 0, ENTRIES, 1 << 20).entries());
+    for (var after :
+        List.of(Optional.<LogPosition>empty(), Optional.of(new LogPosition(1, A, 0)))) {
+      assertEquals(kept, log.page(state, after, ENTRIES, 1 << 20).entries());
+    }
+    List<Entry> newestFirst = new ArrayList<>(kept);
+    Collections.reverse(newestFirst);
+    assertEquals(
+        new LogPage(newestFirst, false), log.latest(state, Optional.empty(), ENTRIES, 1 << 20));
+    assertEquals(kept.size(), log.countAfter(state, VersionVector.EMPTY));
+    assertEquals(Optional.empty(), log.entry(state, A, 511));
+    b.scrub();
+    assertEquals(List.of(), b.rows.takeSuspects());
+
+    b.database.execute("delete from parley_cell");
+    b.start();
+    assertEquals(kept.get(0).timestamp(), b.store.earliest(A, 0));
+  }
+
+  @Test
+  void aRowMayHoldItsWholeHeaderWhichMustAgreeWithItsColumns() throws SQLException {
+    LogReader log = new LogReader(b.store);
+    ReplicaState state = b.replica.state();
+    Entry entry = log.entry(state, A, 7).orElseThrow();
+    String where = " where id = " + OriginKey.of(1, 7);
+    try (var connection = b.database.connection();
+        var update = connection.prepareStatement("update parley_entry set digest = ?" + where)) {
+      update.setBytes(1, entry.header().encode());
+      assertEquals(1, update.executeUpdate());
+    }
+    assertEquals(Optional.of(entry), log.entry(state, A, 7));
+
+    b.database.execute("update parley_entry set size_bytes = 9999" + where);
+    assertThrows(DamagedException.class, () -> log.entry(state, A, 7));
+    assertRepaired("a size that is not the header's");
   }
 
   @Test

@@ -33,6 +33,8 @@ import io.parley.replica.CounterCell;
 import io.parley.replica.Digest;
 import io.parley.replica.DigestPart;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryBody;
+import io.parley.replica.EntryHeader;
 import io.parley.replica.HeaderCell;
 import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
@@ -437,6 +439,20 @@ class WireCodecTest {
             .setPage(PageBody.newBuilder().addAllHave(push.getSeenList()))
             .build()
             .toByteArray());
+  }
+
+  @Test
+  void anEncodedHeaderIsTakenOnlyWithItsBodyAndAtItsSequence() throws MalformedMessageException {
+    ByteString payload = ByteString.copyFromUtf8("x");
+    Hash digest = new EntryBody(new byte[0], payload.toByteArray()).digest();
+    ByteString first = ByteString.copyFrom(new EntryHeader(0, "a/b", 1, digest).encode());
+    ByteString second = ByteString.copyFrom(new EntryHeader(1, "a/b", 1, digest).encode());
+    var entry = io.parley.wire.proto.Entry.newBuilder().setHeader(first).setPayload(payload);
+
+    assertTaken(cell().setEntry(entry));
+    assertRefused(cell().setEntry(entry.clone().clearPayload()));
+    assertRefused(cell().setEntry(entry.clone().setMediaType("c/d")));
+    assertRefused(cell().setEntry(entry.clone().setHeader(second)));
   }
 
   @Test

@@ -38,7 +38,8 @@ public final class Migration {
           "V6__usage.sql",
           "V7__cells.sql",
           "V9__old_cells.sql",
-          "V10__events.sql");
+          "V10__events.sql",
+          "V12__log_starts.sql");
 
   private static final String FOLDER = "db/migration/";
 

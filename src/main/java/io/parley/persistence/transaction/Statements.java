@@ -8,6 +8,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import org.hibernate.Session;
+import org.hibernate.StatelessSession;
+import org.hibernate.engine.spi.SharedSessionContractImplementor;
 
 /**
  * Runs standard SQL on the connection of an entity manager, in its transaction. For the few
@@ -25,7 +27,33 @@ public final class Statements {
     T map(ResultSet row) throws SQLException;
   }
 
+  private static final int BATCH_ROWS = 128;
+
   private Statements() {}
+
+  /** Inserts entities at once, in batches, without the cost of a persistence context. */
+  public static void insert(EntityManager em, List<?> entities) {
+    if (entities.isEmpty()) {
+      return;
+    }
+    Session owner = em.unwrap(Session.class);
+    owner.doWork(
+        connection -> {
+          try (StatelessSession session =
+              owner.getSessionFactory().openStatelessSession(connection)) {
+            // Hibernate batches only in a transaction that it knows of. It finds one of JTA by
+            // itself. Either way it is the owner's transaction, which the owner ends.
+            if (!session.isJoinedToTransaction()) {
+              session.beginTransaction();
+            }
+            // Hibernate 7 ignores the configured size in a stateless session.
+            session.setJdbcBatchSize(Math.min(BATCH_ROWS, entities.size()));
+            entities.forEach(session::insert);
+            // Closing would drop the last batch, and Hibernate 6 has no API that sends it.
+            ((SharedSessionContractImplementor) session).getJdbcCoordinator().executeBatch();
+          }
+        });
+  }
 
   /** Runs an insert, update or delete, and returns the number of changed rows. */
   public static int update(EntityManager em, String sql, Object... parameters) {

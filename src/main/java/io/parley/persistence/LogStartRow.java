@@ -1,0 +1,20 @@
+package io.parley.persistence;
+
+import jakarta.persistence.Column;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+
+/** Where an origin's stored log begins. A log without such a row begins at 0. */
+@Entity
+@Table(name = "parley_log_start")
+class LogStartRow {
+  @Id
+  @Column(name = "origin_no")
+  int originNo;
+
+  @Column(name = "first_sequence", nullable = false)
+  long firstSequence;
+
+  protected LogStartRow() {}
+}
