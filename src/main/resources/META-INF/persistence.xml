@@ -6,11 +6,11 @@
     <!-- Named, because a server may have another one too. -->
     <provider>org.hibernate.jpa.HibernatePersistenceProvider</provider>
     <jta-data-source>jdbc/parley</jta-data-source>
-    <class>io.parley.persistence.OriginRow</class>
-    <class>io.parley.persistence.EntryRow</class>
-    <class>io.parley.persistence.LogStartRow</class>
-    <class>io.parley.persistence.TileRow</class>
-    <class>io.parley.persistence.CellRow</class>
+    <class>io.parley.persistence.log.OriginRow</class>
+    <class>io.parley.persistence.log.EntryRow</class>
+    <class>io.parley.persistence.log.LogStartRow</class>
+    <class>io.parley.persistence.log.TileRow</class>
+    <class>io.parley.persistence.cell.CellRow</class>
     <class>io.parley.persistence.GlobalCheckpointRow</class>
     <class>io.parley.persistence.chunk.ChunkRow</class>
     <class>io.parley.persistence.chunk.StateRow</class>

@@ -2,6 +2,14 @@ package io.parley.persistence;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
+import io.parley.persistence.cell.CellReader;
+import io.parley.persistence.cell.CellRow;
+import io.parley.persistence.log.EntryRepair;
+import io.parley.persistence.log.EntryRow;
+import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.log.LogTree;
+import io.parley.persistence.log.OriginKey;
+import io.parley.persistence.log.Origins;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Damage;
 import io.parley.replica.Entry;

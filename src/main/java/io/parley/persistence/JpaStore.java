@@ -1,7 +1,15 @@
 package io.parley.persistence;
 
 import io.parley.crdt.Origin;
+import io.parley.persistence.cell.CellBounds;
+import io.parley.persistence.cell.CellReader;
+import io.parley.persistence.cell.CellRow;
+import io.parley.persistence.cell.TimestampWriter;
 import io.parley.persistence.h2.H2Transactions;
+import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.log.OriginKey;
+import io.parley.persistence.log.OriginRow;
+import io.parley.persistence.log.Origins;
 import io.parley.persistence.schema.Migration;
 import io.parley.persistence.transaction.CommitCounter;
 import io.parley.persistence.transaction.DatabaseHealth;
@@ -89,7 +97,7 @@ public final class JpaStore implements Store {
     return health;
   }
 
-  Reads reads() {
+  public Reads reads() {
     return reads;
   }
 
@@ -103,7 +111,7 @@ public final class JpaStore implements Store {
     commits.run(work);
   }
 
-  Origins origins() {
+  public Origins origins() {
     return origins;
   }
 

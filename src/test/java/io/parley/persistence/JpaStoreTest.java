@@ -5,8 +5,11 @@ import static io.parley.persistence.StoreContract.entry;
 import static io.parley.persistence.StoreContract.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
+import io.parley.persistence.log.EntryRow;
+import io.parley.persistence.log.TileRow;
 import io.parley.replica.Replica;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
@@ -51,6 +54,24 @@ class JpaStoreTest extends StoreContract {
       assertEquals(replica.digest(), again.digest());
       assertEquals(replica.state(), again.state());
       assertEquals(10, again.store().cells(again.state().current(), 0, 100, 100, 100_000).size());
+    }
+  }
+
+  @Test
+  void entriesAreInsertedAsEntitiesInBatches() {
+    try (Database database = Database.h2(folder)) {
+      Replica replica = Replica.open("a", database.store(), 7, AHEAD, new SplittableRandom(1));
+      WriteBatch batch = replica.begin(0);
+      for (int i = 0; i < 200; i++) {
+        batch.append("text/plain", new byte[8]);
+      }
+      var statistics = database.statistics();
+      statistics.clear();
+
+      replica.store().write(batch.changes());
+
+      assertEquals(200, statistics.getEntityStatistics(EntryRow.class.getName()).getInsertCount());
+      assertTrue(statistics.getPrepareStatementCount() < 10, statistics::toString);
     }
   }
 

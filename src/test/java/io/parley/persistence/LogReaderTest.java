@@ -9,6 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.SetHash;
+import io.parley.persistence.query.LogPage;
+import io.parley.persistence.query.LogPosition;
+import io.parley.persistence.query.LogReader;
 import io.parley.replica.Entry;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;

@@ -10,6 +10,7 @@ import io.parley.crdt.Origin;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.MerkleTree;
 import io.parley.merkle.SetHash;
+import io.parley.persistence.log.TileRow;
 import io.parley.persistence.schema.Migration;
 import io.parley.replica.Cell;
 import io.parley.replica.CounterCell;

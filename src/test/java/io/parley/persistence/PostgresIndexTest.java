@@ -10,6 +10,8 @@ import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
 import io.parley.merkle.SetHash;
 import io.parley.persistence.chunk.JpaChunkStore;
+import io.parley.persistence.query.LogPosition;
+import io.parley.persistence.query.LogReader;
 import io.parley.postgres.PostgresServer;
 import io.parley.postgres.SharedPostgres;
 import io.parley.replica.Entry;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
 import io.parley.persistence.h2.RedoFiles;
+import io.parley.persistence.query.LogReader;
 import io.parley.replica.Changes;
 import io.parley.replica.Replica;
 import io.parley.replica.StoreException;

@@ -15,6 +15,7 @@ import io.parley.merkle.MerkleTree;
 import io.parley.merkle.SetHash;
 import io.parley.persistence.admin.StoredPeer;
 import io.parley.persistence.admin.StoredSettings;
+import io.parley.persistence.log.TileRow;
 import io.parley.replica.BarrierCell;
 import io.parley.replica.Cell;
 import io.parley.replica.CellKind;

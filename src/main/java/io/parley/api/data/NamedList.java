@@ -7,7 +7,7 @@ import io.parley.api.response.PageBudget;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.node.error.UnknownNameException;
-import io.parley.persistence.NamedPage;
+import io.parley.persistence.query.NamedPage;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.servlet.ServletRequest;
 import jakarta.ws.rs.core.Response;

@@ -16,7 +16,7 @@ import io.parley.node.config.LimitSettings;
 import io.parley.node.error.UnknownNameException;
 import io.parley.node.state.Precondition;
 import io.parley.node.state.Value;
-import io.parley.persistence.RegisterHead;
+import io.parley.persistence.query.RegisterHead;
 import io.parley.replica.RegisterCell;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;

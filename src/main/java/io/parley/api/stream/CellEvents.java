@@ -3,7 +3,7 @@ package io.parley.api.stream;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.node.state.CellService;
-import io.parley.persistence.NamedPage;
+import io.parley.persistence.query.NamedPage;
 import io.parley.replica.NamedCell;
 import io.parley.replica.ReplicaState;
 import java.util.ArrayDeque;

@@ -5,7 +5,7 @@ import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.crdt.Origin;
 import io.parley.node.state.Appended;
-import io.parley.persistence.LogPosition;
+import io.parley.persistence.query.LogPosition;
 import io.parley.replica.Entry;
 import jakarta.json.JsonObjectBuilder;
 import java.io.ByteArrayOutputStream;

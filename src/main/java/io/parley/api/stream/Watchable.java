@@ -1,6 +1,6 @@
 package io.parley.api.stream;
 
-import io.parley.persistence.NamedPage;
+import io.parley.persistence.query.NamedPage;
 import io.parley.replica.CellKind;
 import java.util.List;
 import java.util.Optional;

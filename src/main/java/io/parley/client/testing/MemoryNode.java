@@ -13,7 +13,7 @@ import io.parley.node.state.RegisterService;
 import io.parley.node.state.StorageLimits;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.Writes;
-import io.parley.persistence.NamedPage;
+import io.parley.persistence.query.NamedPage;
 import io.parley.replica.CellKind;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Counters;

@@ -5,7 +5,7 @@ import io.parley.api.http.Cursor;
 import io.parley.api.http.Names;
 import io.parley.api.http.Paging;
 import io.parley.api.stream.Watchable;
-import io.parley.persistence.NamedPage;
+import io.parley.persistence.query.NamedPage;
 import io.parley.replica.CellKind;
 import io.parley.replica.CounterCell;
 import io.parley.replica.MaxCell;

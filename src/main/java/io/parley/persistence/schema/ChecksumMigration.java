@@ -2,8 +2,8 @@ package io.parley.persistence.schema;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.SetHash;
-import io.parley.persistence.CellRow;
-import io.parley.persistence.OriginKey;
+import io.parley.persistence.cell.CellRow;
+import io.parley.persistence.log.OriginKey;
 import io.parley.replica.Limits;
 import io.parley.replica.NamedCell;
 import java.sql.Connection;

@@ -60,6 +60,8 @@ public final class Migration {
   }
 
   /**
+   * Stops at a version.
+   *
    * @param version the last one whose script is run
    */
   public static void run(DataSource dataSource, String version) {

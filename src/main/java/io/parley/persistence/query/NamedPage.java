@@ -1,4 +1,4 @@
-package io.parley.persistence;
+package io.parley.persistence.query;
 
 import java.util.List;
 import java.util.Optional;

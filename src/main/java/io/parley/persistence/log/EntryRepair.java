@@ -1,4 +1,4 @@
-package io.parley.persistence;
+package io.parley.persistence.log;
 
 import io.parley.merkle.Hash;
 import io.parley.replica.Damage;
@@ -9,17 +9,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Replaces damaged entries of one span of a log with a peer's copies, in one transaction. */
-final class EntryRepair {
+public final class EntryRepair {
   private final EntryTable table;
   private final LogTree tree;
 
-  EntryRepair(EntryTable table) {
+  public EntryRepair(EntryTable table) {
     this.table = table;
     this.tree = new LogTree(table);
   }
 
   /** As {@link io.parley.replica.RepairStore#restore}. Returns the damage left in the span. */
-  List<Damage> restore(List<Entry> copies, List<Hash> peerLeaves) {
+  public List<Damage> restore(List<Entry> copies, List<Hash> peerLeaves) {
     Entry first = copies.get(0);
     if (first.sequence() < table.first() || first.sequence() >= tree.size()) {
       return List.of();

@@ -1,5 +1,9 @@
-package io.parley.persistence;
+package io.parley.persistence.query;
 
+import io.parley.persistence.log.EntryRow;
+import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.log.LogSearch;
+import io.parley.persistence.log.Origins;
 import io.parley.replica.OriginState;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.parley.persistence;
+package io.parley.persistence.log;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.Frontier;
@@ -13,10 +13,10 @@ import jakarta.persistence.Table;
 /** An origin's state, and the small number that stands for the origin in the other tables. */
 @Entity
 @Table(name = "parley_origin")
-class OriginRow {
+public class OriginRow {
   @Id
   @Column(name = "origin_no")
-  int originNo;
+  public int originNo;
 
   @Column(nullable = false)
   String node;
@@ -44,7 +44,7 @@ class OriginRow {
 
   protected OriginRow() {}
 
-  OriginRow(int originNo, OriginState state) {
+  public OriginRow(int originNo, OriginState state) {
     this.originNo = originNo;
     node = state.origin().node();
     incarnation = state.origin().incarnation();
@@ -56,11 +56,11 @@ class OriginRow {
     usedBytes = state.usage().bytes();
   }
 
-  Origin origin() {
+  public Origin origin() {
     return new Origin(node, incarnation);
   }
 
-  OriginState state() {
+  public OriginState state() {
     return new OriginState(
         origin(),
         version,

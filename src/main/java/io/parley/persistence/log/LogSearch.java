@@ -1,4 +1,4 @@
-package io.parley.persistence;
+package io.parley.persistence.log;
 
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -7,7 +7,7 @@ import java.util.function.Predicate;
  * Finds places in the log of one origin. Versions and timestamps grow with the sequence, so a few
  * single-row lookups replace an index.
  */
-final class LogSearch {
+public final class LogSearch {
   private LogSearch() {}
 
   /**
@@ -24,7 +24,7 @@ final class LogSearch {
    * The first sequence with this timestamp or a later one; {@code size} if there is none. Searches
    * from the end, where most readers are.
    */
-  static long fromTimestamp(EntryTable table, long timestamp, long size) {
+  public static long fromTimestamp(EntryTable table, long timestamp, long size) {
     long from = search(table, row -> row.stamp >= timestamp, size - 1, size);
     // A damaged timestamp would mislead the search.
     table.headers(from - 1, Math.min(size, from + 1)).forEach(new LogTree(table)::check);

@@ -1,4 +1,4 @@
-package io.parley.persistence;
+package io.parley.persistence.log;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
@@ -13,7 +13,7 @@ import java.util.Optional;
  * The leaves of the unfinished tiles of busy origins, so that finishing a tile need not read its
  * entries back. Only the writer may use it.
  */
-final class OpenTiles {
+public final class OpenTiles {
   /** More than write at the same time in most clusters. Each takes up to 16 KiB. */
   private static final int MAX_ORIGINS = 64;
 
@@ -24,7 +24,7 @@ final class OpenTiles {
   /**
    * Notes an entry. Returns the leaves of its tile if it is the last one and all others were noted.
    */
-  Optional<List<Hash>> add(Entry entry) {
+  public Optional<List<Hash>> add(Entry entry) {
     if (entry.sequence() % TileRow.WIDTH == 0) {
       tiles.put(entry.origin(), new Tile(entry.sequence(), new ArrayList<>()));
       if (tiles.size() > MAX_ORIGINS) {
@@ -44,7 +44,7 @@ final class OpenTiles {
   }
 
   /** Call it when noted entries may have been rolled back or changed. */
-  void clear() {
+  public void clear() {
     tiles.clear();
   }
 }

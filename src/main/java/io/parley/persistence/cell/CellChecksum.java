@@ -1,4 +1,4 @@
-package io.parley.persistence;
+package io.parley.persistence.cell;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
@@ -10,9 +10,9 @@ import java.util.zip.CRC32C;
  * The checksum of a {@link CellRow}, in two parts: a CRC-32C of the row's head, which is all that a
  * list of registers reads, and a truncated SHA-256 of the whole row, which proves a peer's copy.
  */
-final class CellChecksum {
+public final class CellChecksum {
   /** How much of the content belongs to the head: more than the longest name and media type. */
-  static final int HEAD_BYTES = 2746;
+  public static final int HEAD_BYTES = 2746;
 
   private static final int HASH_BYTES = 16;
   private static final int BYTES = Integer.BYTES + HASH_BYTES;
@@ -28,7 +28,7 @@ final class CellChecksum {
   }
 
   /** Checks a row whose content may be cut after {@link #HEAD_BYTES}. */
-  static boolean matchesHead(Origin origin, CellRow row) {
+  public static boolean matchesHead(Origin origin, CellRow row) {
     return row.checksum != null
         && row.checksum.length == BYTES
         && ByteBuffer.wrap(row.checksum).getInt() == head(columns(origin, row), row.content);

@@ -1,4 +1,4 @@
-package io.parley.persistence;
+package io.parley.persistence.log;
 
 import io.parley.crdt.Origin;
 import jakarta.persistence.EntityManager;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The small numbers that stand for origins in the rows. Committed numbers are cached, because they
  * never change. Safe for any thread.
  */
-final class Origins {
+public final class Origins {
   private final Map<Origin, Integer> numbers = new ConcurrentHashMap<>();
   private final Map<Integer, Origin> origins = new ConcurrentHashMap<>();
 
@@ -24,20 +24,20 @@ final class Origins {
   private volatile @Nullable Map<Integer, Long> firstSequences;
 
   /** Remembers a committed number. */
-  void add(Origin origin, int number) {
+  public void add(Origin origin, int number) {
     numbers.put(origin, number);
     origins.put(number, origin);
   }
 
   /** Clears the cache, because it is not known what was committed. */
-  void clear() {
+  public void clear() {
     numbers.clear();
     origins.clear();
     firstSequences = null;
   }
 
   /** The entries of an origin, if it has a number. */
-  Optional<EntryTable> entries(EntityManager em, Origin origin) {
+  public Optional<EntryTable> entries(EntityManager em, Origin origin) {
     return number(em, origin).map(number -> new EntryTable(em, number, origin, first(em, number)));
   }
 
@@ -56,7 +56,7 @@ final class Origins {
    * The sequence of an origin's first entry after a version; beyond its log if there is none.
    * Sequential paging takes two lookups per page.
    */
-  long sequenceAfter(EntryTable table, long version) {
+  public long sequenceAfter(EntryTable table, long version) {
     long before = others.getOrDefault(table.originNo(), 0L);
     long sequence = LogSearch.afterVersion(table, version, version - before);
     others.put(table.originNo(), version - sequence);
@@ -64,7 +64,7 @@ final class Origins {
   }
 
   /** The number of an origin, if it has one. */
-  Optional<Integer> number(EntityManager em, Origin origin) {
+  public Optional<Integer> number(EntityManager em, Origin origin) {
     Integer known = numbers.get(origin);
     if (known != null) {
       return Optional.of(known);
@@ -81,7 +81,7 @@ final class Origins {
   }
 
   /** The origin for a number from a row. */
-  Origin origin(EntityManager em, int number) {
+  public Origin origin(EntityManager em, int number) {
     Origin known = origins.get(number);
     if (known == null) {
       OriginRow row = em.find(OriginRow.class, number);

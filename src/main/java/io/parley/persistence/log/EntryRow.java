@@ -1,4 +1,4 @@
-package io.parley.persistence;
+package io.parley.persistence.log;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
@@ -16,22 +16,22 @@ import java.util.Optional;
 /** A log entry; it changes only when it is repaired or restamped. */
 @Entity
 @Table(name = "parley_entry")
-class EntryRow {
+public class EntryRow {
 
   /** {@link OriginKey} with the sequence. */
   @Id long id;
 
   @Column(nullable = false)
-  long version;
+  public long version;
 
   @Column(nullable = false)
-  long stamp;
+  public long stamp;
 
   @Column(name = "media_type", nullable = false)
   String mediaType;
 
   @Column(name = "size_bytes", nullable = false)
-  int sizeBytes;
+  public int sizeBytes;
 
   /** The {@link EntryBody#prefix}. */
   @Column(name = "salt", nullable = false)
@@ -74,7 +74,7 @@ class EntryRow {
     return header;
   }
 
-  long sequence() {
+  public long sequence() {
     return OriginKey.number(id);
   }
 

@@ -1,6 +1,8 @@
-package io.parley.persistence;
+package io.parley.persistence.cell;
 
 import io.parley.crdt.Origin;
+import io.parley.persistence.log.OriginKey;
+import io.parley.persistence.log.Origins;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
@@ -49,7 +51,7 @@ public class CellRow {
   /** A {@link CellChecksum}; null if the origin was damaged before there were checksums. */
   public byte @Nullable [] checksum;
 
-  protected CellRow() {}
+  public CellRow() {}
 
   /** A row that is read without a persistence context, in the order of {@link #COLUMNS}. */
   public CellRow(ResultSet row) throws SQLException {
@@ -77,12 +79,12 @@ public class CellRow {
    *
    * @param origin the origin that the key refers to
    */
-  NamedCell cell(Origin origin) {
+  public NamedCell cell(Origin origin) {
     return intact(origin).orElseThrow(() -> new DamagedException(damage(origin)));
   }
 
   /** The cells of these rows. A {@link DamagedException} tells the intact ones from the others. */
-  static List<NamedCell> cells(EntityManager em, Origins origins, List<CellRow> rows) {
+  public static List<NamedCell> cells(EntityManager em, Origins origins, List<CellRow> rows) {
     List<NamedCell> cells = new ArrayList<>();
     List<Damage> damage = new ArrayList<>();
     for (CellRow row : rows) {
@@ -95,12 +97,12 @@ public class CellRow {
     return cells;
   }
 
-  Damage damage(Origin origin) {
+  public Damage damage(Origin origin) {
     return Damage.cell(origin, OriginKey.number(id));
   }
 
   /** The cell, unless the row is damaged. */
-  Optional<NamedCell> intact(Origin origin) {
+  public Optional<NamedCell> intact(Origin origin) {
     return Arrays.equals(checksum, CellChecksum.of(origin, this))
         ? unchecked(origin)
         : Optional.empty();
@@ -117,7 +119,7 @@ public class CellRow {
   }
 
   /** Whether this damaged row once held the cell: either its checksum or its data has survived. */
-  boolean held(NamedCell cell) {
+  public boolean held(NamedCell cell) {
     CellRow whole = new CellRow(OriginKey.originNo(id), cell);
     return Arrays.equals(checksum, whole.checksum)
         || (stamp == whole.stamp && Arrays.equals(content, whole.content));

@@ -1,6 +1,10 @@
-package io.parley.persistence;
+package io.parley.persistence.query;
 
 import io.parley.crdt.Origin;
+import io.parley.persistence.log.EntryRow;
+import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.log.LogSearch;
+import io.parley.persistence.log.Origins;
 import io.parley.replica.ReplicaState;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayDeque;

@@ -1,4 +1,4 @@
-package io.parley.persistence;
+package io.parley.persistence.log;
 
 import io.parley.crdt.Origin;
 import io.parley.persistence.transaction.Statements;
@@ -19,7 +19,7 @@ import java.util.function.ToIntFunction;
  *
  * @param first the sequence at which the stored log begins
  */
-record EntryTable(EntityManager em, int originNo, Origin origin, long first) {
+public record EntryTable(EntityManager em, int originNo, Origin origin, long first) {
   private static final String HEADER =
       "select e.id, e.version, e.stamp, e.mediaType, e.sizeBytes, e.digest";
   private static final String RANGE =
@@ -27,7 +27,7 @@ record EntryTable(EntityManager em, int originNo, Origin origin, long first) {
   private static final int HEADER_COLUMNS = 6;
 
   /** Inserts entries of any origins. Later statements of the transaction see them. */
-  static void insert(EntityManager em, List<Entry> entries, ToIntFunction<Origin> numbers) {
+  public static void insert(EntityManager em, List<Entry> entries, ToIntFunction<Origin> numbers) {
     Statements.insert(
         em, entries.stream().map(e -> new EntryRow(numbers.applyAsInt(e.origin()), e)).toList());
   }
@@ -35,7 +35,7 @@ record EntryTable(EntityManager em, int originNo, Origin origin, long first) {
   /**
    * The timestamp of each log's first entry, by the origin's number. One lookup by key for each.
    */
-  static Map<Integer, Long> firstTimestamps(EntityManager em) {
+  public static Map<Integer, Long> firstTimestamps(EntityManager em) {
     String query =
         "select o.originNo, (select e.stamp from EntryRow e where e.id = o.originNo * "
             + OriginKey.of(1, 0)
@@ -51,12 +51,12 @@ record EntryTable(EntityManager em, int originNo, Origin origin, long first) {
   }
 
   /** Rows without their bodies. */
-  List<EntryRow> headers(long from, long to) {
+  public List<EntryRow> headers(long from, long to) {
     return select(HEADER + RANGE, from, to);
   }
 
   /** As {@link #headers}, but only up to the first missing row. */
-  List<EntryRow> consecutiveHeaders(long from, long to) {
+  public List<EntryRow> consecutiveHeaders(long from, long to) {
     List<EntryRow> rows = headers(from, to);
     int count = 0;
     while (count < rows.size() && rows.get(count).sequence() == from + count) {
@@ -66,7 +66,7 @@ record EntryTable(EntityManager em, int originNo, Origin origin, long first) {
   }
 
   /** Whole rows. */
-  List<EntryRow> rows(long from, long to) {
+  public List<EntryRow> rows(long from, long to) {
     return select(HEADER + ", e.prefix, e.payload" + RANGE, from, to);
   }
 
@@ -103,7 +103,7 @@ record EntryTable(EntityManager em, int originNo, Origin origin, long first) {
   }
 
   /** From a sequence on, sets each timestamp to the entry's version plus {@code offset}. */
-  void restamp(long from, long offset) {
+  public void restamp(long from, long offset) {
     em.createQuery(
             "update EntryRow e set e.stamp = e.version + :offset where e.id between :from and :last")
         .setParameter("offset", offset)
@@ -113,7 +113,7 @@ record EntryTable(EntityManager em, int originNo, Origin origin, long first) {
   }
 
   /** The failure of a read that met a damaged or missing row. */
-  DamagedException damaged(long sequence) {
+  public DamagedException damaged(long sequence) {
     return new DamagedException(Damage.entry(origin, sequence));
   }
 }

@@ -1,4 +1,4 @@
-package io.parley.persistence;
+package io.parley.persistence.query;
 
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Query;

@@ -1,4 +1,4 @@
-package io.parley.persistence;
+package io.parley.persistence.log;
 
 import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
@@ -18,14 +18,14 @@ import java.util.Optional;
  * column of an entry. It is recorded in a tile or, after the last full tile, proved by the
  * frontier. Use it for one read or transaction.
  */
-final class LogTree {
+public final class LogTree {
   /** Stands for a hash that is lost. It matches nothing. */
   static final Hash UNKNOWN = Hash.of(new byte[Hash.SIZE]);
 
   private static final int LEVEL_BITS = Integer.numberOfTrailingZeros(TileRow.WIDTH);
 
   /** Hashes of one level that are proved together: a tile, or a subtree of the frontier. */
-  record Span(int level, long from, int count) {
+  public record Span(int level, long from, int count) {
     boolean isTile() {
       return count == TileRow.WIDTH;
     }
@@ -47,7 +47,7 @@ final class LogTree {
   private final Frontier frontier;
   private final Map<Span, List<Hash>> recorded = new HashMap<>();
 
-  LogTree(EntryTable table) {
+  public LogTree(EntryTable table) {
     this.table = table;
     this.frontier =
         Statements.query(
@@ -60,12 +60,12 @@ final class LogTree {
             .orElse(Frontier.EMPTY);
   }
 
-  long size() {
+  public long size() {
     return frontier.size();
   }
 
   /** The entry of a row, unless it is damaged. */
-  Optional<Entry> intact(EntryRow row) {
+  public Optional<Entry> intact(EntryRow row) {
     return row.unchecked(table.origin()).filter(entry -> has(entry.sequence(), entry.leaf()));
   }
 
@@ -73,7 +73,7 @@ final class LogTree {
    * The entries in [{@code from}, {@code to}). Throws a {@link DamagedException} unless all are
    * intact.
    */
-  List<Entry> entries(long from, long to) {
+  public List<Entry> entries(long from, long to) {
     List<Entry> entries = new ArrayList<>();
     for (EntryRow row : table.rows(from, to)) {
       if (row.sequence() != from + entries.size()) {
@@ -88,7 +88,7 @@ final class LogTree {
   }
 
   /** Checks a row that was read without its payload. */
-  void check(EntryRow row) {
+  public void check(EntryRow row) {
     if (!has(row.sequence(), row.leaf(table.origin()))) {
       throw table.damaged(row.sequence());
     }
@@ -104,7 +104,7 @@ final class LogTree {
   }
 
   /** The leaves of a span as they were written, as far as that is known. */
-  List<Hash> recorded(Span span) {
+  public List<Hash> recorded(Span span) {
     return recorded.computeIfAbsent(
         span, same -> span.isTile() ? tile(span).orElse(unknown(span)) : proved(span));
   }
@@ -120,7 +120,7 @@ final class LogTree {
   }
 
   /** The span of a hash that the tree has. */
-  Span span(int level, long position) {
+  public Span span(int level, long position) {
     long hashes = size() >>> (LEVEL_BITS * level);
     // The frontier has a subtree for each set bit of the size.
     int count = (int) Math.min(TileRow.WIDTH, Long.highestOneBit(hashes ^ position));

@@ -1,7 +1,12 @@
-package io.parley.persistence;
+package io.parley.persistence.query;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
+import io.parley.persistence.JpaStore;
+import io.parley.persistence.cell.CellChecksum;
+import io.parley.persistence.cell.CellRow;
+import io.parley.persistence.log.OriginKey;
+import io.parley.persistence.log.Origins;
 import io.parley.persistence.transaction.Reads;
 import io.parley.replica.CanonicalReader;
 import io.parley.replica.CellKind;

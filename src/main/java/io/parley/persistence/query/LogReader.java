@@ -1,7 +1,11 @@
-package io.parley.persistence;
+package io.parley.persistence.query;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.persistence.JpaStore;
+import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.log.LogTree;
+import io.parley.persistence.log.Origins;
 import io.parley.persistence.transaction.Reads;
 import io.parley.replica.Entry;
 import io.parley.replica.OriginState;

@@ -1,4 +1,4 @@
-package io.parley.persistence;
+package io.parley.persistence.log;
 
 import io.parley.merkle.Hash;
 import jakarta.persistence.Column;

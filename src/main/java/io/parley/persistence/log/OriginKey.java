@@ -1,4 +1,4 @@
-package io.parley.persistence;
+package io.parley.persistence.log;
 
 import io.parley.replica.Limits;
 
@@ -10,6 +10,8 @@ public final class OriginKey {
   private OriginKey() {}
 
   /**
+   * The key of a version or sequence.
+   *
    * @param number 0 to {@link Limits#MAX_VERSION}; larger numbers are clamped
    */
   public static long of(int originNo, long number) {
@@ -20,7 +22,7 @@ public final class OriginKey {
     return (int) (key >>> Limits.VERSION_BITS);
   }
 
-  static long number(long key) {
+  public static long number(long key) {
     return key & Limits.MAX_VERSION;
   }
 }

@@ -1,24 +1,24 @@
-package io.parley.persistence;
+package io.parley.persistence.log;
 
 import io.parley.merkle.Hash;
 import io.parley.persistence.transaction.Statements;
 import java.util.List;
 
 /** Writes the tiles of one log, each once, in the transaction that completes it. */
-final class TileWriter {
+public final class TileWriter {
   /** Enough for the longest log. */
   private static final int LEVELS = 5;
 
   private final EntryTable table;
 
-  TileWriter(EntryTable table) {
+  public TileWriter(EntryTable table) {
     this.table = table;
   }
 
   /**
    * Writes a lowest-level tile whose entries are all stored. A damaged row must not get into it.
    */
-  void completed(long index) {
+  public void completed(long index) {
     write(0, index, tree().proved(tile(0, index)));
   }
 
@@ -39,12 +39,12 @@ final class TileWriter {
   }
 
   /** Writes a lowest-level tile with these leaves. */
-  void completed(long index, List<Hash> leaves) {
+  public void completed(long index, List<Hash> leaves) {
     write(0, index, leaves);
   }
 
   /** Rewrites the tiles for the entries from {@code first} on. */
-  void changed(long first, long size) {
+  public void changed(long first, long size) {
     long index = first / TileRow.WIDTH;
     for (int level = 0; level < LEVELS; level++) {
       table

@@ -1,5 +1,8 @@
-package io.parley.persistence;
+package io.parley.persistence.cell;
 
+import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.log.Origins;
+import io.parley.persistence.log.TileWriter;
 import io.parley.replica.CellKinds;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.NamedCell;
@@ -11,16 +14,16 @@ import jakarta.persistence.EntityManager;
 import java.util.List;
 
 /** The statements that replace timestamps, in one transaction. */
-final class TimestampWriter {
+public final class TimestampWriter {
   private final EntityManager em;
   private final Origins origins;
 
-  TimestampWriter(EntityManager em, Origins origins) {
+  public TimestampWriter(EntityManager em, Origins origins) {
     this.em = em;
     this.origins = origins;
   }
 
-  void write(Restamping restamping) {
+  public void write(Restamping restamping) {
     OriginState state = restamping.state();
     EntryTable table = origins.entries(em, state.origin()).orElseThrow();
     int number = table.originNo();

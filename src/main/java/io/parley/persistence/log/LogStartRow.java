@@ -1,4 +1,4 @@
-package io.parley.persistence;
+package io.parley.persistence.log;
 
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;

@@ -1,5 +1,10 @@
-package io.parley.persistence;
+package io.parley.persistence.cell;
 
+import io.parley.persistence.log.EntryRow;
+import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.log.LogTree;
+import io.parley.persistence.log.OriginKey;
+import io.parley.persistence.log.Origins;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Cell;
 import io.parley.replica.Entry;
@@ -13,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Reads one origin's cells in version order. Sizes are read before values, so that no more values
  * are loaded than were asked for.
  */
-final class CellReader {
+public final class CellReader {
 
   /** A stored cell and the size of its value. */
   private record Sized(long version, long bytes) {}
@@ -28,19 +33,19 @@ final class CellReader {
    * @param table the origin's entries
    * @param after exclusive
    */
-  CellReader(Origins origins, EntryTable table, long after) {
+  public CellReader(Origins origins, EntryTable table, long after) {
     this.origins = origins;
     this.table = table;
     this.after = after;
   }
 
-  List<Entry> entries(long upTo, int max, long bytes) {
+  public List<Entry> entries(long upTo, int max, long bytes) {
     List<Sized> sizes = entrySizes(upTo, max);
     return sizes.isEmpty() ? List.of() : within(entryRows(sizes, last(sizes, max, bytes)), bytes);
   }
 
   /** All but the entries. */
-  List<NamedCell> named(long upTo, int max, long bytes) {
+  public List<NamedCell> named(long upTo, int max, long bytes) {
     return within(CellRow.cells(table.em(), origins, rows(upTo, max, bytes)), bytes);
   }
 
@@ -52,7 +57,7 @@ final class CellReader {
     return new CellReader(origins, table, version);
   }
 
-  List<Cell> cells(long upTo, int max, long bytes) {
+  public List<Cell> cells(long upTo, int max, long bytes) {
     List<Sized> entries = entrySizes(upTo, max);
     List<Sized> named = namedSizes(upTo, max);
     List<Sized> sizes = new ArrayList<>(entries);
@@ -133,7 +138,7 @@ final class CellReader {
   }
 
   /** The rows of named cells, unchecked. */
-  List<CellRow> rows(long upTo, int max, long bytes) {
+  public List<CellRow> rows(long upTo, int max, long bytes) {
     List<Sized> sizes = namedSizes(upTo, max);
     if (sizes.isEmpty()) {
       return List.of();

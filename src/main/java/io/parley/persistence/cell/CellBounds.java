@@ -1,6 +1,8 @@
-package io.parley.persistence;
+package io.parley.persistence.cell;
 
 import io.parley.crdt.Origin;
+import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Cell;
 import jakarta.persistence.EntityManager;
@@ -16,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * log would cost queries for every origin that there ever was. A bound may be too wide, but never
  * too narrow. Thread-safe.
  */
-final class CellBounds {
+public final class CellBounds {
   /** One lookup by key for each origin. */
   private static final String FIRST =
       String.format(
@@ -37,7 +39,7 @@ final class CellBounds {
   private final Map<Origin, Bound> bounds = new ConcurrentHashMap<>();
   private volatile boolean loaded;
 
-  void load(EntityManager em) {
+  public void load(EntityManager em) {
     Map<Integer, Long> entries = EntryTable.firstTimestamps(em);
     Statements.query(
             em,
@@ -58,19 +60,19 @@ final class CellBounds {
   }
 
   /** Call it before the cells are written. */
-  void include(List<? extends Cell> cells) {
+  public void include(List<? extends Cell> cells) {
     for (Cell cell : cells) {
       bounds.merge(cell.origin(), new Bound(cell.timestamp(), cell.version()), Bound::widened);
     }
   }
 
   /** Call it before an origin's timestamps change. */
-  void forgetTimestamps(Origin origin) {
+  public void forgetTimestamps(Origin origin) {
     bounds.merge(origin, new Bound(0, 0), Bound::widened);
   }
 
   /** Notes that committed versions in ({@code after}, {@code upTo}] have no cells left. */
-  void emptied(Origin origin, long after, long upTo) {
+  public void emptied(Origin origin, long after, long upTo) {
     bounds.computeIfPresent(
         origin,
         (same, bound) ->
@@ -80,7 +82,7 @@ final class CellBounds {
   }
 
   /** As {@link io.parley.replica.Store#earliest}. */
-  long earliest(Origin origin, long after) {
+  public long earliest(Origin origin, long after) {
     if (!loaded) {
       return 0;
     }
