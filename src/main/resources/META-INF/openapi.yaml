@@ -415,7 +415,7 @@ paths:
       operationId: watch
       tags:
       - watch
-      summary: Counters and registers as they are, and as they change, as server-sent events
+      summary: Counters, maxima and registers as they are, and as they change, as server-sent events
       description: 'Name what you want to see, up to 64 names and prefixes in all. The stream sends the current values first and then the changes. It may skip intermediate values but always sends the last one.'
       parameters:
       - name: counter
@@ -460,9 +460,23 @@ paths:
           type: string
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
+      - name: maximum
+        in: query
+        description: A maximum
+        schema:
+          type: array
+          items:
+            type: string
+      - name: maxima
+        in: query
+        description: 'All maxima whose names have this prefix; empty: all'
+        schema:
+          type: array
+          items:
+            type: string
       responses:
         '200':
-          description: 'For each counter `{"counter":"visits","value":"7"}`. For each register its name as `register`, `stamp`, `origin`, `timestamp`,
+          description: 'For each counter `{"counter":"visits","value":"7"}`. For each maximum `{"maximum":"peak","value":"9"}`. For each register its name as `register`, `stamp`, `origin`, `timestamp`,
             `mediaType` and the value as `json`, `text` or `base64`; or `"deleted":true`. The event `synced` ends the current values. The event `reset` says to discard
             all values, because this node lacks a write that the client may have seen. Not every event has an id. A comment about every 15 s
             keeps the stream alive.'

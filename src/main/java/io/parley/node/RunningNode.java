@@ -212,7 +212,7 @@ final class RunningNode implements AutoCloseable {
     this.cells = new CellService(writer, store, limits);
     this.counters = new CounterService(writer, cells);
     this.batches = new BatchService(writer);
-    this.registers = new RegisterService(writer, store, limits);
+    this.registers = new RegisterService(store, limits);
     this.checkpoints =
         new NodeCheckpoints(
             settings,

@@ -125,10 +125,12 @@ public final class CellRepair {
         version - 1,
         version,
         row -> {
+          NamedCell cell = row.cell().orElse(null);
           // The row's own timestamp may be what is damaged.
-          if (row.cell().orElse(null) instanceof RegisterCell register
+          if (cell != null
+              && cell.lastWriterWins()
               && new LateMerge(replica)
-                  .rivals(register).stream()
+                  .rivals(cell).stream()
                       .anyMatch(
                           rival ->
                               rival.origin().equals(origin)

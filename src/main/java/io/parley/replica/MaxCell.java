@@ -22,6 +22,14 @@ public record MaxCell(Stamp stamp, String name, long value) implements NamedCell
     Checks.name(name);
   }
 
+  /** Writes the value if it is greater than the present one, and returns the maximum. */
+  public static MaxCell raise(WriteBatch batch, String name, long value) {
+    return batch.named(KIND, name).stream()
+        .filter(present -> present.value() >= value)
+        .findFirst()
+        .orElseGet(() -> batch.write(stamp -> new MaxCell(stamp, name, value)));
+  }
+
   @Override
   public CellKind<MaxCell> kind() {
     return KIND;

@@ -46,6 +46,16 @@ public non-sealed interface NamedCell extends Cell {
     return false;
   }
 
+  /** Whether a repair may assume that any later write of the name replaces this cell. */
+  default boolean lastWriterWins() {
+    return false;
+  }
+
+  /** Whether this cell may replace a value of up to {@link Limits#MAX_VALUE_BYTES}. */
+  default boolean replacesLargeValues() {
+    return false;
+  }
+
   /**
    * This cell without its possibly large value, which a store does not need to delete it. Thousands
    * of cells may be replaced at once, each by a few bytes.

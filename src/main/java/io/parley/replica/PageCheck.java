@@ -133,29 +133,30 @@ final class PageCheck {
    * Long.MAX_VALUE} if there is none. A few bytes may replace the largest value.
    */
   private long enough(List<DeltaCheck.Accepted> accepted) {
-    List<RegisterCell> registers =
+    List<NamedCell> replacing =
         accepted.stream()
             .flatMap(one -> one.cells().stream())
-            .filter(RegisterCell.class::isInstance)
-            .map(RegisterCell.class::cast)
+            .filter(NamedCell.class::isInstance)
+            .map(NamedCell.class::cast)
+            .filter(NamedCell::replacesLargeValues)
             .sorted(Comparator.comparingLong(Cell::timestamp))
             .toList();
     long replaced = writeSet.replacedBytes();
     long possible =
-        Math.min(registers.size() * (long) Limits.MAX_VALUE_BYTES, writeSet.usage().bytes());
+        Math.min(replacing.size() * (long) Limits.MAX_VALUE_BYTES, writeSet.usage().bytes());
     if (replaced + possible <= Limits.MAX_REPLACED_BYTES) {
       return Long.MAX_VALUE;
     }
-    Set<String> names = new HashSet<>();
+    Set<CellKey> names = new HashSet<>();
     long last = -1;
-    for (RegisterCell register : registers) {
+    for (NamedCell cell : replacing) {
       // Take all cells of one timestamp or none. Otherwise a page could repeat without progress.
-      if (replaced > Limits.MAX_REPLACED_BYTES && register.timestamp() > last) {
-        return register.timestamp();
+      if (replaced > Limits.MAX_REPLACED_BYTES && cell.timestamp() > last) {
+        return cell.timestamp();
       }
-      last = register.timestamp();
-      if (names.add(register.name())) {
-        for (RegisterCell rival : writeSet.named(RegisterCell.KIND, register.name())) {
+      last = cell.timestamp();
+      if (names.add(CellKey.of(cell))) {
+        for (NamedCell rival : writeSet.named(cell.kind(), cell.name())) {
           replaced += rival.weight();
         }
       }

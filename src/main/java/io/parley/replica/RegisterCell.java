@@ -52,6 +52,16 @@ public record RegisterCell(
   }
 
   @Override
+  public boolean lastWriterWins() {
+    return true;
+  }
+
+  @Override
+  public boolean replacesLargeValues() {
+    return true;
+  }
+
+  @Override
   public RegisterCell withoutValue() {
     return new RegisterCell(stamp, name, null, null);
   }

@@ -7,8 +7,8 @@ import io.parley.api.admin.GossipResource;
 import io.parley.api.admin.UserResource;
 import io.parley.api.checkpoint.CheckpointPolicyResource;
 import io.parley.api.checkpoint.CheckpointResource;
-import io.parley.api.data.CounterResource;
-import io.parley.api.data.MaximumResource;
+import io.parley.api.data.CounterType;
+import io.parley.api.data.MaximumType;
 import io.parley.api.http.JsonFields;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
@@ -28,8 +28,8 @@ class BodiesFuzzTest {
           CheckpointResource::opening,
           CheckpointPolicyResource::change,
           GossipResource::change,
-          CounterResource::by,
-          MaximumResource::value,
+          CounterType::by,
+          MaximumType::value,
           fields -> fields.secret("password"),
           fields -> fields.texts("roles", "roles").ifPresent(UserResource::roles));
 

@@ -1,37 +1,28 @@
 package io.parley.api.batch;
 
-import io.parley.api.data.CounterJson;
-import io.parley.api.data.MaximumResource;
-import io.parley.api.data.RegisterResource;
+import io.parley.api.data.DataType;
+import io.parley.api.data.DataTypes;
+import io.parley.api.data.ValueFields;
 import io.parley.api.http.JsonFields;
-import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Names;
-import io.parley.api.http.TextBody;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrite;
 import io.parley.api.session.IdempotencyKey;
 import io.parley.api.stream.EntryJson;
 import io.parley.api.text.Json;
-import io.parley.api.text.Quoted;
-import io.parley.api.text.StrictText;
-import io.parley.node.Node;
-import io.parley.node.config.LimitSettings;
+import io.parley.node.DataServices;
 import io.parley.node.error.ParleyException;
 import io.parley.node.state.Part;
-import io.parley.node.state.Precondition;
 import io.parley.node.state.Value;
 import io.parley.node.writer.Write;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.core.Response;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,83 +43,45 @@ record BatchLine<T>(
   private static final String APPEND = "append";
   private static final String NAME = "name";
   private static final String KEY = "key";
-  private static final String MEDIA_TYPE = "mediaType";
-  private static final String IF_MATCH = "ifMatch";
-  private static final String IF_NONE_MATCH = "ifNoneMatch";
-  private static final List<String> VALUES = List.of("json", "text", "base64");
+  private static final List<DataType.BatchOp> DATA_OPS =
+      DataTypes.ALL.stream().flatMap(type -> type.batchOps().stream()).toList();
   private static final List<String> OPS =
-      List.of(APPEND, "increment", "decrement", "raise", "put", "delete");
+      Stream.concat(Stream.of(APPEND), DATA_OPS.stream().map(DataType.BatchOp::name)).toList();
 
   /**
    * Reads one line, which is JSON; throws a {@link RequestException} if it is not a valid write.
    */
-  static BatchLine<?> read(byte[] line, Node node) {
+  static BatchLine<?> read(byte[] line, DataServices data) {
     JsonFields fields = JsonFields.ofLine(line, "json");
     String op = fields.text(OP, "one of " + OPS).orElse("");
-    return switch (op) {
-      case APPEND -> append(fields, node);
-      case "increment", "decrement" -> count(fields, node, op.equals("increment"));
-      case "raise" -> raise(fields, node);
-      case "put" -> put(fields, node);
-      case "delete" -> delete(fields, node);
-      default ->
-          throw RequestException.invalid("op: got \"%s\", want one of %s".formatted(op, OPS));
-    };
+    if (op.equals(APPEND)) {
+      return append(fields, data);
+    }
+    for (DataType.BatchOp known : DATA_OPS) {
+      if (known.name().equals(op)) {
+        return named(known, fields, data);
+      }
+    }
+    throw RequestException.invalid("op: got \"%s\", want one of %s".formatted(op, OPS));
   }
 
-  private static BatchLine<?> append(JsonFields fields, Node node) {
-    fields.requireOnly(List.of(OP, "json", "text", "base64", MEDIA_TYPE, KEY));
-    Value value = value(fields, node);
+  private static BatchLine<?> append(JsonFields fields, DataServices data) {
+    fields.requireOnly(List.of(OP, "json", "text", "base64", "mediaType", KEY));
+    Value value = ValueFields.read(fields, data.settings());
     String key = key(fields);
     return new BatchLine<>(
-        part(() -> node.log().appending(List.of(value), key)),
+        part(() -> data.log().appending(List.of(value), key)),
         Response.Status.CREATED,
         EntryJson::one,
         key == null ? Optional.of(value) : Optional.empty());
   }
 
-  private static BatchLine<?> count(JsonFields fields, Node node, boolean up) {
-    fields.requireOnly(List.of(OP, NAME, "by", KEY));
-    String name = name(fields);
-    long by = fields.whole("by", 1, Long.MAX_VALUE).orElse(1L);
-    return of(
-        fields,
-        node,
-        () ->
-            new DataWrite<>(
-                up
-                    ? node.counters().incrementing(name, by)
-                    : node.counters().decrementing(name, by),
-                counter -> CounterJson.brief(name, counter),
-                List.of("count", name, up ? by : -by)));
-  }
-
-  private static BatchLine<?> raise(JsonFields fields, Node node) {
-    fields.requireOnly(List.of(OP, NAME, "value", KEY));
-    String name = name(fields);
-    long value = MaximumResource.value(fields);
-    return of(fields, node, () -> MaximumResource.raising(node, name, value));
-  }
-
-  private static BatchLine<?> put(JsonFields fields, Node node) {
+  private static BatchLine<?> named(DataType.BatchOp op, JsonFields fields, DataServices data) {
     fields.requireOnly(
-        List.of(OP, NAME, "json", "text", "base64", MEDIA_TYPE, IF_MATCH, IF_NONE_MATCH, KEY));
-    String name = name(fields);
-    Value value = value(fields, node);
-    Precondition asked = precondition(fields);
-    return of(fields, node, () -> RegisterResource.putting(node, name, value, asked));
-  }
-
-  private static BatchLine<?> delete(JsonFields fields, Node node) {
-    fields.requireOnly(List.of(OP, NAME, IF_MATCH, IF_NONE_MATCH, KEY));
-    String name = name(fields);
-    Precondition asked = precondition(fields);
-    return of(fields, node, () -> RegisterResource.deleting(node, name, asked));
-  }
-
-  private static BatchLine<?> of(JsonFields fields, Node node, Supplier<DataWrite<?>> write) {
+        Stream.of(List.of(OP, NAME), op.fields(), List.of(KEY)).flatMap(List::stream).toList());
+    Supplier<DataWrite<?>> write = op.parser().parse(data, name(fields), fields);
     String key = key(fields);
-    Part<Supplier<JsonObjectBuilder>> part = part(() -> write.get().under(key, node));
+    Part<Supplier<JsonObjectBuilder>> part = part(() -> write.get().under(key, data));
     return new BatchLine<>(part, Response.Status.OK, Supplier::get, Optional.empty());
   }
 
@@ -157,74 +110,6 @@ record BatchLine<T>(
         fields
             .text(NAME, "a name in a string")
             .orElseThrow(() -> RequestException.invalid("name: got none, want one")));
-  }
-
-  /** A value as the feed shows it: JSON, text, or the base64 of any bytes. */
-  private static Value value(JsonFields fields, Node node) {
-    List<String> given = VALUES.stream().filter(fields::has).toList();
-    if (given.size() != 1) {
-      throw RequestException.invalid("value: got %s, want one of %s".formatted(given, VALUES));
-    }
-    Optional<String> mediaType =
-        fields.text(MEDIA_TYPE, "a media type in a string").map(MediaTypes::ofBody);
-    Value value =
-        switch (given.get(0)) {
-          case "json" ->
-              new Value(MediaTypes.JSON, fields.raw("json").getBytes(StandardCharsets.UTF_8));
-          case "text" -> text(fields, mediaType.orElse("text/plain;charset=utf-8"));
-          default -> new Value(MediaTypes.BYTES, base64(fields));
-        };
-    int max = node.settings().get(LimitSettings.MAX_VALUE);
-    if (value.bytes().length > max) {
-      throw RequestException.tooLarge(
-          "value: got %d bytes, want at most %d (parley.max-value)"
-              .formatted(value.bytes().length, max));
-    }
-    if (mediaType.isEmpty()) {
-      return value;
-    }
-    return new Value(mediaType.get(), TextBody.payload(mediaType.get(), value.bytes()));
-  }
-
-  /** Encodes the text in the charset of its media type. */
-  private static Value text(JsonFields fields, String mediaType) {
-    String text = fields.text("text", "text in a string").orElse("");
-    Optional<Charset> known = MediaTypes.textCharset(mediaType);
-    if (known.isEmpty() && MediaTypes.essence(mediaType).startsWith("text/")) {
-      throw RequestException.invalid(
-          "mediaType: got %s, want a charset that is known here, or base64 in place of text"
-              .formatted(Quoted.of(mediaType)));
-    }
-    Charset charset = known.orElse(StandardCharsets.UTF_8);
-    Optional<byte[]> bytes = StrictText.encode(text, charset);
-    if (bytes.isEmpty()) {
-      throw RequestException.invalid(
-          "text: got %s, want what %s can write, as its mediaType says"
-              .formatted(Quoted.of(text), charset));
-    }
-    return new Value(mediaType, bytes.get());
-  }
-
-  private static byte[] base64(JsonFields fields) {
-    try {
-      return Base64.getDecoder().decode(fields.text("base64", "base64 in a string").orElse(""));
-    } catch (IllegalArgumentException e) {
-      throw RequestException.invalid("base64: " + e.getMessage() + ", want RFC 4648, section 4");
-    }
-  }
-
-  private static Precondition precondition(JsonFields fields) {
-    return new Precondition(stamps(fields, IF_MATCH), stamps(fields, IF_NONE_MATCH));
-  }
-
-  private static Optional<Precondition.Stamps> stamps(JsonFields fields, String name) {
-    return fields
-        .text(name, "a stamp in a string, or \"*\"")
-        .map(
-            text ->
-                text.equals("*")
-                    ? Precondition.Stamps.all()
-                    : new Precondition.Stamps(false, Set.of(text)));
   }
 
   /** The line's result: the {@code status} and {@code body} that a single call would return. */

@@ -15,7 +15,8 @@ import io.parley.api.session.IdempotencyKey;
 import io.parley.api.stream.EntryJson;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
-import io.parley.node.Node;
+import io.parley.node.DataServices;
+import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.state.Appended;
@@ -48,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
 public class BatchResource {
-  @Inject private Node node;
+  @Inject private Service<DataServices> services;
 
   @Inject private AsyncResponses responses;
   @Inject private BatchBudget budget;
@@ -71,31 +72,32 @@ public class BatchResource {
               .formatted(Quoted.of(mediaType), MediaTypes.LINES, MediaTypes.JSON));
     }
     String key = IdempotencyKey.of(request);
+    DataServices data = services.get();
     byte[] bytes =
         RequestBody.read(
             body,
             request,
-            node.settings().get(LimitSettings.MAX_LINES_BYTES),
+            data.settings().get(LimitSettings.MAX_LINES_BYTES),
             "parley.max-lines-bytes");
-    int maxLines = node.settings().get(LimitSettings.MAX_LINES);
+    int maxLines = data.settings().get(LimitSettings.MAX_LINES);
     budget.reserve(request, bytes, maxLines);
     List<Lines.Line> source =
-        array ? Lines.ofArray(bytes, maxLines) : split(node.settings(), bytes);
+        array ? Lines.ofArray(bytes, maxLines) : split(data.settings(), bytes);
     responses.when(
-        write(node, bytes, source, key, all, request.getRequestURI()),
+        write(data, bytes, source, key, all, request.getRequestURI()),
         request,
         answer -> Responses.json(answer.get()));
   }
 
   /** Writes a batch. The result builds the answer, so that the caller's thread does that work. */
   public static CompletionStage<Supplier<JsonObjectBuilder>> write(
-      Node node, byte[] body, @Nullable String key, boolean atomic, String instance) {
+      DataServices data, byte[] body, @Nullable String key, boolean atomic, String instance) {
 
-    return write(node, body, split(node.settings(), body), key, atomic, instance);
+    return write(data, body, split(data.settings(), body), key, atomic, instance);
   }
 
   private static CompletionStage<Supplier<JsonObjectBuilder>> write(
-      Node node,
+      DataServices data,
       byte[] body,
       List<Lines.Line> source,
       @Nullable String key,
@@ -104,7 +106,7 @@ public class BatchResource {
     // Only the numbers are kept, so that the lines' bytes are freed while the batch waits.
     String unit = source.get(0).unit();
     int[] numbers = source.stream().mapToInt(Lines.Line::number).toArray();
-    return commit(node, body, parse(source, node), key, atomic, instance)
+    return commit(data, body, parse(source, data), key, atomic, instance)
         .exceptionally(
             failure -> {
               Throwable cause =
@@ -117,7 +119,7 @@ public class BatchResource {
   }
 
   private static CompletionStage<Supplier<JsonObjectBuilder>> commit(
-      Node node,
+      DataServices data,
       byte[] body,
       List<BatchLine<?>> lines,
       @Nullable String key,
@@ -126,18 +128,18 @@ public class BatchResource {
     if (key != null && lines.stream().allMatch(line -> line.payload().isPresent())) {
       // One range of entries is far smaller to remember than a response for each line.
       List<Value> payloads = lines.stream().map(line -> line.payload().orElseThrow()).toList();
-      return node.log().append(payloads, key).thenApply(appended -> () -> answer(appended));
+      return data.log().append(payloads, key).thenApply(appended -> () -> answer(appended));
     }
     List<Part<?>> parts = new ArrayList<>();
     lines.forEach(line -> parts.add(line.part()));
     if (key != null) {
       return new DataWrite<>(
-              node.batches().inOneCommit(parts, atomic),
+              data.batches().inOneCommit(parts, atomic),
               done -> answer(lines, instance),
               List.of("batch", atomic, body))
-          .commit(key, node);
+          .commit(key, data);
     }
-    return (atomic ? node.batches().writeAll(parts) : node.batches().write(parts))
+    return (atomic ? data.batches().writeAll(parts) : data.batches().write(parts))
         .thenApply(done -> () -> answer(lines, instance));
   }
 
@@ -147,11 +149,11 @@ public class BatchResource {
   }
 
   /** Parses all lines first, so nothing is written if one is invalid. */
-  private static List<BatchLine<?>> parse(List<Lines.Line> source, Node node) {
+  private static List<BatchLine<?>> parse(List<Lines.Line> source, DataServices data) {
     List<BatchLine<?>> lines = new ArrayList<>();
     for (Lines.Line line : source) {
       try {
-        lines.add(BatchLine.read(line.json(), node));
+        lines.add(BatchLine.read(line.json(), data));
       } catch (RequestException e) {
         throw new RequestException(e.kind(), line.place() + ": " + e.getMessage());
       }

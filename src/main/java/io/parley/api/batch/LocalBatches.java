@@ -136,7 +136,7 @@ public class LocalBatches {
     node.metrics().counter("parley.local.batches").increment();
     try {
       JsonObjectBuilder answer =
-          BatchResource.write(node, body, key, false, INSTANCE)
+          BatchResource.write(node.data(), body, key, false, INSTANCE)
               .toCompletableFuture()
               .get(AsyncResponses.WAIT.toSeconds(), TimeUnit.SECONDS)
               .get();

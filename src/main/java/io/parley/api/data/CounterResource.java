@@ -1,13 +1,10 @@
 package io.parley.api.data;
 
-import io.parley.api.http.JsonFields;
 import io.parley.api.http.Names;
 import io.parley.api.http.RequestBody;
-import io.parley.api.response.DataWrite;
 import io.parley.api.response.DataWrites;
-import io.parley.api.response.PageBudget;
-import io.parley.api.text.Json;
-import io.parley.node.Node;
+import io.parley.node.DataServices;
+import io.parley.node.Service;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -31,11 +28,9 @@ import java.util.List;
 @ApplicationScoped
 public class CounterResource {
 
-  private static final char LIST = 'c';
+  @Inject private Service<DataServices> data;
 
-  @Inject private Node node;
-
-  @Inject private PageBudget budget;
+  @Inject private DataReads reads;
 
   @Inject private DataWrites writes;
 
@@ -46,31 +41,14 @@ public class CounterResource {
       @QueryParam("limit") String limit,
       @QueryParam("after") String after,
       @Context HttpServletRequest request) {
-    NamedList list = NamedList.of(LIST, prefix, limit, after);
-    return list.answer(
-        budget,
-        request,
-        node.state().states().size(),
-        () -> node.cellReader().counters(node.state(), list.prefix(), list.after(), list.limit()),
-        one -> CounterJson.brief(one.name(), one.counter()));
+    return reads.list(DataTypes.COUNTER, prefix, limit, after, request);
   }
 
   /** One counter. */
   @GET
   @Path("{name}")
   public Response counter(@PathParam("name") String name, @Context HttpServletRequest request) {
-    Names.check(name);
-    return budget.page(
-        request,
-        0,
-        node.state().states().size(),
-        () ->
-            Json.bytes(
-                CounterJson.of(
-                    name,
-                    node.counters()
-                        .read(name)
-                        .orElseThrow(() -> NamedList.unknown("counter", name)))));
+    return reads.one(DataTypes.COUNTER, name, request);
   }
 
   /** Adds to a counter. */
@@ -83,12 +61,7 @@ public class CounterResource {
       @Context UriInfo uri) {
     Names.check(name);
     long by = by(body, headers);
-    writes.respond(
-        new DataWrite<>(
-            node.counters().incrementing(name, by),
-            counter -> CounterJson.of(name, counter),
-            List.of("increment", name, by)),
-        uri);
+    writes.respond(DataTypes.COUNTER.adding(data.get(), name, by), uri);
   }
 
   /** Takes away from a counter. */
@@ -101,19 +74,10 @@ public class CounterResource {
       @Context UriInfo uri) {
     Names.check(name);
     long by = by(body, headers);
-    writes.respond(
-        new DataWrite<>(
-            node.counters().decrementing(name, by),
-            counter -> CounterJson.of(name, counter),
-            List.of("decrement", name, by)),
-        uri);
+    writes.respond(DataTypes.COUNTER.adding(data.get(), name, -by), uri);
   }
 
   private static long by(InputStream body, HttpHeaders headers) {
-    return by(RequestBody.fields(body, headers, List.of("by")));
-  }
-
-  public static long by(JsonFields fields) {
-    return fields.whole("by", 1, Long.MAX_VALUE).orElse(1L);
+    return CounterType.by(RequestBody.fields(body, headers, List.of("by")));
   }
 }

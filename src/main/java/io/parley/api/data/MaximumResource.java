@@ -1,20 +1,12 @@
 package io.parley.api.data;
 
-import io.parley.api.http.JsonFields;
 import io.parley.api.http.Names;
 import io.parley.api.http.RequestBody;
-import io.parley.api.problem.RequestException;
-import io.parley.api.response.DataWrite;
 import io.parley.api.response.DataWrites;
-import io.parley.api.response.PageBudget;
-import io.parley.api.response.Responses;
-import io.parley.api.text.Json;
-import io.parley.node.Node;
-import io.parley.replica.MaxCell;
-import io.parley.replica.WriteBatch;
+import io.parley.node.DataServices;
+import io.parley.node.Service;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import jakarta.json.JsonObjectBuilder;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -35,11 +27,9 @@ import java.util.List;
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
 public class MaximumResource {
-  private static final char LIST = 'm';
+  @Inject private Service<DataServices> data;
 
-  @Inject private Node node;
-
-  @Inject private PageBudget budget;
+  @Inject private DataReads reads;
 
   @Inject private DataWrites writes;
 
@@ -50,24 +40,14 @@ public class MaximumResource {
       @QueryParam("limit") String limit,
       @QueryParam("after") String after,
       @Context HttpServletRequest request) {
-    NamedList list = NamedList.of(LIST, prefix, limit, after);
-    return list.answer(
-        budget,
-        request,
-        () -> node.cellReader().named(MaxCell.KIND, list.prefix(), list.after(), list.limit()),
-        MaximumResource::json);
+    return reads.list(DataTypes.MAXIMUM, prefix, limit, after, request);
   }
 
   /** One maximum. */
   @GET
   @Path("{name}")
-  public Response maximum(@PathParam("name") String name) {
-    Names.check(name);
-    return Responses.json(
-        json(
-            node.cells()
-                .only(MaxCell.KIND, name)
-                .orElseThrow(() -> NamedList.unknown("maximum", name))));
+  public Response maximum(@PathParam("name") String name, @Context HttpServletRequest request) {
+    return reads.one(DataTypes.MAXIMUM, name, request);
   }
 
   /** Raises a maximum to the value, if the value is greater. */
@@ -79,31 +59,7 @@ public class MaximumResource {
       @Context HttpHeaders headers,
       @Context UriInfo uri) {
     Names.check(name);
-    long value = value(RequestBody.fields(body, headers, List.of("value")));
-    writes.respond(raising(node, name, value), uri);
-  }
-
-  public static DataWrite<MaxCell> raising(Node node, String name, long value) {
-    return new DataWrite<>(
-        node.cells().writing(MaxCell.KIND, name, batch -> raise(batch, name, value)),
-        MaximumResource::json,
-        List.of("raise", name, value));
-  }
-
-  public static long value(JsonFields fields) {
-    return fields
-        .whole("value", Long.MIN_VALUE, Long.MAX_VALUE)
-        .orElseThrow(() -> RequestException.invalid("value: got none, want a whole number"));
-  }
-
-  static MaxCell raise(WriteBatch batch, String name, long value) {
-    return batch.named(MaxCell.KIND, name).stream()
-        .filter(present -> present.value() >= value)
-        .findFirst()
-        .orElseGet(() -> batch.write(stamp -> new MaxCell(stamp, name, value)));
-  }
-
-  public static JsonObjectBuilder json(MaxCell cell) {
-    return Json.object().add("name", cell.name()).add("value", Long.toString(cell.value()));
+    long value = MaximumType.value(RequestBody.fields(body, headers, List.of("value")));
+    writes.respond(DataTypes.MAXIMUM.raising(data.get(), name, value), uri);
   }
 }

@@ -3,16 +3,11 @@ package io.parley.api.data;
 import io.parley.api.http.Cursor;
 import io.parley.api.http.Names;
 import io.parley.api.http.Paging;
-import io.parley.api.response.PageBudget;
-import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.node.error.UnknownNameException;
 import io.parley.persistence.query.NamedPage;
 import jakarta.json.JsonObjectBuilder;
-import jakarta.servlet.ServletRequest;
-import jakarta.ws.rs.core.Response;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record NamedList(char letter, String prefix, int limit, String after) {
 
-  /** About the longest name with the longest media type. */
-  private static final long ITEM_BYTES = 1024;
-
   /** Reads the query parameters. */
-  static NamedList of(
-      char letter, @Nullable String prefix, @Nullable String limit, @Nullable String after) {
+  public static NamedList of(
+      DataType<?> type, @Nullable String prefix, @Nullable String limit, @Nullable String after) {
+    char letter = type.plural().charAt(0);
     return new NamedList(
         letter,
         Names.prefix(prefix),
@@ -37,32 +30,9 @@ public record NamedList(char letter, String prefix, int limit, String after) {
         after == null ? "" : Cursor.decode(letter, after));
   }
 
-  /** Reads a page and answers with it, within the budget that all readers share. */
-  <T> Response answer(
-      PageBudget budget,
-      ServletRequest request,
-      Supplier<NamedPage<T>> read,
-      Function<T, JsonObjectBuilder> json) {
-    return answer(budget, request, 0, read, json);
-  }
-
-  /** The same for items that may have a part from each of these origins. */
-  <T> Response answer(
-      PageBudget budget,
-      ServletRequest request,
-      int origins,
-      Supplier<NamedPage<T>> read,
-      Function<T, JsonObjectBuilder> json) {
-    return budget.page(
-        request,
-        limit * ITEM_BYTES,
-        origins,
-        () -> {
-          NamedPage<T> page = read.get();
-          return Json.bytes(
-              Paging.page(
-                  page.items(), page.next().map(name -> Cursor.encode(letter, name)), json));
-        });
+  /** The response that shows a page of this list. */
+  public <T> JsonObjectBuilder json(NamedPage<T> page, Function<T, JsonObjectBuilder> item) {
+    return Paging.page(page.items(), page.next().map(name -> Cursor.encode(letter, name)), item);
   }
 
   /** The error for an unknown name. */

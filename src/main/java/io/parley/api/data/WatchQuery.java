@@ -3,23 +3,29 @@ package io.parley.api.data;
 import io.parley.api.http.Names;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.RequestException;
+import io.parley.api.stream.WatchFilter;
+import io.parley.api.stream.Watchable;
+import io.parley.node.DataServices;
+import io.parley.persistence.query.NamedPage;
+import io.parley.replica.CellKind;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which counters and registers a caller wants to watch: by name or by prefix. */
-public record WatchQuery(
-    Set<String> counter,
-    Set<String> counters,
-    Set<String> register,
-    Set<String> registers,
-    boolean synced) {
-  static final String COUNTER = "counter";
-  static final String COUNTERS = "counters";
-  static final String REGISTER = "register";
-  static final String REGISTERS = "registers";
+/** Which items a caller wants to watch: by name or by prefix. */
+public record WatchQuery(List<Selection> selections, boolean synced) {
+  /** What is asked of one type. */
+  public record Selection(DataType<?> type, Set<String> names, Set<String> prefixes) {}
+
+  /** Lists names like {@link DataType#list}, from a database or from memory. */
+  public interface NameIndex {
+    NamedPage<String> names(DataType<?> type, String prefix, String after, int max);
+  }
+
   static final String SYNCED = "synced";
 
   /** Limits names and prefixes, because every change is checked against each of them. */
@@ -27,23 +33,54 @@ public record WatchQuery(
 
   /** Reads query parameters; throws a {@link RequestException} if they ask for nothing. */
   public static WatchQuery of(Map<String, List<String>> query) {
-    WatchQuery asked =
-        new WatchQuery(
-            names(query, COUNTER),
-            prefixes(query, COUNTERS),
-            names(query, REGISTER),
-            prefixes(query, REGISTERS),
-            QueryFlag.of(SYNCED, given(query, SYNCED).findFirst().orElse(null)));
-    long all =
-        Stream.of(asked.counter, asked.counters, asked.register, asked.registers)
-            .mapToInt(Set::size)
-            .sum();
+    List<Selection> selections =
+        DataTypes.ALL.stream()
+            .map(
+                type ->
+                    new Selection(
+                        type, names(query, type.singular()), prefixes(query, type.plural())))
+            .toList();
+    boolean synced = QueryFlag.of(SYNCED, given(query, SYNCED).findFirst().orElse(null));
+    int all = selections.stream().mapToInt(one -> one.names.size() + one.prefixes.size()).sum();
     if (all < 1 || all > MAX) {
+      List<String> parameters =
+          DataTypes.ALL.stream()
+              .flatMap(type -> Stream.of(type.singular(), type.plural()))
+              .toList();
       throw RequestException.invalid(
-          "query: got %d names and prefixes, want 1 to %d of %s"
-              .formatted(all, MAX, List.of(COUNTER, COUNTERS, REGISTER, REGISTERS)));
+          "query: got %d names and prefixes, want 1 to %d of %s".formatted(all, MAX, parameters));
     }
-    return asked;
+    return new WatchQuery(selections, synced);
+  }
+
+  /** Binds the query to a node's data. */
+  public List<WatchFilter> filters(DataServices data, NameIndex index) {
+    return selections.stream()
+        .map(one -> new WatchFilter(new Watched(one.type, data, index), one.names, one.prefixes))
+        .toList();
+  }
+
+  private record Watched(DataType<?> type, DataServices data, NameIndex index)
+      implements Watchable {
+    @Override
+    public CellKind<?> kind() {
+      return type.kind();
+    }
+
+    @Override
+    public NamedPage<String> names(String prefix, String after, int max) {
+      return index.names(type, prefix, after, max);
+    }
+
+    @Override
+    public List<String> ofTheLog() {
+      return type.ofTheLog();
+    }
+
+    @Override
+    public Optional<String> json(String name) {
+      return type.event(data, name).map(json -> new String(json, StandardCharsets.UTF_8));
+    }
   }
 
   private static Set<String> names(Map<String, List<String>> query, String parameter) {

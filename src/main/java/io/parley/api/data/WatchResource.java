@@ -3,9 +3,7 @@ package io.parley.api.data;
 import io.parley.api.log.FeedResource;
 import io.parley.api.stream.EventStreamAdmission;
 import io.parley.api.stream.EventStreams;
-import io.parley.api.stream.WatchFilter;
 import io.parley.crdt.VersionVector;
-import io.parley.node.Node;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -25,12 +23,12 @@ import jakarta.ws.rs.sse.SseEventSink;
 import java.util.List;
 import java.util.Optional;
 
-/** Streams the current values of counters and registers, and their changes. */
+/** Streams the current values of named items, and their changes. */
 @Path("watch")
 @Produces(MediaType.SERVER_SENT_EVENTS)
 @ApplicationScoped
 public class WatchResource {
-  @Inject private Node node;
+  @Inject private DataReads reads;
 
   @Inject private EventStreams streams;
 
@@ -39,10 +37,12 @@ public class WatchResource {
   @EventStreamAdmission.Required
   @WatchAdmission.Required
   public void watch(
-      @QueryParam(WatchQuery.COUNTER) List<String> counter,
-      @QueryParam(WatchQuery.COUNTERS) List<String> counters,
-      @QueryParam(WatchQuery.REGISTER) List<String> register,
-      @QueryParam(WatchQuery.REGISTERS) List<String> registers,
+      @QueryParam("counter") List<String> counter,
+      @QueryParam("counters") List<String> counters,
+      @QueryParam("maximum") List<String> maximum,
+      @QueryParam("maxima") List<String> maxima,
+      @QueryParam("register") List<String> register,
+      @QueryParam("registers") List<String> registers,
       @QueryParam("after") String after,
       @QueryParam(WatchQuery.SYNCED) String synced,
       @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String lastEventId,
@@ -55,9 +55,7 @@ public class WatchResource {
     streams.openWatch(
         sink,
         sse,
-        List.of(
-            new WatchFilter(new WatchedCounters(node), asked.counter(), asked.counters()),
-            new WatchFilter(new WatchedRegisters(node), asked.register(), asked.registers())),
+        reads.watch(asked),
         after == null && (lastEventId == null || lastEventId.isEmpty())
             ? Optional.empty()
             : Optional.of(seen),
@@ -69,10 +67,12 @@ public class WatchResource {
   @HEAD
   @WatchAdmission.Required
   public Response head(
-      @QueryParam(WatchQuery.COUNTER) List<String> counter,
-      @QueryParam(WatchQuery.COUNTERS) List<String> counters,
-      @QueryParam(WatchQuery.REGISTER) List<String> register,
-      @QueryParam(WatchQuery.REGISTERS) List<String> registers,
+      @QueryParam("counter") List<String> counter,
+      @QueryParam("counters") List<String> counters,
+      @QueryParam("maximum") List<String> maximum,
+      @QueryParam("maxima") List<String> maxima,
+      @QueryParam("register") List<String> register,
+      @QueryParam("registers") List<String> registers,
       @QueryParam("after") String after,
       @QueryParam(WatchQuery.SYNCED) String synced,
       @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String lastEventId) {

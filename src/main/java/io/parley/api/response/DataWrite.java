@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.api.text.Json;
 import io.parley.merkle.Hash;
-import io.parley.node.Node;
+import io.parley.node.DataServices;
 import io.parley.node.writer.Write;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
@@ -27,17 +27,18 @@ public record DataWrite<T>(Write<T> write, Function<T, JsonObjectBuilder> json, 
   /**
    * The write to commit. Its result gives the body, so that the writer builds it only for a key.
    */
-  public Write<Supplier<JsonObjectBuilder>> under(@Nullable String key, Node node) {
+  public Write<Supplier<JsonObjectBuilder>> under(@Nullable String key, DataServices data) {
     if (key == null) {
       return map(write, result -> () -> json.apply(result));
     }
     Write<String> rendered =
         map(write, result -> new String(Json.bytes(json.apply(result)), UTF_8));
-    return map(node.log().keys().once(key, fingerprint(), rendered), body -> () -> parse(body));
+    return map(data.log().keys().once(key, fingerprint(), rendered), body -> () -> parse(body));
   }
 
-  public CompletionStage<Supplier<JsonObjectBuilder>> commit(@Nullable String key, Node node) {
-    return node.batches().commit(under(key, node));
+  public CompletionStage<Supplier<JsonObjectBuilder>> commit(
+      @Nullable String key, DataServices data) {
+    return data.batches().commit(under(key, data));
   }
 
   private static <A, B> Write<B> map(Write<A> write, Function<A, B> function) {

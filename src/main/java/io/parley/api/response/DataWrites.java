@@ -1,7 +1,8 @@
 package io.parley.api.response;
 
 import io.parley.api.session.IdempotencyKey;
-import io.parley.node.Node;
+import io.parley.node.DataServices;
+import io.parley.node.Service;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 @ApplicationScoped
 public class DataWrites {
-  @Inject private Node node;
+  @Inject private Service<DataServices> data;
   @Inject private AsyncResponses responses;
   @Inject private HttpServletRequest current;
 
@@ -24,11 +25,15 @@ public class DataWrites {
   }
 
   /**
+   * Responds with more than the JSON.
+   *
    * @param response must depend only on the JSON, which is all that a repeated request has
    */
   public void respond(
       DataWrite<?> write, UriInfo uri, Function<JsonObjectBuilder, Response> response) {
     responses.when(
-        write.commit(IdempotencyKey.of(current), node), uri, json -> response.apply(json.get()));
+        write.commit(IdempotencyKey.of(current), data.get()),
+        uri,
+        json -> response.apply(json.get()));
   }
 }

@@ -1,7 +1,11 @@
 package io.parley.client.testing;
 
-import io.parley.api.DataApi;
+import io.parley.api.checkpoint.CheckpointJson;
+import io.parley.api.checkpoint.CheckpointPage;
+import io.parley.api.checkpoint.CheckpointResource;
+import io.parley.api.http.JsonFields;
 import io.parley.api.http.MediaTypes;
+import io.parley.api.http.Paging;
 import io.parley.api.problem.RequestException;
 import io.parley.checkpoint.Checkpoints;
 import io.parley.checkpoint.Retention;
@@ -26,22 +30,26 @@ final class CheckpointRoutes {
   private final Map<Hash, byte[]> states = new HashMap<>();
 
   Reply open(MemoryNode node, Call call) {
+    JsonFields fields = JsonFields.parse(call.body(), CheckpointResource.FIELDS);
     CheckpointView opened =
-        node.checkpointService().open(DataApi.opening(call.body())).toCompletableFuture().join();
-    return Reply.json(DataApi.checkpoint(opened));
+        node.checkpointService()
+            .open(CheckpointResource.opening(fields))
+            .toCompletableFuture()
+            .join();
+    return Reply.json(CheckpointJson.of(opened));
   }
 
   Reply list(MemoryNode node, Call call) {
     return Reply.json(
-        DataApi.checkpoints(
+        CheckpointPage.of(
             node.checkpointService().all(),
-            call.parameter("status"),
-            call.parameter("limit"),
-            call.parameter("after")));
+            CheckpointPage.status(call.parameter("status")),
+            Paging.limit(call.parameter("limit")),
+            CheckpointPage.place(call.parameter("after"))));
   }
 
   Reply find(MemoryNode node, Call call) {
-    return Reply.json(DataApi.checkpoint(view(node, call)));
+    return Reply.json(CheckpointJson.of(view(node, call)));
   }
 
   Reply submit(MemoryNode node, Call call) {
@@ -61,7 +69,7 @@ final class CheckpointRoutes {
             .join()
             .header();
     states.put(header.root(), call.body());
-    Reply reply = Reply.json(DataApi.submitted(header, view(node, call)));
+    Reply reply = Reply.json(CheckpointJson.submitted(header, view(node, call)));
     removeOld(node);
     return reply;
   }

@@ -2,7 +2,7 @@ package io.parley.client.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.parley.api.DataApi;
+import io.parley.api.data.NamedList;
 import io.parley.api.http.Paging;
 import io.parley.api.stream.EntryJson;
 import io.parley.api.stream.FeedCursor;
@@ -54,7 +54,7 @@ final class LogRoutes {
         .skip(sequence)
         .findFirst()
         .map(entry -> Reply.stored(entry, entry.mediaType(), entry.payload()))
-        .orElseThrow(() -> DataApi.unknown("entry", origin + "/" + sequence));
+        .orElseThrow(() -> NamedList.unknown("entry", origin + "/" + sequence));
   }
 
   private static List<Entry> after(MemoryNode node, VersionVector cursor) {

@@ -13,20 +13,12 @@ import io.parley.node.state.RegisterService;
 import io.parley.node.state.StorageLimits;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.Writes;
-import io.parley.persistence.query.NamedPage;
-import io.parley.replica.CellKind;
-import io.parley.replica.CounterCell;
-import io.parley.replica.Counters;
-import io.parley.replica.RegisterCell;
 import io.parley.replica.ReplicaState;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * A node's services on a replica in memory. What needs a database or a server is not overridden,
@@ -57,29 +49,6 @@ final class MemoryNode extends Node {
 
   CheckpointService checkpointService() {
     return new CheckpointService(writer, store, new NodeClock(network::time, network::time));
-  }
-
-  /** The names after {@code after} that have a value, in the order of a real node's lists. */
-  NamedPage<String> names(CellKind<?> kind, String prefix, String after, int max) {
-    List<String> first =
-        kind.equals(CounterCell.KIND) ? List.of(Counters.ACTIVITY, Counters.EVENTS) : List.of();
-    Comparator<String> order =
-        Comparator.comparing((String name) -> !first.contains(name))
-            .thenComparing(Comparator.naturalOrder());
-    List<String> names =
-        Stream.concat(first.stream(), store.names(kind).stream())
-            .distinct()
-            .filter(name -> name.startsWith(prefix))
-            .filter(name -> after.isEmpty() || order.compare(name, after) > 0)
-            .filter(name -> !kind.equals(RegisterCell.KIND) || register(name).isPresent())
-            .limit(max + 1L)
-            .toList();
-    return NamedPage.first(max, names, name -> name);
-  }
-
-  /** Empty if it was never written, or was deleted. */
-  Optional<RegisterCell> register(String name) {
-    return registers().read(name).filter(cell -> !cell.deleted());
   }
 
   @Override
@@ -125,7 +94,7 @@ final class MemoryNode extends Node {
 
   @Override
   public RegisterService registers() {
-    return new RegisterService(writer, store, limits);
+    return new RegisterService(store, limits);
   }
 
   @Override

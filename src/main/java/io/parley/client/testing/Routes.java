@@ -1,6 +1,11 @@
 package io.parley.client.testing;
 
-import io.parley.api.DataApi;
+import io.parley.api.admin.DiscoveryJson;
+import io.parley.api.admin.ReplicaResource;
+import io.parley.api.batch.BatchResource;
+import io.parley.api.data.DataType;
+import io.parley.api.data.DataTypes;
+import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.session.IdempotencyKey;
@@ -18,16 +23,16 @@ final class Routes {
     CheckpointRoutes checkpoints = new CheckpointRoutes();
     routes.put("POST batch", Routes::batch);
     routes.put("GET status", (node, call) -> status(node));
-    routes.put("GET replica", (node, call) -> Reply.json(DataApi.replica(node.state())));
+    routes.put("GET replica", (node, call) -> Reply.json(ReplicaResource.json(node.state())));
     routes.put("(GET|POST) log/feed", LogRoutes::feed);
     routes.put("(GET|POST) log/lag", LogRoutes::lag);
     routes.put("GET log/latest", LogRoutes::latest);
     routes.put("GET log/entries/*/*", LogRoutes::entry);
-    routes.put("GET counters", NameRoutes::counters);
-    routes.put("GET counters/*", NameRoutes::counter);
-    routes.put("GET maxima", NameRoutes::maxima);
-    routes.put("GET maxima/*", NameRoutes::maximum);
-    routes.put("GET registers", NameRoutes::registers);
+    for (DataType<?> type : DataTypes.ALL) {
+      routes.put("GET " + type.plural(), (node, call) -> NameRoutes.list(type, node, call));
+      routes.put("GET " + type.plural() + "/*", (node, call) -> NameRoutes.one(type, node, call));
+    }
+    // A register responds with its bytes instead.
     routes.put("GET registers/*", NameRoutes::register);
     routes.put("GET watch", NameRoutes::watch);
     routes.put("POST checkpoints", checkpoints::open);
@@ -52,18 +57,21 @@ final class Routes {
   private static Reply batch(MemoryNode node, Call call) {
     String key = call.header("Idempotency-Key");
     return Reply.json(
-        DataApi.batch(
-            node,
-            call.bodyWithin(node.settings(), LimitSettings.MAX_LINES_BYTES),
-            key == null ? null : IdempotencyKey.require(key),
-            call.parameter("atomic"),
-            call.path()));
+        BatchResource.write(
+                node.data(),
+                call.bodyWithin(node.settings(), LimitSettings.MAX_LINES_BYTES),
+                key == null ? null : IdempotencyKey.require(key),
+                QueryFlag.of("atomic", call.parameter("atomic")),
+                call.path())
+            .toCompletableFuture()
+            .join()
+            .get());
   }
 
   private static Reply status(MemoryNode node) {
     Origin self = node.state().current();
     return Reply.json(
-        DataApi.discovery(node)
+        DiscoveryJson.of(node)
             .add("node", self.node())
             .add("origin", self.toString())
             .add("ready", true));

@@ -12,10 +12,9 @@ import io.parley.replica.WriteBatch;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** Named counters. Thread-safe; a write may hold its thread for one commit. */
+/** Named counters. Thread-safe. */
 public final class CounterService {
   private final Writes writer;
   private final CellService cells;
@@ -53,11 +52,6 @@ public final class CounterService {
    * MergeConflictException} on overflow and for a counter that the log keeps itself. Fails with
    * {@link LimitReachedException} if a new counter would exceed a limit.
    */
-  public CompletionStage<PnCounter> increment(String name, long by) {
-    return write(incrementing(name, by));
-  }
-
-  /** As {@link #increment}, for a batch. */
   public Write<PnCounter> incrementing(String name, long by) {
     return change(name, batch -> batch.increment(name, by));
   }
@@ -65,10 +59,6 @@ public final class CounterService {
   /** As {@link #incrementing}, downwards. */
   public Write<PnCounter> decrementing(String name, long by) {
     return change(name, batch -> batch.decrement(name, by));
-  }
-
-  private CompletionStage<PnCounter> write(Write<PnCounter> write) {
-    return writer.write(write.operation(), write.bytes());
   }
 
   private Write<PnCounter> change(String name, Function<WriteBatch, PnCounter> change) {

@@ -5,24 +5,19 @@ import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.PreconditionFailedException;
 import io.parley.node.writer.Write;
-import io.parley.node.writer.Writes;
 import io.parley.replica.DamagedException;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 
-/** Named last-writer-wins values. Thread-safe; a write may hold its thread for one commit. */
+/** Named last-writer-wins values. Thread-safe. */
 public final class RegisterService {
-  private final Writes writer;
   private final Store store;
   private final StorageLimits limits;
 
-  /** Writes through the one writer, whose store is {@code store}, while there is room. */
-  public RegisterService(Writes writer, Store store, StorageLimits limits) {
-    this.writer = writer;
+  public RegisterService(Store store, StorageLimits limits) {
     this.store = store;
     this.limits = limits;
   }
@@ -40,12 +35,6 @@ public final class RegisterService {
    * meet the precondition, with {@link MergeConflictException} for the register that Parley keeps
    * itself, and with {@link LimitReachedException} if a new or longer value would exceed a limit.
    */
-  public CompletionStage<RegisterCell> put(
-      String name, String mediaType, byte[] value, Precondition precondition) {
-    return write(putting(name, mediaType, value, precondition));
-  }
-
-  /** As {@link #put}, for a batch. */
   public Write<RegisterCell> putting(
       String name, String mediaType, byte[] value, Precondition precondition) {
     refuseReserved(name);
@@ -60,15 +49,6 @@ public final class RegisterService {
   }
 
   /** Writes a deletion, which wins or loses like any other write. */
-  public CompletionStage<RegisterCell> delete(String name, Precondition precondition) {
-    return write(deleting(name, precondition));
-  }
-
-  private CompletionStage<RegisterCell> write(Write<RegisterCell> write) {
-    return writer.write(write.operation(), write.bytes());
-  }
-
-  /** As {@link #delete}, for a batch. */
   public Write<RegisterCell> deleting(String name, Precondition precondition) {
     refuseReserved(name);
     return new Write<>(

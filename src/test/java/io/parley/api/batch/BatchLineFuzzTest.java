@@ -8,7 +8,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.Lines;
 import io.parley.api.problem.RequestException;
-import io.parley.node.Node;
+import io.parley.node.DataServices;
 import io.parley.node.config.Settings;
 import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
@@ -25,37 +25,17 @@ import java.util.Optional;
 class BatchLineFuzzTest {
   private static final Settings SETTINGS = Settings.read(name -> Optional.empty(), "n1");
   private static final StorageLimits ROOM = StorageLimits.of(SETTINGS);
+  private static final CellService CELLS = new CellService(null, null, ROOM);
 
-  /** This node stages writes without a writer or a database. */
-  private static final Node NODE =
-      new Node() {
-        private final CellService cells = new CellService(null, null, ROOM);
-
-        @Override
-        public Settings settings() {
-          return SETTINGS;
-        }
-
-        @Override
-        public EventLog log() {
-          return new EventLog(null, null, null, ROOM);
-        }
-
-        @Override
-        public CellService cells() {
-          return cells;
-        }
-
-        @Override
-        public CounterService counters() {
-          return new CounterService(null, cells);
-        }
-
-        @Override
-        public RegisterService registers() {
-          return new RegisterService(null, null, ROOM);
-        }
-      };
+  /** These stage writes without a writer or a database. */
+  private static final DataServices DATA =
+      new DataServices(
+          SETTINGS,
+          new EventLog(null, null, null, ROOM),
+          CELLS,
+          new CounterService(null, CELLS),
+          new RegisterService(null, ROOM),
+          null);
 
   @FuzzTest
   void eachLineIsWrittenOrRefused(byte[] body) {
@@ -69,7 +49,7 @@ class BatchLineFuzzTest {
   }
 
   private static void write(byte[] line, WriteBatch batch) {
-    BatchLine<?> read = BatchLine.read(line, NODE);
+    BatchLine<?> read = BatchLine.read(line, DATA);
     if (JsonFields.ofLine(line, "json").has("key")) {
       return; // only the database can detect reuse
     }

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.crdt.VersionVector;
 import io.parley.node.checkpoint.CheckpointNodes;
 import io.parley.node.config.Settings;
+import io.parley.node.state.BatchService;
 import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
 import io.parley.node.state.Precondition;
 import io.parley.node.state.RegisterService;
 import io.parley.node.state.StorageLimits;
+import io.parley.node.writer.Write;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedCounter;
 import io.parley.persistence.query.NamedPage;
@@ -58,8 +60,12 @@ class CellEventsTest {
           node,
           cells,
           new CounterService(node.writer, cells),
-          new RegisterService(node.writer, node.store, limits),
+          new RegisterService(node.store, limits),
           new NamedCellReader(node.database.store()));
+    }
+
+    void commit(Write<?> write) {
+      new BatchService(node.writer).commit(write).toCompletableFuture().join();
     }
 
     Optional<String> read(CellKind<?> kind, String name) {
@@ -114,14 +120,11 @@ class CellEventsTest {
   private static void write(Services at, Random random) {
     String name = String.valueOf(random.nextInt(NAMES));
     switch (random.nextInt(8)) {
-      case 0 -> at.registers.delete("r" + name, Precondition.NONE).toCompletableFuture().join();
+      case 0 -> at.commit(at.registers.deleting("r" + name, Precondition.NONE));
       case 1, 2, 3 ->
-          at.registers
-              .put("r" + name, "text/plain", new byte[1], Precondition.NONE)
-              .toCompletableFuture()
-              .join();
+          at.commit(at.registers.putting("r" + name, "text/plain", new byte[1], Precondition.NONE));
       case 4 -> at.node.writer.submit(batch -> batch.append("text/plain", new byte[1]), 1).join();
-      default -> at.counters.increment("c" + name, 1).toCompletableFuture().join();
+      default -> at.commit(at.counters.incrementing("c" + name, 1));
     }
   }
 
@@ -190,7 +193,7 @@ class CellEventsTest {
   void whatWasSeenElsewhereIsNewAgainWhenItArrives() {
     nodes.node("n1").away(true);
     for (Services at : services.values()) {
-      at.counters.increment("c1", 1).toCompletableFuture().join();
+      at.commit(at.counters.incrementing("c1", 1));
     }
     EventSource.Event first = watchOne("n1", Optional.empty()).next().events().get(0);
     assertEquals("c1=1", first.data().get());
@@ -235,7 +238,7 @@ class CellEventsTest {
   }
 
   private void count(String node, String name) {
-    services.get(node).counters.increment(name, 1).toCompletableFuture().join();
+    services.get(node).commit(services.get(node).counters.incrementing(name, 1));
   }
 
   private static Optional<VersionVector> firstId(CellEvents changes) {

@@ -78,6 +78,19 @@ class ApiStreamIT extends ApiTest {
   }
 
   @Test
+  void maximaAreWatchedByNameAndByPrefix() throws Exception {
+    String name = RUN + "-peak";
+    String watch = "/watch?maximum=" + name + "&maxima=" + name + ".";
+    api.post("/maxima/" + name + ".a", JSON, "{\"value\":2}").is(200);
+    try (BufferedReader events = reader(api.stream(watch))) {
+      next(events, "{\"maximum\":\"" + name + ".a\",\"value\":\"2\"}");
+      api.post("/maxima/" + name, JSON, "{\"value\":9}").is(200);
+      next(events, "{\"maximum\":\"" + name + "\",\"value\":\"9\"}");
+    }
+    api.call("HEAD", watch, null).is(200);
+  }
+
+  @Test
   void aWatchMarksTheEndOfItsValuesAndResetsAfterLostWrites() throws Exception {
     String watch = "/watch?registers=" + RUN + "-none";
     try (BufferedReader events = reader(api.stream(watch))) {

@@ -41,7 +41,7 @@ class BatchServiceTest {
     StorageLimits limits = StorageLimits.of(Settings.read(name -> Optional.empty(), "n1"));
     log = new EventLog(node.writer, node.store, node.store.answers(), limits);
     counters = new CounterService(node.writer, new CellService(node.writer, node.store, limits));
-    registers = new RegisterService(node.writer, node.store, limits);
+    registers = new RegisterService(node.store, limits);
     batches = new BatchService(node.writer);
   }
 
@@ -66,8 +66,8 @@ class BatchServiceTest {
 
   @Test
   void whatIsRefusedHoldsUpNothingElse() {
-    registers
-        .put("taken", "text/plain", new byte[1], Precondition.NONE)
+    batches
+        .commit(registers.putting("taken", "text/plain", new byte[1], Precondition.NONE))
         .toCompletableFuture()
         .join();
     long before = version();
@@ -86,8 +86,8 @@ class BatchServiceTest {
 
   @Test
   void allOrNoneAreWrittenAndAKeyOfNoneIsForgotten() {
-    registers
-        .put("taken", "text/plain", new byte[1], Precondition.NONE)
+    batches
+        .commit(registers.putting("taken", "text/plain", new byte[1], Precondition.NONE))
         .toCompletableFuture()
         .join();
     long before = version();
@@ -121,8 +121,9 @@ class BatchServiceTest {
   void manyLargeValuesAreDeletedInSeveralCommitsAndNotInOne() {
     int count = 100;
     for (int i = 0; i < count; i++) {
-      registers
-          .put("large" + i, "text/plain", new byte[250_000], Precondition.NONE)
+      batches
+          .commit(
+              registers.putting("large" + i, "text/plain", new byte[250_000], Precondition.NONE))
           .toCompletableFuture()
           .join();
     }

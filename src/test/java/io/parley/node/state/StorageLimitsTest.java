@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.node.checkpoint.CheckpointNodes;
 import io.parley.node.config.Settings;
 import io.parley.node.error.LimitReachedException;
+import io.parley.node.writer.Write;
 import io.parley.replica.Usage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -73,26 +74,33 @@ class StorageLimitsTest {
         new CounterService(
             nodes.node("n1").writer,
             new CellService(nodes.node("n1").writer, nodes.node("n1").store, limits));
-    done(registers.put("r1", "text/plain", bytes(1), NONE));
-    done(registers.put("r2", "text/plain", bytes(1), NONE));
-    done(counters.increment("c1", 1));
+    done(commit("n1", registers.putting("r1", "text/plain", bytes(1), NONE)));
+    done(commit("n1", registers.putting("r2", "text/plain", bytes(1), NONE)));
+    done(commit("n1", counters.incrementing("c1", 1)));
 
     refused(
-        registers.put("r3", "text/plain", bytes(1), NONE),
+        commit("n1", registers.putting("r3", "text/plain", bytes(1), NONE)),
         "has 3, the request adds 1",
         "parley.max-names");
-    refused(counters.increment("c2", 1), "has 3, the request adds 1", "parley.max-names");
-    done(registers.put("r1", "text/plain", bytes(100), NONE));
-    done(counters.increment("c1", 1));
+    refused(
+        commit("n1", counters.incrementing("c2", 1)),
+        "has 3, the request adds 1",
+        "parley.max-names");
+    done(commit("n1", registers.putting("r1", "text/plain", bytes(100), NONE)));
+    done(commit("n1", counters.incrementing("c1", 1)));
 
-    done(registers.delete("r1", NONE));
-    done(counters.increment("c2", 1));
-    refused(registers.put("r1", "text/plain", bytes(1), NONE));
+    done(commit("n1", registers.deleting("r1", NONE)));
+    done(commit("n1", counters.incrementing("c2", 1)));
+    refused(commit("n1", registers.putting("r1", "text/plain", bytes(1), NONE)));
     assertEquals(3, used("n1").names());
   }
 
+  private <T> CompletionStage<T> commit(String node, Write<T> write) {
+    return new BatchService(nodes.node(node).writer).commit(write);
+  }
+
   private RegisterService registers(String node, StorageLimits limits) {
-    return new RegisterService(nodes.node(node).writer, nodes.node(node).store, limits);
+    return new RegisterService(nodes.node(node).store, limits);
   }
 
   @Test
@@ -106,7 +114,7 @@ class StorageLimitsTest {
         .tell(
             gossip -> {
               for (int i = 0; i < 5; i++) {
-                answers.add(registers.put("r" + i, "text/plain", bytes(1), NONE));
+                answers.add(commit("n1", registers.putting("r" + i, "text/plain", bytes(1), NONE)));
               }
             });
     answers.subList(0, 3).forEach(StorageLimitsTest::done);
@@ -118,32 +126,37 @@ class StorageLimitsTest {
     StorageLimits limits = limits("parley.max-names", 2);
     RegisterService elsewhere = registers("n2", limits("parley.max-names", 100));
     for (int i = 0; i < 5; i++) {
-      done(elsewhere.put("r" + i, "text/plain", bytes(10), NONE));
+      done(commit("n2", elsewhere.putting("r" + i, "text/plain", bytes(10), NONE)));
     }
-    done(elsewhere.delete("r0", NONE));
+    done(commit("n2", elsewhere.deleting("r0", NONE)));
     nodes.settle();
     assertEquals(4, used("n1").names());
     assertEquals(used("n2"), used("n1"));
 
-    refused(registers("n1", limits).put("mine", "text/plain", bytes(1), NONE), "has 4,");
-    done(registers("n1", limits).put("r3", "text/plain", bytes(20), NONE));
+    refused(
+        commit("n1", registers("n1", limits).putting("mine", "text/plain", bytes(1), NONE)),
+        "has 4,");
+    done(commit("n1", registers("n1", limits).putting("r3", "text/plain", bytes(20), NONE)));
     Usage before = used("n1");
     nodes.restart("n1");
     assertEquals(before, used("n1"));
-    refused(registers("n1", limits).put("mine", "text/plain", bytes(1), NONE), "has 4,");
+    refused(
+        commit("n1", registers("n1", limits).putting("mine", "text/plain", bytes(1), NONE)),
+        "has 4,");
   }
 
   @Test
   void aRegisterCannotGrowBeyondTheLimitOfBytesButCanShrink() {
     RegisterService roomy = registers("n1", limits("parley.max-bytes", 1 << 30));
     for (int i = 0; i < 6; i++) {
-      done(roomy.put("r" + i, "text/plain", bytes(200_000), NONE));
+      done(commit("n1", roomy.putting("r" + i, "text/plain", bytes(200_000), NONE)));
     }
     RegisterService full = registers("n1", limits("parley.max-bytes", 1 << 20));
-    refused(full.put("r0", "text/plain", bytes(200_001), NONE), "parley.max-bytes");
-    done(full.put("r0", "text/plain", bytes(200_000), NONE));
-    done(full.put("r0", "text/plain", bytes(1), NONE));
-    done(full.put("r1", "text/plain", bytes(200_001), NONE));
+    refused(
+        commit("n1", full.putting("r0", "text/plain", bytes(200_001), NONE)), "parley.max-bytes");
+    done(commit("n1", full.putting("r0", "text/plain", bytes(200_000), NONE)));
+    done(commit("n1", full.putting("r0", "text/plain", bytes(1), NONE)));
+    done(commit("n1", full.putting("r1", "text/plain", bytes(200_001), NONE)));
   }
 
   @Test

@@ -1,0 +1,93 @@
+package io.parley.api.data;
+
+import io.parley.api.http.JsonFields;
+import io.parley.api.http.Names;
+import io.parley.api.response.DataWrite;
+import io.parley.api.text.Json;
+import io.parley.api.text.Quoted;
+import io.parley.node.DataServices;
+import io.parley.node.error.UnknownNameException;
+import io.parley.persistence.query.NamedCellReader;
+import io.parley.persistence.query.NamedPage;
+import io.parley.replica.CellKind;
+import io.parley.replica.ReplicaState;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Describes a type of named item to its routes, batches, watches and the in-memory cluster. {@link
+ * DataTypes} lists them all.
+ *
+ * @param <V> an item's merged state
+ */
+public interface DataType<V> {
+  /** An item in a list. Watches need only the name, so the JSON is built on demand. */
+  record Item(String name, Supplier<JsonObjectBuilder> json) {}
+
+  /**
+   * A write that a batch line can ask for.
+   *
+   * @param fields those besides {@code op}, {@code name} and {@code key}
+   */
+  record BatchOp(String name, List<String> fields, Parser parser) {}
+
+  /** Invalid fields fail the whole batch; a refusal by the returned supplier fails one line. */
+  interface Parser {
+    Supplier<DataWrite<?>> parse(DataServices data, String name, JsonFields fields);
+  }
+
+  /** The watch parameter for a name, and the member that has the name in events. */
+  String singular();
+
+  /** The path, and the watch parameter for a prefix. Its first letter marks list cursors. */
+  String plural();
+
+  CellKind<?> kind();
+
+  List<BatchOp> batchOps();
+
+  /** The state at this node, which may be a deletion; empty if it was never written. */
+  Optional<V> read(DataServices data, String name);
+
+  /** The items that have a value and whose names follow {@code after}. */
+  NamedPage<Item> list(
+      NamedCellReader reader, ReplicaState state, String prefix, String after, int max);
+
+  /** The response to a single write. */
+  JsonObjectBuilder json(String name, V state);
+
+  /** Why the item has no value any more; empty if it has one. */
+  default Optional<String> deletion(V state) {
+    return Optional.empty();
+  }
+
+  /** The items that change with every log entry. Lists show them first. */
+  default List<String> ofTheLog() {
+    return List.of();
+  }
+
+  /** The JSON that watchers receive; empty if the item was never written. */
+  default Optional<byte[]> event(DataServices data, String name) {
+    return read(data, name)
+        .map(state -> json(name, state).remove("name"))
+        .map(json -> Json.bytes(Json.object().add(singular(), name).addAll(json)));
+  }
+
+  /** Reads an item for a caller; throws {@link UnknownNameException} if it has no value. */
+  default V require(DataServices data, String name) {
+    V state = read(data, Names.check(name)).orElseThrow(() -> NamedList.unknown(singular(), name));
+    Optional<String> deletion = deletion(state);
+    if (deletion.isPresent()) {
+      throw new UnknownNameException(
+          "%s: got %s, which %s".formatted(singular(), Quoted.of(name), deletion.get()));
+    }
+    return state;
+  }
+
+  /** The JSON of the item that {@link #require} reads. */
+  default JsonObjectBuilder show(DataServices data, String name) {
+    return json(name, require(data, name));
+  }
+}

@@ -1,0 +1,75 @@
+package io.parley.api.data;
+
+import io.parley.api.http.JsonFields;
+import io.parley.api.problem.RequestException;
+import io.parley.api.response.DataWrite;
+import io.parley.api.text.Json;
+import io.parley.node.DataServices;
+import io.parley.persistence.query.NamedCellReader;
+import io.parley.persistence.query.NamedPage;
+import io.parley.replica.CellKind;
+import io.parley.replica.MaxCell;
+import io.parley.replica.ReplicaState;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Numbers that only rise. */
+public final class MaximumType implements DataType<MaxCell> {
+  @Override
+  public String singular() {
+    return "maximum";
+  }
+
+  @Override
+  public String plural() {
+    return "maxima";
+  }
+
+  @Override
+  public CellKind<?> kind() {
+    return MaxCell.KIND;
+  }
+
+  @Override
+  public List<BatchOp> batchOps() {
+    return List.of(new BatchOp("raise", List.of("value"), this::raiseLine));
+  }
+
+  @Override
+  public Optional<MaxCell> read(DataServices data, String name) {
+    return data.cells().only(MaxCell.KIND, name);
+  }
+
+  @Override
+  public NamedPage<Item> list(
+      NamedCellReader reader, ReplicaState state, String prefix, String after, int max) {
+    return reader
+        .named(MaxCell.KIND, prefix, after, max)
+        .map(cell -> new Item(cell.name(), () -> json(cell.name(), cell)));
+  }
+
+  @Override
+  public JsonObjectBuilder json(String name, MaxCell cell) {
+    return Json.object().add("name", name).add("value", Long.toString(cell.value()));
+  }
+
+  public static long value(JsonFields fields) {
+    return fields
+        .whole("value", Long.MIN_VALUE, Long.MAX_VALUE)
+        .orElseThrow(() -> RequestException.invalid("value: got none, want a whole number"));
+  }
+
+  DataWrite<MaxCell> raising(DataServices data, String name, long value) {
+    return new DataWrite<>(
+        data.cells().writing(kind(), name, batch -> MaxCell.raise(batch, name, value)),
+        cell -> json(name, cell),
+        List.of("raise", name, value));
+  }
+
+  private Supplier<DataWrite<?>> raiseLine(DataServices data, String name, JsonFields fields) {
+    long value = value(fields);
+    return () -> raising(data, name, value);
+  }
+}

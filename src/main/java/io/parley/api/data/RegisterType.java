@@ -1,0 +1,147 @@
+package io.parley.api.data;
+
+import io.parley.api.http.JsonFields;
+import io.parley.api.response.DataWrite;
+import io.parley.api.stream.Payloads;
+import io.parley.api.text.Json;
+import io.parley.api.text.Times;
+import io.parley.node.DataServices;
+import io.parley.node.state.Precondition;
+import io.parley.node.state.Value;
+import io.parley.persistence.query.NamedCellReader;
+import io.parley.persistence.query.NamedPage;
+import io.parley.persistence.query.RegisterHead;
+import io.parley.replica.CellKind;
+import io.parley.replica.RegisterCell;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Last-writer-wins values. */
+public final class RegisterType implements DataType<RegisterCell> {
+  private static final String IF_MATCH = "ifMatch";
+  private static final String IF_NONE_MATCH = "ifNoneMatch";
+
+  @Override
+  public String singular() {
+    return "register";
+  }
+
+  @Override
+  public String plural() {
+    return "registers";
+  }
+
+  @Override
+  public CellKind<?> kind() {
+    return RegisterCell.KIND;
+  }
+
+  @Override
+  public List<BatchOp> batchOps() {
+    return List.of(
+        new BatchOp(
+            "put",
+            List.of("json", "text", "base64", "mediaType", IF_MATCH, IF_NONE_MATCH),
+            this::putLine),
+        new BatchOp("delete", List.of(IF_MATCH, IF_NONE_MATCH), this::deleteLine));
+  }
+
+  @Override
+  public Optional<RegisterCell> read(DataServices data, String name) {
+    return data.registers().read(name);
+  }
+
+  @Override
+  public NamedPage<Item> list(
+      NamedCellReader reader, ReplicaState state, String prefix, String after, int max) {
+    return reader
+        .registers(prefix, after, max)
+        .map(head -> new Item(head.name(), () -> listed(head)));
+  }
+
+  private static JsonObjectBuilder listed(RegisterHead head) {
+    return stamped("name", head.name(), new Stamp(head.origin(), head.version(), head.timestamp()))
+        .add("mediaType", head.mediaType())
+        .add("size", head.bytes());
+  }
+
+  @Override
+  public JsonObjectBuilder json(String name, RegisterCell cell) {
+    JsonObjectBuilder json = stamped("name", name, cell.stamp());
+    byte[] value = cell.value();
+    return value == null ? json : json.add("mediaType", cell.mediaType()).add("size", value.length);
+  }
+
+  @Override
+  public Optional<String> deletion(RegisterCell cell) {
+    return cell.deleted()
+        ? Optional.of(cell.origin() + " deleted at " + Times.rfc3339(cell.timestamp()))
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<byte[]> event(DataServices data, String name) {
+    return read(data, name).map(this::withValue);
+  }
+
+  private byte[] withValue(RegisterCell cell) {
+    JsonObjectBuilder head = stamped(singular(), cell.name(), cell.stamp());
+    byte[] value = cell.value();
+    String mediaType = cell.mediaType();
+    return value == null || mediaType == null
+        ? Json.bytes(head.add("deleted", true))
+        : Payloads.object(head.add("mediaType", mediaType), mediaType, value);
+  }
+
+  private static JsonObjectBuilder stamped(String member, String name, Stamp stamp) {
+    return Json.object()
+        .add(member, name)
+        .add("stamp", Precondition.stamp(stamp.origin(), stamp.version()))
+        .add("origin", stamp.origin().toString())
+        .add("timestamp", Times.rfc3339(stamp.timestamp()));
+  }
+
+  DataWrite<RegisterCell> putting(DataServices data, String name, Value value, Precondition asked) {
+    return new DataWrite<>(
+        data.registers().putting(name, value.mediaType(), value.bytes(), asked),
+        cell -> json(name, cell),
+        List.of("put", name, value.mediaType(), value.bytes(), asked.text()));
+  }
+
+  DataWrite<RegisterCell> deleting(DataServices data, String name, Precondition asked) {
+    return new DataWrite<>(
+        data.registers().deleting(name, asked),
+        cell -> json(name, cell),
+        List.of("delete", name, asked.text()));
+  }
+
+  private Supplier<DataWrite<?>> putLine(DataServices data, String name, JsonFields fields) {
+    Value value = ValueFields.read(fields, data.settings());
+    Precondition asked = precondition(fields);
+    return () -> putting(data, name, value, asked);
+  }
+
+  private Supplier<DataWrite<?>> deleteLine(DataServices data, String name, JsonFields fields) {
+    Precondition asked = precondition(fields);
+    return () -> deleting(data, name, asked);
+  }
+
+  private static Precondition precondition(JsonFields fields) {
+    return new Precondition(stamps(fields, IF_MATCH), stamps(fields, IF_NONE_MATCH));
+  }
+
+  private static Optional<Precondition.Stamps> stamps(JsonFields fields, String name) {
+    return fields
+        .text(name, "a stamp in a string, or \"*\"")
+        .map(
+            text ->
+                text.equals("*")
+                    ? Precondition.Stamps.all()
+                    : new Precondition.Stamps(false, Set.of(text)));
+  }
+}
