@@ -46,7 +46,7 @@ public final class Quotas {
   }
 
   /** Records the end of a call. */
-  public void left(String name, long nanos) {
+  public void left(String name) {
     open.release(name, 1);
   }
 

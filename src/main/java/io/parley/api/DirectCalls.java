@@ -1,30 +1,27 @@
 package io.parley.api;
 
-import io.parley.api.admin.ReplicaResource;
 import io.parley.api.batch.BatchResource;
-import io.parley.api.http.AcceptHeader;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Paths;
 import io.parley.api.http.RequestBody;
 import io.parley.api.http.ServletResponses;
 import io.parley.api.log.LogResource;
 import io.parley.api.problem.Problems;
+import io.parley.api.route.RequestContext;
 import jakarta.inject.Inject;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpFilter;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.util.List;
 
 /**
- * Calls the resources of the most frequent requests directly: appends, batches, and the replica's
- * digest. The way through JAX-RS costs as much as an append's share of a commit. Only the plain
- * spelling comes here. A request with a query, or with another form of the path, reaches the same
- * method by JAX-RS. This is the last filter in {@code web.xml}, so all checks of the guard have
- * run.
+ * Calls the resources of the most frequent requests directly: appends and batches. The way through
+ * JAX-RS costs as much as an append's share of a commit. Only the plain spelling comes here. A
+ * request with a query, or with another form of the path, reaches the same method by JAX-RS. This
+ * is the last filter in {@code web.xml}, so all checks of the guard have run.
  */
 public class DirectCalls extends HttpFilter {
   private static final long serialVersionUID = 1;
@@ -32,7 +29,6 @@ public class DirectCalls extends HttpFilter {
 
   @Inject private transient LogResource log;
   @Inject private transient BatchResource batches;
-  @Inject private transient ReplicaResource replica;
 
   @Override
   protected void doFilter(
@@ -40,27 +36,21 @@ public class DirectCalls extends HttpFilter {
       throws IOException, ServletException {
     boolean append = is(request, "POST", Paths.BASE + "/log/entries");
     boolean batch = is(request, "POST", Paths.BASE + "/batch");
-    if (!append && !batch && !is(request, "GET", Paths.BASE + "/replica")) {
+    if (!append && !batch) {
       chain.doFilter(request, response);
       return;
     }
-    Response answer;
     try {
-      AcceptHeader.of(request::getAttribute).require(PRODUCED);
+      RequestContext.of(request).accept().require(PRODUCED);
       if (append) {
         log.append(request.getInputStream(), request);
-        return;
-      }
-      if (batch) {
+      } else {
         batches.write("false", request.getInputStream(), request);
-        return;
       }
-      answer = replica.replica(request);
     } catch (RuntimeException e) {
       RequestBody.refused(request);
-      answer = Problems.of(e).response(request.getRequestURI());
+      ServletResponses.write(response, request, Problems.of(e).response(request.getRequestURI()));
     }
-    ServletResponses.write(response, request, answer);
   }
 
   private static boolean is(HttpServletRequest request, String method, String path) {

@@ -25,7 +25,7 @@ class QuotasTest {
     }
     assertEquals(waits(0), quotas.entered("ann", now));
     assertEquals(Optional.empty(), quotas.entered("bob", now));
-    quotas.left("ann", now);
+    quotas.left("ann");
     assertEquals(Optional.empty(), quotas.entered("ann", now));
     assertEquals(waits(0), quotas.entered("ann", now));
   }
@@ -63,13 +63,13 @@ class QuotasTest {
     for (int i = 0; i < 100_000; i++) {
       String name = "token:" + i;
       assertEquals(Optional.empty(), quotas.entered(name, now));
-      quotas.left(name, now);
+      quotas.left(name);
       now += SECOND / 10_000;
       assertTrue(quotas.size() <= 2048, "remembered: " + quotas.size());
     }
     Quotas withoutRate = new Quotas(1, 0, 5);
     withoutRate.entered("ann", now);
-    withoutRate.left("ann", now);
+    withoutRate.left("ann");
     assertEquals(0, withoutRate.size());
   }
 }

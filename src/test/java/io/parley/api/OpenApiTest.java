@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.api.session.Route;
+import io.parley.api.route.ParleyHeader;
+import io.parley.api.route.Route;
+import io.parley.api.route.Routes;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.Path;
@@ -187,14 +189,15 @@ class OpenApiTest {
   }
 
   private static void checkRoute(String method, String path, Map<String, Object> call) {
-    String below = path.substring(BASE.length()).replaceFirst("^/", "");
-    Route route = Route.of(method.toUpperCase(Locale.ROOT), List.of(below.split("/", -1)));
+    Route route =
+        Routes.of(
+            method.toUpperCase(Locale.ROOT),
+            "",
+            "/api/v1" + path.substring(BASE.length()).replaceAll("[{}]", ""));
     Set<String> expected = new TreeSet<>(Set.of("Parley-Cursor", "Parley-Target"));
-    if (route == Route.SUBMISSION) {
-      expected.add("Parley-Root");
-    }
-    if (route == Route.SUBMISSION || route == Route.DATA_WRITE) {
-      expected.addAll(Set.of("Parley-Nodes", "Prefer"));
+    route.headers().forEach(header -> expected.add(header.label()));
+    if (route.headers().contains(ParleyHeader.NODES)) {
+      expected.add("Prefer");
       Map<String, Object> responses = map(call.get("responses"));
       assertEquals(
           resolved(responses.getOrDefault("200", responses.get("201"))).get("content"),

@@ -3,9 +3,9 @@ package io.parley.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.access.Permissions;
 import io.parley.access.Role;
 import io.parley.api.guard.Hosts;
+import io.parley.api.route.Routes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +22,10 @@ import org.yaml.snakeyaml.Yaml;
 /** Each call requires the role in the table. The table lists every described call. */
 class RolesTest {
   private static final String BASE = "/api/v1";
+
+  private static Role needed(String method, List<String> path) {
+    return Routes.of(method, "", BASE + "/" + String.join("/", path).replaceAll("[{}]", "")).role();
+  }
 
   private static Map<String, String> table() throws IOException {
     Map<String, String> table = new TreeMap<>();
@@ -61,9 +65,9 @@ class RolesTest {
                   Arrays.stream(call.split(" ", -1)[1].substring(BASE.length()).split("/", -1))
                       .filter(s -> !s.isEmpty())
                       .toList();
-              assertEquals(role, Permissions.needed(method, path).label(), call);
+              assertEquals(role, needed(method, path).label(), call);
               if (method.equals("GET")) {
-                assertEquals(role, Permissions.needed("HEAD", path).label(), call);
+                assertEquals(role, needed("HEAD", path).label(), call);
               }
             });
   }
@@ -73,15 +77,15 @@ class RolesTest {
     for (String method : List.of("POST", "PUT", "PATCH", "DELETE", "TRACE", "get", "")) {
       for (List<String> path :
           List.of(List.<String>of(), List.of("unheard-of"), List.of("gossip"), List.of("users"))) {
-        assertEquals(Role.ADMIN, Permissions.needed(method, path), method + path);
+        assertEquals(Role.ADMIN, needed(method, path), method + path);
       }
     }
     for (String method : List.of("GET", "HEAD")) {
-      assertEquals(Role.ADMIN, Permissions.needed(method, List.of("unheard-of")));
-      assertEquals(Role.ADMIN, Permissions.needed(method, List.of("metrics", "more")));
+      assertEquals(Role.ADMIN, needed(method, List.of("unheard-of")));
+      assertEquals(Role.ADMIN, needed(method, List.of("metrics", "more")));
     }
-    assertEquals(Role.READER, Permissions.needed("OPTIONS", List.of("users")));
-    assertEquals(Role.ADMIN, Permissions.needed("PUT", List.of("checkpoints", "c", "x", "n")));
+    assertEquals(Role.READER, needed("OPTIONS", List.of("users")));
+    assertEquals(Role.ADMIN, needed("PUT", List.of("checkpoints", "c", "x", "n")));
   }
 
   @Test

@@ -5,8 +5,11 @@ import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.PageBudget;
 import io.parley.api.response.Responses;
 import io.parley.api.text.Json;
-import io.parley.node.Node;
+import io.parley.node.NodeStatus;
+import io.parley.node.Service;
 import io.parley.node.VerificationReport;
+import io.parley.node.Verifier;
+import io.parley.node.admin.Administration;
 import io.parley.replica.ReplicaState;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -33,7 +36,9 @@ public class ReplicaResource {
   /** Reading a large store takes minutes, and the caller expects to wait. */
   private static final Duration VERIFICATION_WAIT = Duration.ofMinutes(10);
 
-  @Inject private Node node;
+  @Inject private NodeStatus node;
+  @Inject private Service<Administration> administration;
+  @Inject private Service<Verifier> verifier;
   @Inject private PageBudget budget;
 
   @Inject private AsyncResponses responses;
@@ -71,14 +76,14 @@ public class ReplicaResource {
   @Path("verification")
   public void verify(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {
     RequestBody.none(body, headers);
-    responses.when(node.verify(), uri, VERIFICATION_WAIT, ReplicaResource::report);
+    responses.when(verifier.get().verify(), uri, VERIFICATION_WAIT, ReplicaResource::report);
   }
 
   /** How far the running verification is. */
   @GET
   @Path("verification")
   public Response progress() {
-    OptionalLong read = node.verificationProgress();
+    OptionalLong read = verifier.get().progress();
     return Responses.json(
         Json.object()
             .add("running", read.isPresent())
@@ -92,7 +97,7 @@ public class ReplicaResource {
   public void restamp(InputStream body, @Context HttpHeaders headers, @Context UriInfo uri) {
     RequestBody.none(body, headers);
     responses.when(
-        node.administration().restamp(),
+        administration.get().restamp(),
         uri,
         VERIFICATION_WAIT,
         restamping ->

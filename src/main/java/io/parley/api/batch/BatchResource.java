@@ -5,14 +5,15 @@ import io.parley.api.http.Lines;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
+import io.parley.api.log.EntryJson;
 import io.parley.api.problem.LocatedException;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.DataWrite;
 import io.parley.api.response.Responses;
+import io.parley.api.route.RequestContext;
 import io.parley.api.session.IdempotencyKey;
-import io.parley.api.stream.EntryJson;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.node.DataServices;
@@ -80,7 +81,7 @@ public class BatchResource {
             data.settings().get(LimitSettings.MAX_LINES_BYTES),
             "parley.max-lines-bytes");
     int maxLines = data.settings().get(LimitSettings.MAX_LINES);
-    budget.reserve(request, bytes, maxLines);
+    budget.reserve(RequestContext.of(request), bytes, maxLines);
     List<Lines.Line> source =
         array ? Lines.ofArray(bytes, maxLines) : split(data.settings(), bytes);
     responses.when(

@@ -1,21 +1,25 @@
 package io.parley.api.batch;
 
-import io.parley.access.Login;
-import io.parley.access.Permissions;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.parley.api.body.BatchBudget;
+import io.parley.api.guard.AccessControl;
 import io.parley.api.http.MediaTypes;
+import io.parley.api.http.Paths;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.Problems;
 import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.Replication;
+import io.parley.api.route.RequestContext;
 import io.parley.api.session.IdempotencyKey;
 import io.parley.api.session.ReplicationLevel;
 import io.parley.api.session.Sessions;
 import io.parley.api.session.Target;
 import io.parley.api.text.Json;
-import io.parley.node.Node;
-import io.parley.node.admin.Access;
+import io.parley.node.DataServices;
+import io.parley.node.NodeStatus;
+import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
+import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.error.UnconfirmedException;
 import jakarta.ejb.ConcurrencyManagement;
@@ -51,12 +55,14 @@ import org.jspecify.annotations.Nullable;
 @ConcurrencyManagement(ConcurrencyManagementType.BEAN)
 @TransactionManagement(TransactionManagementType.BEAN)
 public class LocalBatches {
-  private static final String INSTANCE = "/parley/api/v1/batch";
+  private static final String CONTEXT_PATH = "/parley";
+  private static final String INSTANCE = CONTEXT_PATH + Paths.BASE + "/batch";
 
-  /** Not an address, so that guesses over HTTP cannot slow these callers. */
-  private static final String FROM = "local";
-
-  @Inject private Node node;
+  @Inject private AccessControl access;
+  @Inject private NodeStatus node;
+  @Inject private Service<Settings> settings;
+  @Inject private Service<DataServices> data;
+  @Inject private Service<PrometheusMeterRegistry> metrics;
 
   @Inject private Sessions sessions;
   @Inject private BatchBudget budget;
@@ -69,10 +75,15 @@ public class LocalBatches {
       return Map.of();
     }
     byte[] body = text.getBytes(StandardCharsets.UTF_8);
-    Optional<Runnable> leave = admit(call, authorization, body);
-    if (leave.isEmpty()) {
-      return Map.of();
+    RequestContext context = new RequestContext("POST", CONTEXT_PATH, INSTANCE);
+    try {
+      return admits(context, call, authorization, body) ? respond(call, body) : Map.of();
+    } finally {
+      context.end();
     }
+  }
+
+  private Map<String, String> respond(Map<?, ?> call, byte[] body) {
     try {
       return write(
           body,
@@ -83,60 +94,33 @@ public class LocalBatches {
     } catch (RuntimeException e) {
       Problem problem = Problems.of(e);
       return answer(problem.status(), Problem.MEDIA_TYPE, problem.body(INSTANCE));
-    } finally {
-      leave.get().run();
     }
   }
 
-  /** The action that releases the call's quota and memory; empty if it is not admitted. */
-  private Optional<Runnable> admit(Map<?, ?> call, String authorization, byte[] body) {
+  private boolean admits(
+      RequestContext context, Map<?, ?> call, String authorization, byte[] body) {
     try {
       if (!node.state().current().toString().equals(call.get("origin"))
           || (call.get("target") instanceof String target
               && Target.problem(target, node).isPresent())
-          || body.length > node.settings().get(LimitSettings.MAX_LINES_BYTES)) {
-        return Optional.empty();
+          || body.length > settings.get().get(LimitSettings.MAX_LINES_BYTES)
+          || !access.admitsLocal(context, List.of(authorization))) {
+        return false;
       }
-      Access access = node.access();
-      Login outcome = access.authenticator().login(List.of(authorization), FROM);
-      if (outcome instanceof Login.Busy) {
-        return Optional.empty();
-      }
-      if (!(outcome instanceof Login.Accepted login)) {
-        return refused(
-            access.claimed(List.of(authorization)), outcome instanceof Login.TooMany ? 429 : 401);
-      }
-      String user = login.caller().name();
-      if (!login.caller().may(Permissions.needed("POST", List.of("batch")))) {
-        return refused(user, 403);
-      }
-      Runnable release = budget.reserve(user, body, node.settings().get(LimitSettings.MAX_LINES));
-      if (access.quotas().entered(user, System.nanoTime()).isPresent()) {
-        release.run();
-        return refused(user, 429);
-      }
-      return Optional.of(
-          () -> {
-            release.run();
-            access.quotas().left(user, System.nanoTime());
-          });
+      budget.reserve(context, body, settings.get().get(LimitSettings.MAX_LINES));
+      return true;
     } catch (ReplicationException e) {
       // The node has no room, has not started, or is stopping.
-      return Optional.empty();
+      return false;
     }
-  }
-
-  private Optional<Runnable> refused(String user, int status) {
-    node.audit().refused(user, FROM, "POST", INSTANCE, status);
-    return Optional.empty();
   }
 
   private Map<String, String> write(
       byte[] body, @Nullable String key, Optional<ReplicationLevel> level) {
-    node.metrics().counter("parley.local.batches").increment();
+    metrics.get().counter("parley.local.batches").increment();
     try {
       JsonObjectBuilder answer =
-          BatchResource.write(node.data(), body, key, false, INSTANCE)
+          BatchResource.write(data.get(), body, key, false, INSTANCE)
               .toCompletableFuture()
               .get(AsyncResponses.WAIT.toSeconds(), TimeUnit.SECONDS)
               .get();

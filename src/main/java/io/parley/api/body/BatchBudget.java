@@ -1,12 +1,10 @@
 package io.parley.api.body;
 
-import io.parley.api.guard.AccessControl;
 import io.parley.api.http.Lines;
-import io.parley.api.server.AnsweredListener;
+import io.parley.api.route.RequestContext;
 import io.parley.limit.FairShares;
 import io.parley.node.error.ReplicationException;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.servlet.http.HttpServletRequest;
 
 /**
  * Limits the heap that batches use from parsing until they are answered. A short line and its
@@ -20,26 +18,20 @@ public class BatchBudget {
   private final long total = Runtime.getRuntime().maxMemory() / 8;
   private final FairShares bytes = new FairShares(total);
 
-  /** Reserves room for a body until its request is answered; throws like the other method. */
-  public void reserve(HttpServletRequest request, byte[] body, int maxLines) {
-    AnsweredListener.of(request)
-        .also(reserve(AccessControl.callerOf(request).name(), body, maxLines));
-  }
-
   /**
-   * Reserves room for a body, and returns the action that releases it.
+   * Reserves room for a body until its request ends.
    *
    * @param maxLines the number of lines at which parsing stops
    * @throws ReplicationException if the caller has no room
    */
-  public Runnable reserve(String caller, byte[] body, int maxLines) {
+  public void reserve(RequestContext context, byte[] body, int maxLines) {
     long lines = Lines.maxObjects(body);
-    FairShares.Lease lease = bytes.lease(caller);
+    FairShares.Lease lease = bytes.lease(context.caller().name());
     if (!lease.tryGrow(
         Math.min(total, 2L * body.length + LINE_BYTES * Math.min(lines, maxLines)))) {
       throw new ReplicationException(
           "Too many batches are in progress. Nothing was written. Try again in a moment.");
     }
-    return lease::release;
+    context.onEnd(lease::release);
   }
 }

@@ -5,9 +5,8 @@ import io.parley.limit.FairShares;
 /**
  * A body that the request thread reads itself. All bodies share a memory limit. Not thread-safe.
  */
-public final class BlockingBody implements BodyObserver {
+final class BlockingBody {
   private final FairShares.Lease pieces;
-  private final Runnable ended;
   private long length;
   private int held;
   private boolean refused;
@@ -15,15 +14,12 @@ public final class BlockingBody implements BodyObserver {
   /**
    * @param caller the caller whose share of the memory it uses
    * @param pieces the memory limit for all bodies, in {@link BufferedBody#PIECE}s
-   * @param ended runs at least once when the thread stops waiting for the body
    */
-  BlockingBody(String caller, FairShares pieces, Runnable ended) {
-    this.ended = ended;
+  BlockingBody(String caller, FairShares pieces) {
     this.pieces = pieces.lease(caller);
   }
 
-  @Override
-  public void arrived(int bytes) {
+  void arrived(int bytes) {
     length += bytes;
     int more = (int) ((length - 1) / BufferedBody.PIECE) - held;
     // After a refusal, the server reads the rest of the body and discards it.
@@ -36,21 +32,11 @@ public final class BlockingBody implements BodyObserver {
     }
   }
 
-  @Override
-  public void whole() {
-    ended.run();
-  }
-
-  /** Ends the wait for the body when the request thread returns. */
-  public void end() {
-    ended.run();
-  }
-
   /**
    * Releases the memory when the call is answered. Until then its result may hold the bytes. For
    * any thread.
    */
-  public void release() {
+  void release() {
     pieces.release();
   }
 }

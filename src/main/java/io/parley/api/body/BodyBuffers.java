@@ -1,16 +1,19 @@
 package io.parley.api.body;
 
-import io.parley.api.guard.AccessControl;
 import io.parley.api.http.Framing;
 import io.parley.api.http.Payara;
 import io.parley.api.http.RequestBody;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
+import io.parley.api.route.RequestContext;
+import io.parley.api.route.Route;
 import io.parley.api.server.Scheduler;
 import io.parley.api.server.StreamEnds;
 import io.parley.limit.FairShares;
-import io.parley.node.Node;
+import io.parley.node.NodeStatus;
+import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
+import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,7 +27,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
+import java.util.function.IntConsumer;
 
 /**
  * Buffers bodies that are still arriving when their call begins. This needs no server thread, so a
@@ -32,11 +35,6 @@ import java.util.regex.Pattern;
  */
 @ApplicationScoped
 public class BodyBuffers {
-  /** The path of state uploads. A bounded number of threads streams them. */
-  private static final Pattern STATE = Pattern.compile(".*/checkpoints/[^/]+/nodes/[^/]+");
-
-  private static final String THREAD = BodyBuffers.class.getName() + ".thread";
-
   /** An eighth of the heap. The parsed bodies take the same amount again. */
   private static final int SHARE = 8;
 
@@ -49,7 +47,8 @@ public class BodyBuffers {
    */
   private static final boolean DISPATCHED_WELL = !Payara.IS_SERVER;
 
-  @Inject private Node node;
+  @Inject private NodeStatus node;
+  @Inject private Service<Settings> settings;
 
   @Inject private Scheduler scheduler;
 
@@ -76,7 +75,7 @@ public class BodyBuffers {
    * none, or streams a state.
    */
   public Optional<BufferedBody> of(HttpServletRequest request) throws IOException {
-    if (!DISPATCHED_WELL || !Framing.hasBody(request) || isState(request) || !node.started()) {
+    if (!DISPATCHED_WELL || !Framing.hasBody(request) || isStreamed(request) || !node.started()) {
       return Optional.empty();
     }
     ServletInputStream in = request.getInputStream();
@@ -89,26 +88,26 @@ public class BodyBuffers {
                 max(),
                 pieces,
                 waiting,
-                AccessControl.callerOf(request).name(),
+                RequestContext.of(request).caller().name(),
                 System::nanoTime));
   }
 
   /**
    * Reserves a slot if the request thread has to wait for its body. Returns a problem if the caller
-   * can get no slot. The body from {@link #blocking} releases the slot.
+   * can get no slot.
    */
   public Optional<Problem> crowd(HttpServletRequest request) throws IOException {
-    if (DISPATCHED_WELL || !Framing.hasBody(request) || isState(request) || !node.started()) {
+    if (DISPATCHED_WELL || !Framing.hasBody(request) || isStreamed(request) || !node.started()) {
       return Optional.empty();
     }
     long length = request.getContentLengthLong();
     if (length > 0 && request.getInputStream().available() >= length) {
       return Optional.empty();
     }
-    String caller = AccessControl.callerOf(request).name();
+    String caller = RequestContext.of(request).caller().name();
     FairShares.Lease thread = senders.lease(caller);
     if (thread.tryGrow(1)) {
-      request.setAttribute(THREAD, thread);
+      RequestContext.of(request).onBodyRead(thread::release);
       return Optional.empty();
     }
     String detail =
@@ -119,16 +118,15 @@ public class BodyBuffers {
   }
 
   /**
-   * Tracks a body that the request thread reads. Empty for a state, which is not kept in memory.
+   * Counts the bytes of a body that the request thread reads into memory, until the request ends.
    */
-  public Optional<BlockingBody> blocking(HttpServletRequest request) {
-    Runnable whole =
-        request.getAttribute(THREAD) instanceof FairShares.Lease thread
-            ? thread::release
-            : () -> {};
-    return isState(request)
-        ? Optional.empty()
-        : Optional.of(new BlockingBody(AccessControl.callerOf(request).name(), pieces, whole));
+  public IntConsumer blocking(RequestContext context) {
+    if (context.route().is(Route.Trait.STREAMED_BODY)) {
+      return bytes -> {};
+    }
+    BlockingBody body = new BlockingBody(context.caller().name(), pieces);
+    context.onEnd(body::release);
+    return body::arrived;
   }
 
   /** The error for a body that does not fit in the buffers. */
@@ -139,14 +137,14 @@ public class BodyBuffers {
 
   private int max() {
     return Math.max(
-        node.settings().get(LimitSettings.MAX_VALUE),
-        node.settings().get(LimitSettings.MAX_LINES_BYTES));
+        settings.get().get(LimitSettings.MAX_VALUE),
+        settings.get().get(LimitSettings.MAX_LINES_BYTES));
   }
 
   /** Refuses a body before reading it if its declared length is too large for any call. */
   public Optional<Problem> problem(HttpServletRequest request) {
     long length = request.getContentLengthLong();
-    return !node.started() || isState(request) || length <= max()
+    return !node.started() || isStreamed(request) || length <= max()
         ? Optional.empty()
         : Optional.of(
             Problem.of(
@@ -183,7 +181,7 @@ public class BodyBuffers {
     }
   }
 
-  private static boolean isState(HttpServletRequest request) {
-    return request.getMethod().equals("PUT") && STATE.matcher(request.getRequestURI()).matches();
+  private static boolean isStreamed(HttpServletRequest request) {
+    return RequestContext.of(request).route().is(Route.Trait.STREAMED_BODY);
   }
 }

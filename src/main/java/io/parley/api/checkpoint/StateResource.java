@@ -1,12 +1,12 @@
 package io.parley.api.checkpoint;
 
-import io.parley.api.guard.AccessControl;
 import io.parley.api.http.Paths;
 import io.parley.api.http.RequestBody;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.PageBudget;
 import io.parley.api.response.Responses;
+import io.parley.api.route.RequestContext;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.checkpoint.Checkpoints;
@@ -84,7 +84,12 @@ public class StateResource {
             .get()
             .uploads()
             .submit(
-                AccessControl.callerOf(request).name(), id, owner, logicalTime, stated, limited),
+                RequestContext.of(request).caller().name(),
+                id,
+                owner,
+                logicalTime,
+                stated,
+                limited),
         uri,
         this::submitted,
         done -> new StateHead(done.header().size(), done.header().root()));
@@ -146,7 +151,8 @@ public class StateResource {
       @Context HttpServletRequest request,
       @Context UriInfo uri) {
     check(id, owner);
-    return states.get(AccessControl.callerOf(request).name(), id, owner, headers, Paths.of(uri));
+    return states.get(
+        RequestContext.of(request).caller().name(), id, owner, headers, Paths.of(uri));
   }
 
   /** Returns the headers of a full GET without reading the state. */

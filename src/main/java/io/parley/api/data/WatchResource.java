@@ -1,8 +1,8 @@
 package io.parley.api.data;
 
-import io.parley.api.log.FeedResource;
 import io.parley.api.stream.EventStreamAdmission;
 import io.parley.api.stream.EventStreams;
+import io.parley.api.stream.FeedCursor;
 import io.parley.crdt.VersionVector;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -51,7 +51,7 @@ public class WatchResource {
       @Context UriInfo uri,
       @Context HttpServletRequest request) {
     WatchQuery asked = WatchQuery.of(uri.getQueryParameters());
-    VersionVector seen = FeedResource.position(after, lastEventId);
+    VersionVector seen = FeedCursor.position(after, lastEventId);
     streams.openWatch(
         sink,
         sse,
@@ -76,7 +76,7 @@ public class WatchResource {
       @QueryParam("after") String after,
       @QueryParam(WatchQuery.SYNCED) String synced,
       @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String lastEventId) {
-    FeedResource.position(after, lastEventId);
+    FeedCursor.position(after, lastEventId);
     return Response.ok().type(MediaType.SERVER_SENT_EVENTS_TYPE).build();
   }
 }

@@ -1,11 +1,11 @@
 package io.parley.api.guard;
 
 import io.parley.access.Caller;
-import io.parley.api.body.BodyObserver;
 import io.parley.api.http.Framing;
 import io.parley.api.http.Queries;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
+import io.parley.api.route.RequestContext;
 import io.parley.api.server.AnsweredListener;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.ReadListener;
@@ -14,7 +14,12 @@ import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
+import jakarta.ws.rs.core.HttpHeaders;
 import java.io.IOException;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,21 +27,37 @@ import org.jspecify.annotations.Nullable;
  * The response may take as long, so a listener waits for it.
  */
 final class CallerRequest extends HttpServletRequestWrapper {
-  private final Caller caller;
-  private final AnsweredListener answered;
-  private final BodyObserver body;
+  private final RequestContext context;
+  private final IntConsumer body;
   private @Nullable ServletInputStream input;
 
-  /**
-   * @param answered notified when the call is answered asynchronously
-   * @param body observes the body while it is read
-   */
-  CallerRequest(
-      HttpServletRequest request, Caller caller, AnsweredListener answered, BodyObserver body) {
+  /** Tells {@code body} how many bytes each read brings. It may throw to refuse the request. */
+  CallerRequest(HttpServletRequest request, RequestContext context, IntConsumer body) {
     super(request);
     this.body = body;
-    this.caller = caller;
-    this.answered = answered;
+    this.context = context;
+  }
+
+  /** Servers negotiate differently, so only the request's context has {@code Accept}. */
+  private static boolean isHidden(String header) {
+    return HttpHeaders.ACCEPT.equalsIgnoreCase(header);
+  }
+
+  @Override
+  public @Nullable String getHeader(String name) {
+    return isHidden(name) ? null : super.getHeader(name);
+  }
+
+  @Override
+  public Enumeration<String> getHeaders(String name) {
+    return isHidden(name) ? Collections.emptyEnumeration() : super.getHeaders(name);
+  }
+
+  @Override
+  public Enumeration<String> getHeaderNames() {
+    List<String> names = Collections.list(super.getHeaderNames());
+    names.removeIf(CallerRequest::isHidden);
+    return Collections.enumeration(names);
   }
 
   /** JAX-RS reads the query from here, so no resource sees an empty parameter. */
@@ -59,9 +80,9 @@ final class CallerRequest extends HttpServletRequestWrapper {
    * Adds the listener before the call can be answered. After that, the server may reuse the
    * request.
    */
-  private AsyncContext heard(AsyncContext context) {
-    context.addListener(answered);
-    return context;
+  private AsyncContext heard(AsyncContext async) {
+    async.addListener(new AnsweredListener(context::end));
+    return async;
   }
 
   @Override
@@ -70,19 +91,13 @@ final class CallerRequest extends HttpServletRequestWrapper {
       long length = Framing.isEndless(this) ? Math.max(0, getContentLengthLong()) : Long.MAX_VALUE;
       input =
           new Input(
-              super.getInputStream(),
-              caller,
-              length,
-              Framing.isHttp2(this) ? getContentLengthLong() : -1,
-              body);
+              super.getInputStream(), length, Framing.isHttp2(this) ? getContentLengthLong() : -1);
     }
     return input;
   }
 
-  private static final class Input extends ServletInputStream {
+  private final class Input extends ServletInputStream {
     private final ServletInputStream in;
-    private final Caller caller;
-    private final BodyObserver body;
 
     /**
      * The length to check, because the server does not (RFC 9113, section 8.1.1); negative: none.
@@ -93,15 +108,14 @@ final class CallerRequest extends HttpServletRequestWrapper {
     private long left;
     private boolean ended;
 
-    Input(ServletInputStream in, Caller caller, long length, long announced, BodyObserver body) {
+    Input(ServletInputStream in, long length, long announced) {
       this.announced = announced;
-      this.body = body;
       this.in = in;
-      this.caller = caller;
       this.left = length;
     }
 
     private int checked(int read) {
+      Caller caller = context.caller();
       if (!caller.isCurrent()) {
         throw new RequestException(
             ProblemKind.UNAUTHENTICATED,
@@ -122,7 +136,7 @@ final class CallerRequest extends HttpServletRequestWrapper {
       if (n > 0) {
         left -= n;
         arrived += n;
-        body.arrived(n);
+        body.accept(n);
       } else if (n < 0 && !ended) {
         ended = true;
         if (announced >= 0 && arrived != announced) {
@@ -130,7 +144,7 @@ final class CallerRequest extends HttpServletRequestWrapper {
               "body: got %d bytes, want the %d of its Content-Length"
                   .formatted(arrived, announced));
         }
-        body.whole();
+        context.bodyRead();
       }
       return checked(n);
     }

@@ -1,5 +1,7 @@
 package io.parley.api.guard;
 
+import io.parley.api.route.RequestContext;
+import io.parley.api.route.Route;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
@@ -26,7 +28,7 @@ final class SecurityHeaders {
     // Do not cache the page's files either. They have the same date in all releases, so a browser
     // would miss an upgrade.
     if (!request.getRequestURI().startsWith(request.getContextPath() + "/api/")
-        || AccessControl.isConfidential(request)) {
+        || RequestContext.of(request).route().is(Route.Trait.CONFIDENTIAL)) {
       response.setHeader("Cache-Control", "no-store");
     }
   }

@@ -6,8 +6,6 @@ import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 
 /**
  * The media types that a client accepts (RFC 9110, section 12.5.1).
@@ -17,24 +15,6 @@ import java.util.function.Function;
 public record AcceptHeader(List<MediaRange> ranges) {
   private static final List<MediaRange> ONLY_PROBLEMS =
       parse(List.of("application/problem+json")).orElseThrow().ranges();
-
-  private static final String ATTRIBUTE = AcceptHeader.class.getName();
-
-  /**
-   * The header that was parsed when the request arrived.
-   *
-   * @param attributes the request's attributes
-   */
-  public static AcceptHeader of(Function<String, Object> attributes) {
-    return attributes.apply(ATTRIBUTE) instanceof AcceptHeader accept
-        ? accept
-        : new AcceptHeader(List.of());
-  }
-
-  /** Stores this header in the request's attributes. */
-  public void keep(BiConsumer<String, Object> attributes) {
-    attributes.accept(ATTRIBUTE, this);
-  }
 
   /** Parses all header lines as one list; empty if the list is malformed. */
   public static Optional<AcceptHeader> parse(List<String> lines) {

@@ -4,15 +4,18 @@ import io.parley.api.http.Paging;
 import io.parley.api.http.RequestBody;
 import io.parley.api.http.TextBody;
 import io.parley.api.response.PageBudget;
-import io.parley.api.stream.EntryJson;
 import io.parley.api.stream.EventStreamAdmission;
 import io.parley.api.stream.EventStreams;
 import io.parley.api.stream.FeedCursor;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.crdt.VersionVector;
-import io.parley.node.Node;
+import io.parley.node.NodeStatus;
+import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
+import io.parley.node.config.Settings;
+import io.parley.node.state.EventLog;
+import io.parley.persistence.query.LogReader;
 import io.parley.replica.Entry;
 import io.parley.replica.Feed;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -41,7 +44,10 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class FeedResource {
 
-  @Inject private Node node;
+  @Inject private NodeStatus node;
+  @Inject private Service<Settings> settings;
+  @Inject private Service<EventLog> log;
+  @Inject private Service<LogReader> logReader;
 
   @Inject private EventStreams streams;
 
@@ -61,7 +67,7 @@ public class FeedResource {
         request,
         after,
         () -> {
-          Feed feed = node.log().feed(FeedCursor.decode(after), max);
+          Feed feed = log.get().feed(FeedCursor.decode(after), max);
           return EntryJson.page(
               feed.entries(),
               Json.object().add("next", FeedCursor.encode(feed.next())).add("more", feed.more()));
@@ -80,8 +86,8 @@ public class FeedResource {
         after,
         () -> {
           VersionVector cursor = FeedCursor.decode(after);
-          List<Entry> next = node.log().feed(cursor, 1).entries();
-          long entries = next.isEmpty() ? 0 : node.logReader().countAfter(node.state(), cursor);
+          List<Entry> next = log.get().feed(cursor, 1).entries();
+          long entries = next.isEmpty() ? 0 : logReader.get().countAfter(node.state(), cursor);
           long micros = next.isEmpty() ? 0 : Math.max(0, node.time() - next.get(0).timestamp());
           return Json.bytes(
               Json.object().add("entries", entries).add("age", Times.duration(micros)));
@@ -120,7 +126,7 @@ public class FeedResource {
   }
 
   private @Nullable String cursor(InputStream body, HttpHeaders headers) {
-    int max = node.settings().get(LimitSettings.MAX_LINES_BYTES);
+    int max = settings.get().get(LimitSettings.MAX_LINES_BYTES);
     String cursor =
         TextBody.text(RequestBody.read(body, headers, max, LimitSettings.MAX_LINES_BYTES.name()))
             .strip();
@@ -138,7 +144,8 @@ public class FeedResource {
       @Context SseEventSink sink,
       @Context Sse sse,
       @Context HttpServletRequest request) {
-    streams.openLog(sink, sse, position(after, lastEventId), request);
+    streams.openLog(
+        sink, sse, new LogEvents(log.get(), FeedCursor.position(after, lastEventId)), request);
   }
 
   /** Returns the headers of a GET without opening a stream. */
@@ -148,7 +155,7 @@ public class FeedResource {
   public Response eventsHead(
       @QueryParam("after") String after,
       @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String lastEventId) {
-    position(after, lastEventId);
+    FeedCursor.position(after, lastEventId);
     return Response.ok().type(MediaType.SERVER_SENT_EVENTS_TYPE).build();
   }
 
@@ -161,15 +168,7 @@ public class FeedResource {
       @QueryParam("before") String before,
       @Context HttpServletRequest request) {
     int max = Paging.limit(limit);
-    return page(request, null, () -> LatestEntries.page(node, before, max));
-  }
-
-  /**
-   * The start position. The last event id wins, because a reconnecting client repeats its original
-   * query.
-   */
-  public static VersionVector position(String after, String lastEventId) {
-    VersionVector begin = FeedCursor.decode(after);
-    return lastEventId == null || lastEventId.isEmpty() ? begin : FeedCursor.decode(lastEventId);
+    return page(
+        request, null, () -> LatestEntries.page(logReader.get(), node.state(), before, max));
   }
 }

@@ -15,11 +15,11 @@ import io.parley.api.response.PageBudget;
 import io.parley.api.response.Responses;
 import io.parley.api.response.StoredBytes;
 import io.parley.api.session.IdempotencyKey;
-import io.parley.api.stream.EntryJson;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.crdt.Origin;
-import io.parley.node.Node;
+import io.parley.node.NodeStatus;
+import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.error.UnknownNameException;
@@ -28,6 +28,7 @@ import io.parley.node.state.EventLog;
 import io.parley.node.state.Value;
 import io.parley.persistence.query.LogPage;
 import io.parley.persistence.query.LogPosition;
+import io.parley.persistence.query.LogReader;
 import io.parley.replica.Counters;
 import io.parley.replica.Entry;
 import io.parley.replica.ReplicaState;
@@ -57,7 +58,10 @@ public class LogResource {
 
   private static final String SEQUENCE = "0|[1-9][0-9]{0,17}";
 
-  @Inject private Node node;
+  @Inject private NodeStatus node;
+  @Inject private Service<Settings> settings;
+  @Inject private Service<EventLog> log;
+  @Inject private Service<LogReader> logReader;
 
   @Inject private AsyncResponses responses;
   @Inject private DataWrites writes;
@@ -73,33 +77,24 @@ public class LogResource {
     String key = IdempotencyKey.of(request);
     // Read this outside the callback: injected objects work only on the request thread.
     String entries = Paths.base(request) + "log/entries/";
-    Settings settings = node.settings();
-    EventLog log = node.log();
-    if (MediaTypes.isLines(mediaType)) {
-      byte[] bytes =
-          RequestBody.read(
-              body, request, settings.get(LimitSettings.MAX_LINES_BYTES), "parley.max-lines-bytes");
-      List<Value> lines =
-          Lines.split(
-                  bytes,
-                  settings.get(LimitSettings.MAX_LINES),
-                  settings.get(LimitSettings.MAX_VALUE))
-              .stream()
+    int maxValue = settings.get().get(LimitSettings.MAX_VALUE);
+    boolean many = MediaTypes.isLines(mediaType);
+    List<Value> values;
+    if (many) {
+      int maxBytes = settings.get().get(LimitSettings.MAX_LINES_BYTES);
+      byte[] bytes = RequestBody.read(body, request, maxBytes, "parley.max-lines-bytes");
+      values =
+          Lines.split(bytes, settings.get().get(LimitSettings.MAX_LINES), maxValue).stream()
               .map(line -> new Value(MediaTypes.JSON, line.json()))
               .toList();
-      responses.when(
-          log.append(lines, key),
-          request,
-          appended -> created(entries, appended, EntryJson.many(appended)));
     } else {
-      byte[] payload =
-          RequestBody.read(
-              body, request, settings.get(LimitSettings.MAX_VALUE), "parley.max-value");
-      responses.when(
-          log.append(List.of(new Value(mediaType, TextBody.payload(mediaType, payload))), key),
-          request,
-          appended -> created(entries, appended, EntryJson.one(appended)));
+      byte[] payload = RequestBody.read(body, request, maxValue, "parley.max-value");
+      values = List.of(new Value(mediaType, TextBody.payload(mediaType, payload)));
     }
+    responses.when(
+        log.get().append(values, key),
+        request,
+        done -> created(entries, done, many ? EntryJson.many(done) : EntryJson.one(done)));
   }
 
   private static Response created(String entries, Appended appended, JsonObjectBuilder body) {
@@ -127,7 +122,7 @@ public class LogResource {
         () -> {
           LogPage page =
               one.isEmpty()
-                  ? node.logReader().page(node.state(), from, limit, PageBudget.PAGE_BYTES)
+                  ? logReader.get().page(node.state(), from, limit, PageBudget.PAGE_BYTES)
                   : stream(one.get(), from, limit);
           JsonObjectBuilder next = Json.object();
           if (page.more()) {
@@ -148,7 +143,7 @@ public class LogResource {
           "after: got a place in another list, want one that this call gave for " + origin);
     }
     long from = after.map(place -> place.sequence() + 1).orElse(0L);
-    return node.logReader().page(state, origin, from, limit, PageBudget.PAGE_BYTES);
+    return logReader.get().page(state, origin, from, limit, PageBudget.PAGE_BYTES);
   }
 
   /** The payload as it was written. */
@@ -166,7 +161,8 @@ public class LogResource {
     }
     long sequence = Long.parseLong(sequenceText);
     Entry entry =
-        node.logReader()
+        logReader
+            .get()
             .entry(node.state(), origin, sequence)
             .orElseThrow(() -> unknown(origin, sequence));
     return StoredBytes.of(entry).read(headers, request);
@@ -190,7 +186,7 @@ public class LogResource {
     RequestBody.none(body, headers);
     writes.respond(
         new DataWrite<>(
-            node.log().removing(),
+            log.get().removing(),
             activity -> CounterJson.of(Counters.ACTIVITY, activity),
             List.of("removal")),
         uri);

@@ -1,7 +1,8 @@
 package io.parley.api.response;
 
-import io.parley.api.DirectCalls;
 import io.parley.api.http.Paths;
+import io.parley.api.route.RequestContext;
+import io.parley.api.server.Scheduler;
 import io.parley.api.session.ReplicationLevel;
 import io.parley.checkpoint.StateHead;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -27,6 +28,7 @@ public class AsyncResponses {
   @Inject private HttpServletRequest current;
 
   @Inject private Replication replication;
+  @Inject private Scheduler scheduler;
 
   /**
    * Answers this call with the stage's result. Sends a problem if the stage fails or takes longer
@@ -50,7 +52,7 @@ public class AsyncResponses {
     when(stage, current, Paths.of(uri), WAIT, answer, done -> List.of(state.apply(done)));
   }
 
-  /** For {@link DirectCalls}, which have no JAX-RS context. */
+  /** For resources that are also called without JAX-RS. */
   public <T> void when(
       CompletionStage<T> stage, HttpServletRequest request, Function<T, Response> answer) {
     when(stage, request, request.getRequestURI(), WAIT, answer, done -> List.of());
@@ -65,17 +67,15 @@ public class AsyncResponses {
       Function<T, List<StateHead>> states) {
     // The level was validated before the call began.
     Optional<ReplicationLevel> level = ReplicationLevel.of(request);
-    if (level.isEmpty() || request.getMethod().equals("GET")) {
-      new PendingResponse<>(stage, answer, path, wait, true).keep(request);
-      return;
-    }
     // Only a request thread builds the answer: it can be large.
-    new PendingResponse<>(
-            stage.thenCompose(done -> replication.of(level.get(), states.apply(done))),
-            held -> held.in(answer.apply(stage.toCompletableFuture().join())),
-            path,
-            wait,
-            true)
-        .keep(request);
+    PendingResponse<?> pending =
+        level.isEmpty()
+            ? new PendingResponse<>(stage, answer, path, wait)
+            : new PendingResponse<>(
+                stage.thenCompose(done -> replication.of(level.get(), states.apply(done))),
+                held -> held.in(answer.apply(stage.toCompletableFuture().join())),
+                path,
+                wait);
+    RequestContext.of(request).setResponder((in, out) -> pending.send(in, out, scheduler));
   }
 }

@@ -1,5 +1,6 @@
 package io.parley.api.response;
 
+import io.parley.api.route.RequestContext;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.state.EventLog;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -7,6 +8,7 @@ import jakarta.servlet.ServletRequest;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
@@ -30,8 +32,6 @@ public class PageBudget {
    * An eighth of the heap. Output buffers, the store and other calls take the same amount again.
    */
   private static final int SHARE = 8;
-
-  private static final String HELD = PageBudget.class.getName() + ".held";
 
   /** What a call may hold in memory for each origin, such as a counter's row and its JSON. */
   private static final int ORIGIN_KIB = 1;
@@ -78,19 +78,12 @@ public class PageBudget {
       throw new ReplicationException(
           "Too many pages are being read: they fill an eighth of the heap. Try again in a moment.");
     }
-    request.setAttribute(HELD, making);
+    AtomicInteger held = new AtomicInteger(making);
+    RequestContext.of(request).onReturn(() -> kibibytes.release(held.get()));
     byte[] body = page.get();
     int kept = Math.min(making, body.length / KIB + 1);
-    request.setAttribute(HELD, kept);
+    held.set(kept);
     kibibytes.release(making - kept);
     return Response.ok(body, MediaType.APPLICATION_JSON_TYPE).build();
-  }
-
-  /** Releases the budget that an answered call holds, if any. */
-  void answered(ServletRequest request) {
-    if (request.getAttribute(HELD) instanceof Integer held) {
-      request.removeAttribute(HELD);
-      kibibytes.release(held);
-    }
   }
 }

@@ -1,15 +1,14 @@
 package io.parley.api.response;
 
-import io.parley.api.guard.AccessControl;
 import io.parley.api.http.ServletResponses;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
-import io.parley.api.server.AnsweredListener;
+import io.parley.api.route.RequestContext;
+import io.parley.api.route.Route;
 import io.parley.api.server.Scheduler;
 import io.parley.api.server.ServerCalls;
 import jakarta.servlet.AsyncContext;
-import jakarta.servlet.ServletRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.core.Response;
@@ -31,9 +30,8 @@ import java.util.function.Supplier;
  * thread waits briefly, because that is cheaper than switching threads. Then the call waits without
  * a thread, so a hanging store cannot starve other calls.
  */
-public final class PendingResponse<T> {
+final class PendingResponse<T> {
   private static final System.Logger LOG = System.getLogger(PendingResponse.class.getName());
-  private static final String ATTRIBUTE = PendingResponse.class.getName();
 
   /** Longer than a commit takes under load, and short enough to hold a thread. */
   private static final long SOON_MILLIS = 50;
@@ -49,43 +47,29 @@ public final class PendingResponse<T> {
   private final Function<T, Response> answer;
   private final String instance;
   private final Duration wait;
-  private final boolean soon;
+  private final AtomicBoolean sent = new AtomicBoolean();
 
   /**
    * @param answer builds the response from the result; an exception becomes a problem
    * @param instance the path of the call
    * @param wait the timeout, after which the call gets a problem
-   * @param soon whether the result usually comes fast enough for a thread to wait
    */
-  public PendingResponse(
-      CompletionStage<T> result,
-      Function<T, Response> answer,
-      String instance,
-      Duration wait,
-      boolean soon) {
+  PendingResponse(
+      CompletionStage<T> result, Function<T, Response> answer, String instance, Duration wait) {
     this.result = result.toCompletableFuture();
     this.answer = answer;
     this.instance = instance;
     this.wait = wait;
-    this.soon = soon;
   }
 
-  /** Registers this response to be sent once the call has returned. */
-  public void keep(ServletRequest request) {
-    request.setAttribute(ATTRIBUTE, this);
-  }
-
-  /** Sends the call's pending response, if any. Waits only briefly for the result. */
-  static void send(HttpServletRequest request, HttpServletResponse response, Scheduler scheduler)
+  /** Sends the response. Waits only briefly for the result. */
+  void send(HttpServletRequest request, HttpServletResponse response, Scheduler scheduler)
       throws IOException {
-    if (request.getAttribute(ATTRIBUTE) instanceof PendingResponse<?> pending) {
-      request.removeAttribute(ATTRIBUTE);
-      boolean read = AccessControl.route(request).isRead();
-      if (pending.isSoon()) {
-        ServletResponses.write(response, request, pending.response(read));
-      } else {
-        pending.later(request, response, scheduler, read);
-      }
+    boolean read = RequestContext.of(request).route().is(Route.Trait.READ);
+    if (isSoon()) {
+      ServletResponses.write(response, request, response(read));
+    } else {
+      later(request, response, scheduler, read);
     }
   }
 
@@ -93,7 +77,7 @@ public final class PendingResponse<T> {
     if (result.isDone()) {
       return true;
     }
-    if (!soon || !WAITING.tryAcquire()) {
+    if (!WAITING.tryAcquire()) {
       return false;
     }
     try {
@@ -117,41 +101,31 @@ public final class PendingResponse<T> {
    */
   private void later(
       HttpServletRequest request, HttpServletResponse response, Scheduler scheduler, boolean read) {
-    AnsweredListener answered = AnsweredListener.of(request);
+    RequestContext call = RequestContext.of(request);
     AsyncContext context = request.startAsync(request, response);
     context.setTimeout(0);
-    answered.later();
-    AtomicBoolean sent = new AtomicBoolean();
+    call.suspend();
     Future<?> deadline =
-        scheduler.after(
-            wait, () -> start(context, () -> timeout(read).response(instance), answered, sent));
+        scheduler.after(wait, () -> start(context, () -> timeout(read).response(instance), call));
     var unused =
         result.whenComplete(
             (done, failure) -> {
               deadline.cancel(false);
-              start(context, () -> response(read), answered, sent);
+              start(context, () -> response(read), call);
             });
   }
 
-  private static void start(
-      AsyncContext context,
-      Supplier<Response> answer,
-      AnsweredListener answered,
-      AtomicBoolean sent) {
+  private void start(AsyncContext context, Supplier<Response> answer, RequestContext call) {
     try {
-      ServerCalls.run(() -> context.start(() -> finish(context, answer, answered, sent)));
+      ServerCalls.run(() -> context.start(() -> finish(context, answer, call)));
     } catch (RuntimeException e) {
       // Nothing else would release the call's quota and memory.
-      answered.answered();
+      call.end();
       LOG.log(System.Logger.Level.DEBUG, "A call cannot be answered", e);
     }
   }
 
-  private static void finish(
-      AsyncContext context,
-      Supplier<Response> answer,
-      AnsweredListener answered,
-      AtomicBoolean sent) {
+  private void finish(AsyncContext context, Supplier<Response> answer, RequestContext call) {
     if (!sent.compareAndSet(false, true)) {
       return;
     }
@@ -166,7 +140,7 @@ public final class PendingResponse<T> {
       try {
         ServerCalls.run(context::complete);
       } finally {
-        answered.answered();
+        call.end();
       }
     }
   }

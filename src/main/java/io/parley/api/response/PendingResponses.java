@@ -1,12 +1,8 @@
 package io.parley.api.response;
 
-import io.parley.api.guard.AccessControl;
-import io.parley.api.guard.RequestGuard;
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ServletProblems;
-import io.parley.api.server.AfterCall;
-import io.parley.api.server.Scheduler;
-import io.parley.api.session.Route;
+import io.parley.api.route.RequestContext;
 import io.parley.api.session.SessionResponse;
 import io.parley.api.session.Sessions;
 import jakarta.inject.Inject;
@@ -21,24 +17,20 @@ import java.util.Optional;
 /**
  * Sends the {@link PendingResponse}s of calls that have returned, and releases their {@link
  * PageBudget}. This includes calls that resumed after their body arrived, so the filter runs after
- * {@link RequestGuard}. {@code web.xml} configures both.
+ * the guard. {@code web.xml} configures both.
  */
 public class PendingResponses extends HttpFilter {
   private static final long serialVersionUID = 1;
 
-  @Inject private transient Scheduler scheduler;
-
   @Inject private transient Sessions sessions;
-  @Inject private transient PageBudget pages;
 
   @Override
   protected void doFilter(
       HttpServletRequest request, HttpServletResponse response, FilterChain chain)
       throws IOException, ServletException {
-    Route route = AccessControl.route(request);
-    SessionResponse answer = new SessionResponse(route, response, sessions);
-    Optional<Problem> problem =
-        sessions.problem(request, route, AccessControl.callerOf(request).name());
+    RequestContext context = RequestContext.of(request);
+    SessionResponse answer = new SessionResponse(context.route(), response, sessions);
+    Optional<Problem> problem = sessions.problem(request, context);
     if (problem.isPresent()) {
       ServletProblems.send(answer, problem.get(), request.getRequestURI());
       return;
@@ -46,9 +38,8 @@ public class PendingResponses extends HttpFilter {
     try {
       chain.doFilter(request, answer);
     } finally {
-      pages.answered(request);
-      AfterCall.run(request);
+      context.returned();
     }
-    PendingResponse.send(request, answer, scheduler);
+    context.responder().send(request, answer);
   }
 }

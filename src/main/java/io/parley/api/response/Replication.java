@@ -3,7 +3,8 @@ package io.parley.api.response;
 import io.parley.api.server.Scheduler;
 import io.parley.api.session.ReplicationLevel;
 import io.parley.checkpoint.StateHead;
-import io.parley.node.Node;
+import io.parley.node.NodeStatus;
+import io.parley.node.Service;
 import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.error.UnconfirmedException;
@@ -34,7 +35,9 @@ public class Replication {
     }
   }
 
-  @Inject private Node node;
+  @Inject private NodeStatus node;
+  @Inject private Service<ReplicationWaits> replication;
+  @Inject private Service<NodeCheckpoints> nodeCheckpoints;
   @Inject private Scheduler scheduler;
 
   /**
@@ -47,9 +50,10 @@ public class Replication {
   /** As {@link #of(ReplicationLevel)}, but a node must also hold the bytes of these states. */
   CompletionStage<Holders> of(ReplicationLevel level, List<StateHead> states) {
     try {
-      NodeCheckpoints checkpoints = node.checkpoints();
+      NodeCheckpoints checkpoints = nodeCheckpoints.get();
       ReplicationWaits.Wait wait =
-          node.replication()
+          replication
+              .get()
               .await(
                   node.state(),
                   level.count(),

@@ -1,8 +1,8 @@
 package io.parley.api.response;
 
-import io.parley.api.http.AcceptHeader;
 import io.parley.api.http.EntityTags;
 import io.parley.api.http.MediaTypes;
+import io.parley.api.route.RequestContext;
 import io.parley.api.text.Times;
 import io.parley.crdt.Origin;
 import io.parley.node.state.Precondition;
@@ -45,7 +45,7 @@ public record StoredBytes(
   /** Answers a read, honouring the Accept header and preconditions. */
   public Response read(HttpHeaders headers, HttpServletRequest request) {
     String sent = sendable(mediaType);
-    AcceptHeader.of(request::getAttribute).require(List.of(sent));
+    RequestContext.of(request).accept().require(List.of(sent));
     Response.ResponseBuilder response =
         EntityTags.unchanged(EntityTags.precondition(headers), tag)
             ? Response.notModified()

@@ -1,6 +1,5 @@
 package io.parley.api.server;
 
-import io.parley.api.guard.PayaraConnections;
 import io.parley.api.http.Payara;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletRequestWrapper;

@@ -1,5 +1,6 @@
 package io.parley.api.session;
 
+import io.parley.api.route.Route;
 import io.parley.node.error.ParleyException;
 import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.http.HttpServletResponse;
@@ -23,7 +24,8 @@ public final class SessionResponse extends HttpServletResponseWrapper {
       try {
         setHeader(Target.SERVED_BY, sessions.origin());
         // A failure shows no cell, and must not wait for a failing store again.
-        boolean cellsRead = route == Route.CELL_READ && getStatus() < SC_INTERNAL_SERVER_ERROR;
+        boolean cellsRead =
+            route.is(Route.Trait.CELL_READ) && getStatus() < SC_INTERNAL_SERVER_ERROR;
         setHeader(Sessions.HEADER, sessions.now(cellsRead));
       } catch (ParleyException e) {
         // The node has not started, or is stopping: leave the header out.

@@ -4,11 +4,15 @@ import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
+import io.parley.api.route.ParleyHeader;
+import io.parley.api.route.RequestContext;
 import io.parley.api.text.Quoted;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
-import io.parley.node.Node;
+import io.parley.node.NodeStatus;
+import io.parley.node.Service;
 import io.parley.node.error.ReplicationException;
+import io.parley.node.state.CellService;
 import io.parley.node.writer.Bulkhead;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
@@ -30,7 +34,7 @@ import java.util.concurrent.locks.LockSupport;
 @ApplicationScoped
 public class Sessions {
   /** {@code n1~0000000000000001=12 n2~0000000000000007=3}: the versions of origins. */
-  static final String HEADER = "Parley-Cursor";
+  static final String HEADER = ParleyHeader.CURSOR.label();
 
   /**
    * Servers and proxies limit header sizes. If not all origins fit, the most recently written are
@@ -44,7 +48,8 @@ public class Sessions {
 
   private static final long LOOK_NANOS = 1_000_000;
 
-  @Inject private Node node;
+  @Inject private NodeStatus node;
+  @Inject private Service<CellService> cells;
 
   /** Each waiting call holds a server thread. */
   private final Bulkhead waiting =
@@ -56,7 +61,7 @@ public class Sessions {
    * @param cellsRead whether the response shows named cells that were read from the store
    */
   public String now(boolean cellsRead) {
-    ReplicaState state = cellsRead ? node.cells().visibleState() : node.state();
+    ReplicaState state = cellsRead ? cells.get().visibleState() : node.state();
     StringBuilder cursor = new StringBuilder();
     for (OriginState origin : state.latestWritten()) {
       String item = origin.origin() + "=" + origin.version();
@@ -68,14 +73,12 @@ public class Sessions {
     return cursor.toString();
   }
 
-  /**
-   * Why this node cannot answer a request; empty if it can, possibly after a short wait.
-   *
-   * @param caller the caller's name
-   */
-  public Optional<Problem> problem(HttpServletRequest request, Route route, String caller) {
+  /** Why this node cannot answer a request; empty if it can, possibly after a short wait. */
+  public Optional<Problem> problem(HttpServletRequest request, RequestContext context) {
     try {
-      request.getHeaderNames().asIterator().forEachRemaining(route::requireHonoured);
+      for (String name : Collections.list(request.getHeaderNames())) {
+        ParleyHeader.require(name, context.route().headers());
+      }
       ReplicationLevel.of(request);
       List<String> targets = Collections.list(request.getHeaders(Target.HEADER));
       Optional<Problem> elsewhere =
@@ -86,7 +89,7 @@ public class Sessions {
       List<String> cursors = Collections.list(request.getHeaders(HEADER));
       return cursors.isEmpty() || !node.started()
           ? Optional.empty()
-          : missing(versions(cursors), caller);
+          : missing(versions(cursors), context.caller().name());
     } catch (RequestException | ReplicationException e) {
       return Optional.of(Problems.of(e));
     }

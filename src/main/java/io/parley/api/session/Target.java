@@ -2,9 +2,10 @@ package io.parley.api.session;
 
 import io.parley.api.problem.Problem;
 import io.parley.api.problem.ProblemKind;
+import io.parley.api.route.ParleyHeader;
 import io.parley.api.text.Quoted;
 import io.parley.crdt.Origin;
-import io.parley.node.Node;
+import io.parley.node.NodeStatus;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -12,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Target {
   /** A node id; or an origin, which a node that lost its database no longer has. */
-  static final String HEADER = "Parley-Target";
+  static final String HEADER = ParleyHeader.TARGET.label();
 
   /** The response header with this node's origin. */
   static final String SERVED_BY = "Parley-Served-By";
@@ -20,7 +21,7 @@ public final class Target {
   private Target() {}
 
   /** Why this node must not serve a request for the target; empty if it may. */
-  public static Optional<Problem> problem(String target, Node node) {
+  public static Optional<Problem> problem(String target, NodeStatus node) {
     // Read this first: joining may start an incarnation.
     boolean joined = node.joined();
     Origin self = node.state().current();

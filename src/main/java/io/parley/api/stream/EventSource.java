@@ -26,7 +26,7 @@ public interface EventSource {
    * @param marker the name of an event that carries no item; listeners for items do not get it
    */
   record Event(@Nullable VersionVector id, Supplier<String> data, @Nullable String marker) {
-    Event(@Nullable VersionVector id, Supplier<String> data) {
+    public Event(@Nullable VersionVector id, Supplier<String> data) {
       this(id, data, null);
     }
 

@@ -1,13 +1,10 @@
 package io.parley.api.stream;
 
-import io.parley.api.guard.AccessControl;
-import io.parley.api.log.FeedResource;
+import io.parley.api.route.RequestContext;
 import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.NameBinding;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.ext.Provider;
 import java.lang.annotation.ElementType;
@@ -31,13 +28,11 @@ public class EventStreamAdmission implements ContainerRequestFilter {
 
   @Inject private EventStreams streams;
 
-  @Context private HttpServletRequest call;
-
   @Override
   public void filter(ContainerRequestContext request) {
-    FeedResource.position(
+    FeedCursor.position(
         request.getUriInfo().getQueryParameters().getFirst("after"),
         request.getHeaderString(HttpHeaders.LAST_EVENT_ID_HEADER));
-    streams.requireRoom(AccessControl.callerOf(call));
+    streams.requireRoom(RequestContext.of(request).caller());
   }
 }

@@ -1,8 +1,7 @@
 package io.parley.api.stream;
 
 import io.parley.access.Caller;
-import io.parley.api.guard.AccessControl;
-import io.parley.api.server.AfterCall;
+import io.parley.api.route.RequestContext;
 import io.parley.api.server.Scheduler;
 import io.parley.api.server.StreamEnds;
 import io.parley.api.server.UndertowConnection;
@@ -14,7 +13,6 @@ import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.state.CellService;
-import io.parley.node.state.EventLog;
 import io.parley.node.writer.Bulkhead;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -74,7 +72,7 @@ public class EventStreams {
 
   @Inject private NodeStatus node;
   @Inject private Service<Settings> settings;
-  @Inject private Service<EventLog> log;
+
   @Inject private Service<CellService> cells;
   @Inject private Service<CommitEvents> commits;
 
@@ -156,8 +154,8 @@ public class EventStreams {
   }
 
   /** Opens a stream of entries that lasts while the caller's login is valid. */
-  public void openLog(SseEventSink sink, Sse sse, VersionVector after, HttpServletRequest request) {
-    open(sink, sse, new LogEvents(log.get(), after), false, request);
+  public void openLog(SseEventSink sink, Sse sse, EventSource entries, HttpServletRequest request) {
+    open(sink, sse, entries, false, request);
   }
 
   /**
@@ -184,7 +182,7 @@ public class EventStreams {
 
   private void open(
       SseEventSink sink, Sse sse, EventSource source, boolean calm, HttpServletRequest request) {
-    Caller caller = AccessControl.callerOf(request);
+    Caller caller = RequestContext.of(request).caller();
     EventStream stream =
         new EventStream(
             sink,
@@ -214,7 +212,7 @@ public class EventStreams {
                 () -> ticks.cancel(false));
       }
     }
-    AfterCall.set(request, stream::start);
+    RequestContext.of(request).onReturn(stream::start);
   }
 
   private synchronized List<EventStream> all() {

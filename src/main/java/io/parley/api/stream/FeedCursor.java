@@ -110,4 +110,13 @@ public final class FeedCursor {
       throw new IllegalArgumentException("cursor: malformed");
     }
   }
+
+  /**
+   * The start position. The last event id wins, because a reconnecting client repeats its original
+   * query.
+   */
+  public static VersionVector position(String after, String lastEventId) {
+    VersionVector begin = decode(after);
+    return lastEventId == null || lastEventId.isEmpty() ? begin : decode(lastEventId);
+  }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.api.data.NamedList;
 import io.parley.api.http.Paging;
-import io.parley.api.stream.EntryJson;
+import io.parley.api.log.EntryJson;
 import io.parley.api.stream.FeedCursor;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;

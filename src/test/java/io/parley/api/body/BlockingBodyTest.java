@@ -7,14 +7,12 @@ import io.parley.limit.FairShares;
 import io.parley.node.error.ReplicationException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class BlockingBodyTest {
   private static final int PIECES = 100;
 
   private final FairShares pieces = new FairShares(PIECES);
-  private final AtomicInteger ended = new AtomicInteger();
 
   @Test
   void whatAllOfThemHoldIsBoundedAndSmallOnesAreFree() {
@@ -23,7 +21,7 @@ class BlockingBodyTest {
         ReplicationException.class,
         () -> {
           for (int i = 0; i <= PIECES; i++) {
-            BlockingBody body = new BlockingBody("user" + i, pieces, ended::incrementAndGet);
+            BlockingBody body = new BlockingBody("user" + i, pieces);
             bodies.add(body);
             for (int j = 0; j < 20; j++) {
               body.arrived(BufferedBody.PIECE / 10);
@@ -33,23 +31,11 @@ class BlockingBodyTest {
     assertEquals(PIECES + 1, bodies.size());
     // The server reads the rest of the body.
     bodies.get(PIECES).arrived(1_000_000);
-    bodies.get(PIECES).whole();
-    BlockingBody small = new BlockingBody("ann", pieces, ended::incrementAndGet);
+    BlockingBody small = new BlockingBody("ann", pieces);
     small.arrived(BufferedBody.PIECE);
-    small.whole();
-    bodies.forEach(BlockingBody::end);
     assertEquals(0, pieces.free(), "a call may wait for its answer");
     bodies.forEach(BlockingBody::release);
     bodies.forEach(BlockingBody::release);
     assertEquals(PIECES, pieces.free());
-  }
-
-  @Test
-  void theThreadStopsWaitingWhenTheBodyIsComplete() {
-    BlockingBody first = new BlockingBody("ann", pieces, ended::incrementAndGet);
-    first.arrived(20 * BufferedBody.PIECE + 1);
-    assertEquals(0, ended.get());
-    first.whole();
-    assertEquals(1, ended.get());
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.api.route.RequestContext;
 import io.parley.node.error.ReplicationException;
 import io.parley.replica.StoreException;
 import jakarta.servlet.ServletRequest;
@@ -19,16 +20,18 @@ class PageBudgetTest {
   /** A request that has only attributes. */
   private static ServletRequest request() {
     Map<Object, Object> attributes = new HashMap<>();
-    return (ServletRequest)
-        Proxy.newProxyInstance(
-            PageBudgetTest.class.getClassLoader(),
-            new Class<?>[] {ServletRequest.class},
-            (proxy, method, arguments) ->
-                switch (method.getName()) {
-                  case "setAttribute" -> attributes.put(arguments[0], arguments[1]);
-                  case "removeAttribute" -> attributes.remove(arguments[0]);
-                  default -> attributes.get(arguments[0]);
-                });
+    ServletRequest request =
+        (ServletRequest)
+            Proxy.newProxyInstance(
+                PageBudgetTest.class.getClassLoader(),
+                new Class<?>[] {ServletRequest.class},
+                (proxy, method, arguments) ->
+                    switch (method.getName()) {
+                      case "setAttribute" -> attributes.put(arguments[0], arguments[1]);
+                      default -> attributes.get(arguments[0]);
+                    });
+    new RequestContext("GET", "", "/").attach(request);
+    return request;
   }
 
   /**
@@ -57,8 +60,8 @@ class PageBudgetTest {
     assertFalse(admits(request(), PageBudget.PAGE_BYTES));
     assertTrue(admits(request(), 1024), "a small page still fits");
 
-    budget.answered(first);
-    budget.answered(first);
+    RequestContext.of(first).returned();
+    RequestContext.of(first).returned();
     assertTrue(admits(request(), PageBudget.PAGE_BYTES));
     assertFalse(admits(request(), PageBudget.PAGE_BYTES), "room is given back once");
   }

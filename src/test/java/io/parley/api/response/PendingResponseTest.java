@@ -15,7 +15,7 @@ class PendingResponseTest {
   private final ReplicationException stopping = new ReplicationException("node: stopping");
 
   private static PendingResponse<String> of(CompletableFuture<String> result) {
-    return new PendingResponse<>(result, text -> Response.ok().build(), "/", Duration.ZERO, true);
+    return new PendingResponse<>(result, text -> Response.ok().build(), "/", Duration.ZERO);
   }
 
   @Test

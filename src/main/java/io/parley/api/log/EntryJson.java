@@ -1,6 +1,7 @@
-package io.parley.api.stream;
+package io.parley.api.log;
 
 import io.parley.api.http.Cursor;
+import io.parley.api.stream.Payloads;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.crdt.Origin;

@@ -1,10 +1,8 @@
-package io.parley.api.guard;
+package io.parley.api.server;
 
 import io.parley.api.grizzly.GrizzlyConnections;
 import io.parley.api.http.Pace;
 import io.parley.api.http.Payara;
-import io.parley.api.server.Scheduler;
-import io.parley.api.server.StreamEnds;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.config.AccessSettings;
@@ -52,7 +50,7 @@ public class PayaraConnections {
    * Begins to look after the ports, before anybody has called. Payara has a filter for each virtual
    * server, and each must call this and {@link #stop} once.
    */
-  synchronized void start() {
+  public synchronized void start() {
     if (filters++ > 0 || !Payara.IS_SERVER) {
       return;
     }
@@ -72,11 +70,8 @@ public class PayaraConnections {
     }
   }
 
-  /**
-   * Looks after the request's connection from now on. Call it on the request's first thread, after
-   * {@link AccessControl} has seen it.
-   */
-  void called(HttpServletRequest request) {
+  /** Looks after the request's connection from now on. Call it on the request's first thread. */
+  public void called(HttpServletRequest request, boolean loggedIn) {
     Watch current = watch;
     if (current == null) {
       return;
@@ -89,7 +84,7 @@ public class PayaraConnections {
       for (Method getter : current.getters()) {
         reached = getter.invoke(reached);
       }
-      current.connections().called(reached, AccessControl.isLoggedIn(request));
+      current.connections().called(reached, loggedIn);
     } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
       warn(e);
     }
@@ -121,7 +116,7 @@ public class PayaraConnections {
    * Leaves the ports to the server again. This is no {@code PreDestroy} method, because Payara
    * destroys beans after the application's class loader has stopped.
    */
-  synchronized void stop() {
+  public synchronized void stop() {
     Watch started = watch;
     if (--filters == 0 && started != null) {
       watch = null;

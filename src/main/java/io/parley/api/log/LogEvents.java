@@ -1,5 +1,6 @@
-package io.parley.api.stream;
+package io.parley.api.log;
 
+import io.parley.api.stream.EventSource;
 import io.parley.crdt.VersionVector;
 import io.parley.node.state.EventLog;
 import io.parley.replica.Entry;
@@ -9,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The feed as events, one for each entry. */
-final class LogEvents implements EventSource {
+public final class LogEvents implements EventSource {
   /** Entries per page. At most this many wait in memory for a slow client. */
   private static final int PAGE = 50;
 
   private final EventLog log;
   private VersionVector position;
 
-  LogEvents(EventLog log, VersionVector after) {
+  public LogEvents(EventLog log, VersionVector after) {
     this.log = log;
     this.position = after;
   }

@@ -1,7 +1,11 @@
 package io.parley.api.guard;
 
 import io.parley.api.problem.RequestException;
+import io.parley.api.route.RequestContext;
 import io.parley.api.text.Quoted;
+import jakarta.annotation.Priority;
+import jakarta.ws.rs.Priorities;
+import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
@@ -15,22 +19,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Refuses query parameters that the call does not have, and those given twice where it takes no
- * list.
- */
+/** Refuses a request that does not fit its resource method's media types or query parameters. */
 @Provider
-public class QueryParameterFilter implements ContainerRequestFilter {
+@Priority(Priorities.HEADER_DECORATOR)
+public class SignatureFilter implements ContainerRequestFilter {
 
   @Context private ResourceInfo resource;
 
   @Override
   public void filter(ContainerRequestContext request) {
-    if (request.getUriInfo().getRequestUri().getRawQuery() == null) {
-      return;
-    }
     Method method = resource.getResourceMethod();
+    if (method != null) {
+      requireAcceptable(request, method);
+    }
+    if (request.getUriInfo().getRequestUri().getRawQuery() != null) {
+      requireKnownParameters(request, method);
+    }
+  }
+
+  /** A method that declares no media type does this check itself, once it knows the type. */
+  private static void requireAcceptable(ContainerRequestContext request, Method method) {
+    Produces produces = method.getAnnotation(Produces.class);
+    if (produces == null) {
+      produces = method.getDeclaringClass().getAnnotation(Produces.class);
+    }
+    if (produces != null) {
+      RequestContext.of(request).accept().require(List.of(produces.value()));
+    }
+  }
+
+  /** Only a parameter that takes a list may be repeated. */
+  private static void requireKnownParameters(
+      ContainerRequestContext request, @Nullable Method method) {
     TreeSet<String> known = new TreeSet<>();
     Set<String> lists = new HashSet<>();
     if (method != null) {

@@ -1,0 +1,50 @@
+package io.parley.api.route;
+
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Quoted;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The request headers that ask for a guarantee. A route refuses those that it cannot honour. */
+public enum ParleyHeader {
+  CURSOR("Parley-Cursor", "on any route"),
+  NODES("Parley-Nodes", "only on writes of replicated data"),
+  ROOT("Parley-Root", "only with a checkpoint's state"),
+  TARGET("Parley-Target", "on any route");
+
+  private static final String PREFIX = "Parley-";
+
+  private final String label;
+  private final String where;
+
+  ParleyHeader(String label, String where) {
+    this.label = label;
+    this.where = where;
+  }
+
+  public String label() {
+    return label;
+  }
+
+  /** Refuses a header that begins with {@code Parley-} and is not among the accepted ones. */
+  public static void require(String name, Set<ParleyHeader> accepted) {
+    if (!name.regionMatches(true, 0, PREFIX, 0, PREFIX.length())) {
+      return;
+    }
+    Optional<ParleyHeader> known =
+        Arrays.stream(values()).filter(header -> header.label.equalsIgnoreCase(name)).findFirst();
+    if (known.filter(accepted::contains).isEmpty()) {
+      throw RequestException.invalid(
+          "header: got %s, which this route cannot honour, want %s"
+              .formatted(Quoted.of(name), known.map(header -> "it " + header.where).orElse(all())));
+    }
+  }
+
+  private static String all() {
+    List<String> labels = Arrays.stream(values()).map(ParleyHeader::label).toList();
+    int last = labels.size() - 1;
+    return String.join(", ", labels.subList(0, last)) + " or " + labels.get(last);
+  }
+}

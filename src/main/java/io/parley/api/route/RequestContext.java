@@ -1,0 +1,146 @@
+package io.parley.api.route;
+
+import io.parley.access.Caller;
+import io.parley.api.http.AcceptHeader;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What Parley knows about one request, over HTTP or local, and what the request must release. One
+ * thread uses it at a time, except that any thread may call {@link #onEnd} and {@link #end}.
+ */
+public final class RequestContext {
+  private static final String ATTRIBUTE = RequestContext.class.getName();
+
+  /** Sends the response of a resource method that returned none. */
+  public interface Responder {
+    void send(HttpServletRequest request, HttpServletResponse response) throws IOException;
+  }
+
+  private final String method;
+  private final String path;
+  private final Route route;
+  private final List<Runnable> onReturn = new ArrayList<>();
+  private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+  private @Nullable Caller caller;
+  private AcceptHeader accept = new AcceptHeader(List.of());
+  private Runnable onBodyRead = () -> {};
+  private Responder responder = (request, response) -> {};
+  private volatile boolean suspended;
+
+  /** Takes the whole path, as it was sent. */
+  public RequestContext(String method, String contextPath, String path) {
+    this.method = method;
+    this.path = path;
+    this.route = Routes.of(method, contextPath, path);
+  }
+
+  /** Makes this the context that {@code of} returns for the request. */
+  public void attach(ServletRequest request) {
+    request.setAttribute(ATTRIBUTE, this);
+  }
+
+  public static RequestContext of(ServletRequest request) {
+    return (RequestContext) request.getAttribute(ATTRIBUTE);
+  }
+
+  public static RequestContext of(ContainerRequestContext request) {
+    return (RequestContext) request.getProperty(ATTRIBUTE);
+  }
+
+  public String method() {
+    return method;
+  }
+
+  public String path() {
+    return path;
+  }
+
+  public Route route() {
+    return route;
+  }
+
+  /** Who has made the request. Every admitted request has a caller. */
+  public Caller caller() {
+    return Objects.requireNonNull(caller, "The request has no caller yet");
+  }
+
+  public void setCaller(Caller caller) {
+    this.caller = caller;
+  }
+
+  public boolean hasCaller() {
+    return caller != null;
+  }
+
+  /** Whether the request has valid credentials, even if it is refused. */
+  public boolean isLoggedIn() {
+    return caller != null && !caller.name().isEmpty();
+  }
+
+  public AcceptHeader accept() {
+    return accept;
+  }
+
+  public void setAccept(AcceptHeader accept) {
+    this.accept = accept;
+  }
+
+  public Responder responder() {
+    return responder;
+  }
+
+  public void setResponder(Responder responder) {
+    this.responder = responder;
+  }
+
+  /** Sets what runs, perhaps twice, when the request thread stops waiting for the body. */
+  public void onBodyRead(Runnable task) {
+    onBodyRead = task;
+  }
+
+  public void bodyRead() {
+    onBodyRead.run();
+  }
+
+  /** Runs a task on the request thread once JAX-RS has returned or failed. It must not block. */
+  public void onReturn(Runnable task) {
+    onReturn.add(task);
+  }
+
+  public void returned() {
+    while (!onReturn.isEmpty()) {
+      onReturn.remove(0).run();
+    }
+  }
+
+  /** Runs a task once the request has ended, or now if it has. It must not throw. */
+  public void onEnd(Runnable task) {
+    var unused = ended.thenRun(task);
+  }
+
+  /**
+   * Promises a later call of {@link #end}. Otherwise a request ends with its first thread, because
+   * Payara does not report the end of a request whose client has gone.
+   */
+  public void suspend() {
+    suspended = true;
+  }
+
+  public boolean isSuspended() {
+    return suspended;
+  }
+
+  /** Ends the request, whatever its outcome. Idempotent. */
+  public void end() {
+    ended.complete(true);
+  }
+}

@@ -1,0 +1,32 @@
+package io.parley.api.route;
+
+import io.parley.access.Role;
+import java.util.Set;
+
+/**
+ * What {@link Routes} says about one request.
+ *
+ * @param role the lowest role that may make it
+ * @param headers the Parley headers that it may have
+ */
+public record Route(Role role, Set<ParleyHeader> headers, Set<Trait> traits) {
+  /** A property that changes how a request is handled. */
+  public enum Trait {
+    /** Changes nothing. */
+    READ,
+    /** Reads named cells, which the store may show before the node's state does. */
+    CELL_READ,
+    /** Only administrators may read the path, so nothing may cache a response. */
+    CONFIDENTIAL,
+    /** A write may have {@code If-Match} or {@code If-None-Match}. */
+    CONDITIONAL,
+    /** The resource streams and limits the body itself. Other bodies are held in memory. */
+    STREAMED_BODY,
+    /** Responds with server-sent events. */
+    EVENT_STREAM
+  }
+
+  public boolean is(Trait trait) {
+    return traits.contains(trait);
+  }
+}

@@ -1,0 +1,121 @@
+package io.parley.api.route;
+
+import io.parley.access.Role;
+import io.parley.api.http.Paths;
+import io.parley.api.route.Route.Trait;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * One row of {@link Routes}; unchanged once the table is built. In a pattern, {@code *} is one
+ * segment, and a final {@code /**} is any number of them.
+ */
+final class RouteRow {
+  private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
+
+  private final List<String> pattern;
+  private final boolean subtree;
+  private final Map<String, Role> roles = new HashMap<>();
+  private final Set<ParleyHeader> writeHeaders = EnumSet.noneOf(ParleyHeader.class);
+  private final Map<Trait, List<String>> spellings = new HashMap<>();
+  private boolean cells;
+  private boolean readOnly;
+  private boolean indexed;
+
+  RouteRow(String path) {
+    subtree = path.endsWith("/**");
+    pattern = Paths.segments(path.replace("/**", "")).orElseThrow();
+  }
+
+  /** Sets the role for these methods. Unlisted methods need {@link Role#ADMIN}. */
+  RouteRow allow(Role role, String... methods) {
+    List.of(methods).forEach(method -> roles.put(method, role));
+    return this;
+  }
+
+  /** Writes accept these headers, besides those that every request may have. */
+  RouteRow accepts(ParleyHeader... headers) {
+    writeHeaders.addAll(List.of(headers));
+    return this;
+  }
+
+  /** Reads show named cells. */
+  RouteRow cells() {
+    cells = true;
+    return this;
+  }
+
+  /** No method changes anything. */
+  RouteRow readOnly() {
+    readOnly = true;
+    return this;
+  }
+
+  /** The API's index lists the path. */
+  RouteRow indexed() {
+    indexed = true;
+    return this;
+  }
+
+  /**
+   * Gives a trait that relaxes a check to requests whose undecoded path ends with a pattern. There,
+   * a name with an encoded slash is one segment.
+   */
+  RouteRow with(Trait trait, String ending) {
+    spellings.put(trait, List.of(ending.split("/", -1)));
+    return this;
+  }
+
+  Optional<String> indexPath() {
+    return indexed ? Optional.of(String.join("/", pattern)) : Optional.empty();
+  }
+
+  boolean matches(List<String> path) {
+    return (subtree || path.size() == pattern.size()) && matchesAt(pattern, path, 0);
+  }
+
+  /** Adds the traits that {@link #with} gives to an undecoded path. */
+  void addTraits(String method, List<String> sent, Set<Trait> traits) {
+    spellings.forEach(
+        (trait, ending) -> {
+          if (matchesAt(ending, sent, sent.size() - ending.size())
+              && (trait != Trait.STREAMED_BODY || isListedWrite(method))) {
+            traits.add(trait);
+          }
+        });
+  }
+
+  private boolean isListedWrite(String method) {
+    return roles.containsKey(method) && !READS.contains(method);
+  }
+
+  private static boolean matchesAt(List<String> pattern, List<String> path, int start) {
+    boolean matches = start >= 0 && start + pattern.size() <= path.size();
+    for (int i = 0; matches && i < pattern.size(); i++) {
+      String segment = path.get(start + i);
+      matches = pattern.get(i).equals("*") ? !segment.isEmpty() : pattern.get(i).equals(segment);
+    }
+    return matches;
+  }
+
+  /** The route of a request that matches this row. Adds to the traits, and keeps them. */
+  Route route(String method, Set<Trait> traits) {
+    Set<ParleyHeader> headers = EnumSet.of(ParleyHeader.CURSOR, ParleyHeader.TARGET);
+    if (readOnly || READS.contains(method)) {
+      traits.add(Trait.READ);
+      if (cells) {
+        traits.add(Trait.CELL_READ);
+      }
+    } else {
+      headers.addAll(writeHeaders);
+    }
+    if (roles.getOrDefault("GET", Role.ADMIN) == Role.ADMIN) {
+      traits.add(Trait.CONFIDENTIAL);
+    }
+    return new Route(roles.getOrDefault(method, Role.ADMIN), headers, traits);
+  }
+}

@@ -1,0 +1,104 @@
+package io.parley.api.route;
+
+import static io.parley.access.Role.ADMIN;
+import static io.parley.access.Role.MONITOR;
+import static io.parley.access.Role.READER;
+import static io.parley.access.Role.WRITER;
+import static io.parley.api.route.ParleyHeader.NODES;
+import static io.parley.api.route.ParleyHeader.ROOT;
+
+import io.parley.access.Role;
+import io.parley.api.http.Paths;
+import io.parley.api.route.Route.Trait;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The route table. The first matching row applies. Unlisted paths and methods need {@link
+ * Role#ADMIN}, so a forgotten one is never open. JAX-RS decides afterwards whether a resource
+ * exists.
+ */
+public final class Routes {
+  private static final List<RouteRow> TABLE =
+      List.of(
+          path("", READER),
+          log("log/entries").indexed(),
+          log("log/latest").indexed(),
+          // A POST to these two takes a long cursor in its body.
+          path("log/feed", READER).allow(READER, "POST").readOnly().indexed(),
+          path("log/lag", READER).allow(READER, "POST").readOnly(),
+          log("log/feed/**").readOnly(),
+          log("log/lag/**").readOnly(),
+          log("log/events").with(Trait.EVENT_STREAM, "v1/log/events").indexed(),
+          log("log/**"),
+          dataType("counters/**", "POST"),
+          dataType("registers/**", "PUT", "DELETE").with(Trait.CONDITIONAL, "v1/registers/*"),
+          dataType("maxima/**", "POST"),
+          path("watch/**", READER).with(Trait.EVENT_STREAM, "v1/watch").indexed(),
+          path("batch/**", ADMIN).allow(WRITER, "POST").accepts(NODES).indexed(),
+          path("checkpoints", READER).accepts(NODES).indexed(),
+          path("checkpoints/policy", READER).accepts(NODES).cells(),
+          path("checkpoints/*", READER).accepts(NODES),
+          path("checkpoints/*/nodes/*", READER)
+              .allow(WRITER, "PUT")
+              .accepts(NODES, ROOT)
+              .with(Trait.STREAMED_BODY, "checkpoints/*/nodes/*"),
+          path("checkpoints/*/nodes/**", READER).accepts(NODES, ROOT),
+          path("checkpoints/**", READER),
+          path("replica/**", READER).indexed(),
+          path("peers/**", READER).indexed(),
+          path("gossip/**", READER).indexed(),
+          path("drain", ADMIN).indexed(),
+          path("stats/**", READER).cells().indexed(),
+          path("status", MONITOR).indexed(),
+          path("cluster/**", READER).indexed(),
+          path("history/**", READER).indexed(),
+          path("events/**", READER).indexed(),
+          path("users/**", ADMIN).indexed(),
+          path("audit", ADMIN).indexed(),
+          path("metrics", MONITOR).indexed(),
+          path("/**", ADMIN));
+
+  /** For a path that is outside the API, is malformed, or has dot segments. */
+  private static final RouteRow OUTSIDE = new RouteRow("/**");
+
+  private Routes() {}
+
+  private static RouteRow path(String pattern, Role reader) {
+    return new RouteRow(pattern).allow(reader, "GET", "HEAD").allow(READER, "OPTIONS");
+  }
+
+  private static RouteRow log(String pattern) {
+    return path(pattern, READER).allow(WRITER, "POST").accepts(NODES);
+  }
+
+  private static RouteRow dataType(String pattern, String... writes) {
+    return path(pattern, READER).allow(WRITER, writes).accepts(NODES).cells().indexed();
+  }
+
+  /**
+   * The route of a request. An encoded slash also splits segments, so no server can find a segment
+   * that the table misses.
+   *
+   * @param uri the whole path, as it was sent
+   */
+  public static Route of(String method, String contextPath, String uri) {
+    Set<Trait> traits = EnumSet.noneOf(Trait.class);
+    List<String> sent = List.of(uri.split("/", -1));
+    TABLE.forEach(row -> row.addTraits(method, sent, traits));
+    String base = contextPath + Paths.BASE;
+    if (!uri.equals(base) && !uri.startsWith(base + "/")) {
+      return OUTSIDE.route(method, traits);
+    }
+    return Paths.segments(uri.substring(base.length()))
+        .flatMap(path -> TABLE.stream().filter(row -> row.matches(path)).findFirst())
+        .orElse(OUTSIDE)
+        .route(method, traits);
+  }
+
+  /** The paths that the API's index lists, relative to its base. */
+  public static List<String> index() {
+    return TABLE.stream().flatMap(row -> row.indexPath().stream()).toList();
+  }
+}

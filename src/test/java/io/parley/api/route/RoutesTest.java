@@ -1,0 +1,71 @@
+package io.parley.api.route;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.parley.access.Role;
+import io.parley.api.problem.RequestException;
+import io.parley.api.route.Route.Trait;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RoutesTest {
+  private static Route route(String method, String path) {
+    return Routes.of(method, "/parley", "/parley/api/" + path);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "GET, v1/log/unknown, READER",
+    "POST, v1/log/unknown, WRITER",
+    "PUT, v1/log/entries, ADMIN",
+    "POST, v1//log/%66eed/, READER",
+    "POST, v1/log/feed/more, WRITER",
+    "HEAD, v1/status/, MONITOR",
+    "GET, v1/batch, ADMIN",
+    "GET, v1/log/../users, ADMIN",
+    "GET, v1/log%2F%2E%2E%5Cusers, ADMIN",
+    "GET, v1/log/%zz, ADMIN",
+    "OPTIONS, v1/unknown, READER",
+    "OPTIONS, v2/log, ADMIN",
+    "GET, v1log, ADMIN",
+    "PUT, v1/checkpoints/c/nodes/a%2Fb, ADMIN"
+  })
+  void unknownPathsAndOddSpellingsHaveARole(String method, String path, Role role) {
+    assertEquals(role, route(method, path).role());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PUT, v1/registers/a%2Fb, CONDITIONAL, true",
+    "PUT, v1/registers/a/b, CONDITIONAL, false",
+    "PUT, v1/registers/, CONDITIONAL, false",
+    "PUT, v1/checkpoints/c/nodes/n, STREAMED_BODY, true",
+    "POST, v1/checkpoints/c/nodes/n, STREAMED_BODY, false",
+    "GET, v1/watch, EVENT_STREAM, true",
+    "GET, v1/registers/watch, EVENT_STREAM, false",
+    "POST, v1/log/lag, READ, true",
+    "POST, v1/log/entries, READ, false",
+    "GET, v1/checkpoints/policy, CELL_READ, true",
+    "POST, v1/maxima/m, CELL_READ, false",
+    "OPTIONS, v1/users, CONFIDENTIAL, true",
+    "PUT, v1/peers/n, CONFIDENTIAL, false"
+  })
+  void traitsDependOnMethodAndPath(String method, String path, Trait trait, boolean expected) {
+    assertEquals(expected, route(method, path).is(trait));
+  }
+
+  @Test
+  void aRouteRefusesParleyHeadersThatItCannotHonour() {
+    Set<ParleyHeader> accepted = route("POST", "v1/batch").headers();
+    assertEquals(Set.of(ParleyHeader.CURSOR, ParleyHeader.NODES, ParleyHeader.TARGET), accepted);
+    ParleyHeader.require("parley-nodes", accepted);
+    ParleyHeader.require("Prefer", accepted);
+    for (String header : List.of("Parley-Root", "PARLEY-Unknown")) {
+      assertThrows(RequestException.class, () -> ParleyHeader.require(header, accepted));
+    }
+  }
+}
