@@ -6,6 +6,10 @@ import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.RegisterService;
+import io.parley.node.state.StorageLimits;
+import io.parley.node.writer.Writes;
+import io.parley.persistence.StoredKeys;
+import io.parley.replica.Store;
 
 /** The services that a batch may write through, on a server or in the in-memory cluster. */
 public record DataServices(
@@ -14,4 +18,18 @@ public record DataServices(
     CellService cells,
     CounterService counters,
     RegisterService registers,
-    BatchService batches) {}
+    BatchService batches) {
+
+  /** Creates the services over one writer and its store. */
+  public static DataServices of(Settings settings, Writes writer, Store store, StoredKeys keys) {
+    StorageLimits limits = StorageLimits.of(settings);
+    CellService cells = new CellService(writer, store, limits);
+    return new DataServices(
+        settings,
+        new EventLog(writer, store, keys, limits),
+        cells,
+        new CounterService(writer, cells),
+        new RegisterService(store, limits),
+        new BatchService(writer));
+  }
+}

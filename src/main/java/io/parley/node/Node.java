@@ -1,7 +1,6 @@
 package io.parley.node;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.parley.gossip.Peer;
 import io.parley.node.admin.Access;
 import io.parley.node.admin.Administration;
 import io.parley.node.admin.AuditTrail;
@@ -9,11 +8,9 @@ import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.monitor.NodeMonitor;
-import io.parley.node.state.BatchService;
 import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
 import io.parley.node.state.EventLog;
-import io.parley.node.state.RegisterService;
 import io.parley.node.writer.ReplicationWaits;
 import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
@@ -26,11 +23,8 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceUnit;
 import jakarta.transaction.UserTransaction;
-import java.util.List;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -58,12 +52,10 @@ public class Node implements NodeStatus {
   private volatile @Nullable RunningNode running;
 
   @Produces final Service<Settings> settings = () -> running().settings;
-  @Produces final Service<EventLog> log = () -> running().log;
-  @Produces final Service<CellService> cells = () -> running().cells;
-  @Produces final Service<CounterService> counters = () -> running().counters;
-  @Produces final Service<RegisterService> registers = () -> running().registers;
-  @Produces final Service<BatchService> batches = () -> running().batches;
-  @Produces final Service<DataServices> data = this::data;
+  @Produces final Service<EventLog> log = () -> running().data.log();
+  @Produces final Service<CellService> cells = () -> running().data.cells();
+  @Produces final Service<CounterService> counters = () -> running().data.counters();
+  @Produces final Service<DataServices> data = () -> running().data;
   @Produces final Service<ReplicationWaits> replication = () -> running().replication;
   @Produces final Service<NodeCheckpoints> checkpoints = () -> running().checkpoints;
   @Produces final Service<Administration> administration = () -> running().administration;
@@ -115,11 +107,6 @@ public class Node implements NodeStatus {
     return node;
   }
 
-  /** The settings in force since the start. */
-  public Settings settings() {
-    return running().settings;
-  }
-
   @Override
   public long time() {
     return running().clock.time();
@@ -133,48 +120,8 @@ public class Node implements NodeStatus {
   @Override
   public SortedMap<String, String> httpAddresses() {
     SortedMap<String, String> all = new TreeMap<>(running().transport.httpAddresses());
-    all.put(state().current().node(), settings().hazelcast().httpAddress());
+    all.put(state().current().node(), running().settings.hazelcast().httpAddress());
     return all;
-  }
-
-  /** The services for a batch. */
-  public DataServices data() {
-    return new DataServices(settings(), log(), cells(), counters(), registers(), batches());
-  }
-
-  /** Appending and consuming. */
-  public EventLog log() {
-    return running().log;
-  }
-
-  /** Named cells of any kind. */
-  public CellService cells() {
-    return running().cells;
-  }
-
-  /** Named counters. */
-  public CounterService counters() {
-    return running().counters;
-  }
-
-  /** The writes that wait for other nodes. */
-  public ReplicationWaits replication() {
-    return running().replication;
-  }
-
-  /** Batches of writes. */
-  public BatchService batches() {
-    return running().batches;
-  }
-
-  /** Named values. */
-  public RegisterService registers() {
-    return running().registers;
-  }
-
-  /** Global checkpoints and their states. */
-  public NodeCheckpoints checkpoints() {
-    return running().checkpoints;
   }
 
   /** Handles the beat that drives checkpoints and retries a failed store. */
@@ -183,58 +130,6 @@ public class Node implements NodeStatus {
     if (node != null) {
       node.beat();
     }
-  }
-
-  /** Peers, gossip settings, rounds. */
-  public Administration administration() {
-    return running().administration;
-  }
-
-  /** What this node knows of the others, as of a moment ago. */
-  public List<Peer> peers() {
-    return running().writer.status().peers();
-  }
-
-  /** Who may call this node. */
-  public Access access() {
-    return running().access;
-  }
-
-  /** What administrators did, and what was refused. */
-  public AuditTrail audit() {
-    return running().audit;
-  }
-
-  /** The current and past health of this node and its peers. */
-  public NodeMonitor monitor() {
-    return running().monitor;
-  }
-
-  /** Pages of the log, for browsing. */
-  public LogReader logReader() {
-    return running().logReader;
-  }
-
-  /** Pages of counters and registers. */
-  public NamedCellReader cellReader() {
-    return running().cellReader;
-  }
-
-  /** Reads the whole store and compares it with the hashes. Concurrent calls share one run. */
-  public CompletionStage<VerificationReport> verify() {
-    return running().verifier.verify();
-  }
-
-  /** How many entries the running verification has read; empty if none runs. */
-  public OptionalLong verificationProgress() {
-    return running().verifier.progress();
-  }
-
-  /**
-   * Runs {@code listener} after each commit, on a thread of the server, until the handle is closed.
-   */
-  public AutoCloseable onCommit(Runnable listener) {
-    return running().onCommit(listener);
   }
 
   /** The timer's beat. */
@@ -260,10 +155,5 @@ public class Node implements NodeStatus {
   @Override
   public boolean started() {
     return running != null;
-  }
-
-  /** All metrics. */
-  public PrometheusMeterRegistry metrics() {
-    return running().metrics.registry();
   }
 }

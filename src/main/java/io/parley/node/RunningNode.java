@@ -17,12 +17,7 @@ import io.parley.node.config.MemberSettings;
 import io.parley.node.config.ProtocolSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.monitor.NodeMonitor;
-import io.parley.node.state.BatchService;
-import io.parley.node.state.CellService;
-import io.parley.node.state.CounterService;
 import io.parley.node.state.EventLog;
-import io.parley.node.state.RegisterService;
-import io.parley.node.state.StorageLimits;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.ReplicationWaits;
 import io.parley.node.writer.Writer;
@@ -88,11 +83,7 @@ final class RunningNode implements AutoCloseable {
   final HazelcastTransport transport;
   final Writer writer;
   final ReplicationWaits replication;
-  final EventLog log;
-  final CellService cells;
-  final CounterService counters;
-  final BatchService batches;
-  final RegisterService registers;
+  final DataServices data;
   final Administration administration;
   private final NodeDatabase database;
   private final JpaStore store;
@@ -207,12 +198,7 @@ final class RunningNode implements AutoCloseable {
             database::warnings,
             integrity::damage);
     this.verifier = new Verifier(store, writer, executor, integrity::verified);
-    StorageLimits limits = StorageLimits.of(settings);
-    this.log = new EventLog(writer, store, store.answers(), limits);
-    this.cells = new CellService(writer, store, limits);
-    this.counters = new CounterService(writer, cells);
-    this.batches = new BatchService(writer);
-    this.registers = new RegisterService(store, limits);
+    this.data = DataServices.of(settings, writer, store, store.answers());
     this.checkpoints =
         new NodeCheckpoints(
             settings,
@@ -266,7 +252,7 @@ final class RunningNode implements AutoCloseable {
   }
 
   private void writeUser(String name, Function<Stamp, UserCell> cell) {
-    cells.writeAndWait(UserCell.KIND, name, cell);
+    data.cells().writeAndWait(UserCell.KIND, name, cell);
   }
 
   /** Starts receiving messages from other nodes. */

@@ -1,6 +1,8 @@
 package io.parley.timer;
 
 import io.parley.node.Node;
+import io.parley.node.Service;
+import io.parley.node.admin.Administration;
 import jakarta.annotation.Resource;
 import jakarta.ejb.ConcurrencyManagement;
 import jakarta.ejb.ConcurrencyManagementType;
@@ -30,6 +32,7 @@ public class RoundTimer {
   private final IntervalTimer timer = new IntervalTimer();
 
   @Inject private Node node;
+  @Inject private Service<Administration> administration;
 
   @Resource private TimerService timers;
 
@@ -55,7 +58,7 @@ public class RoundTimer {
       return;
     }
     joining &= !node.joined();
-    timer.every(joining ? JOINING : node.administration().interval());
+    timer.every(joining ? JOINING : administration.get().interval());
     if (timer.look(timers)) {
       node.roundDue();
     }

@@ -57,7 +57,7 @@ final class CheckpointRoutes {
       throw RequestException.serialisation("state: got 0 bytes, want 1 to " + StateHead.MAX_SIZE);
     }
     StateHasher hasher = new StateHasher(chunk -> {});
-    hasher.update(call.bodyWithin(node.settings(), LimitSettings.MAX_STATE));
+    hasher.update(call.bodyWithin(node.data().settings(), LimitSettings.MAX_STATE));
     HeaderCell header =
         node.checkpointService()
             .submit(
@@ -82,7 +82,7 @@ final class CheckpointRoutes {
           Retention.apply(batch, retain, Checkpoints.MAX);
           return true;
         };
-    node.batches().commit(new Write<>(removal, 0)).toCompletableFuture().join();
+    node.data().batches().commit(new Write<>(removal, 0)).toCompletableFuture().join();
   }
 
   Reply state(MemoryNode node, Call call) {

@@ -21,7 +21,7 @@ final class LogRoutes {
   private LogRoutes() {}
 
   static Reply feed(MemoryNode node, Call call) {
-    Feed feed = node.log().feed(cursor(call), Paging.limit(call.parameter("limit")));
+    Feed feed = node.data().log().feed(cursor(call), Paging.limit(call.parameter("limit")));
     return Reply.json(
         EntryJson.page(
             feed.entries(),

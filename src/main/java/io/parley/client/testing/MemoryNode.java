@@ -2,15 +2,11 @@ package io.parley.client.testing;
 
 import io.parley.local.LocalNetwork;
 import io.parley.local.MemoryStore;
-import io.parley.node.Node;
+import io.parley.node.DataServices;
+import io.parley.node.NodeStatus;
 import io.parley.node.checkpoint.CheckpointService;
 import io.parley.node.config.Settings;
-import io.parley.node.state.BatchService;
-import io.parley.node.state.CellService;
-import io.parley.node.state.CounterService;
 import io.parley.node.state.EventLog;
-import io.parley.node.state.RegisterService;
-import io.parley.node.state.StorageLimits;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.Writes;
 import io.parley.replica.ReplicaState;
@@ -20,23 +16,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A node's services on a replica in memory. What needs a database or a server is not overridden,
- * and fails as on a node that has not started.
- */
-final class MemoryNode extends Node {
+/** A node's services on a replica in memory. */
+final class MemoryNode implements NodeStatus {
   private static final Settings DEFAULTS = Settings.read(name -> Optional.empty(), "memory");
 
   private final MemoryStore store = new MemoryStore();
   private final MemoryKeys keys = new MemoryKeys();
-  private final StorageLimits limits = StorageLimits.of(DEFAULTS);
   private final LocalNetwork network;
   private final Writes writer;
+  private final DataServices data;
 
   MemoryNode(String id, LocalNetwork network) {
     this.network = network;
     store.afterCommit(keys::committed);
     this.writer = new DirectWrites(network.join(id, store), network);
+    this.data = DataServices.of(DEFAULTS, writer, store, keys);
   }
 
   MemoryStore store() {
@@ -51,9 +45,18 @@ final class MemoryNode extends Node {
     return new CheckpointService(writer, store, new NodeClock(network::time, network::time));
   }
 
+  DataServices data() {
+    return data;
+  }
+
   @Override
-  public Settings settings() {
-    return DEFAULTS;
+  public boolean started() {
+    return true;
+  }
+
+  @Override
+  public boolean ready() {
+    return true;
   }
 
   @Override
@@ -75,30 +78,5 @@ final class MemoryNode extends Node {
   @Override
   public SortedMap<String, String> httpAddresses() {
     return new TreeMap<>(Map.of(state().current().node(), ""));
-  }
-
-  @Override
-  public EventLog log() {
-    return new EventLog(writer, store, keys, limits);
-  }
-
-  @Override
-  public CellService cells() {
-    return new CellService(writer, store, limits);
-  }
-
-  @Override
-  public CounterService counters() {
-    return new CounterService(writer, cells());
-  }
-
-  @Override
-  public RegisterService registers() {
-    return new RegisterService(store, limits);
-  }
-
-  @Override
-  public BatchService batches() {
-    return new BatchService(writer);
   }
 }

@@ -59,7 +59,7 @@ final class Routes {
     return Reply.json(
         BatchResource.write(
                 node.data(),
-                call.bodyWithin(node.settings(), LimitSettings.MAX_LINES_BYTES),
+                call.bodyWithin(node.data().settings(), LimitSettings.MAX_LINES_BYTES),
                 key == null ? null : IdempotencyKey.require(key),
                 QueryFlag.of("atomic", call.parameter("atomic")),
                 call.path())
