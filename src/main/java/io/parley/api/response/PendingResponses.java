@@ -40,6 +40,6 @@ public class PendingResponses extends HttpFilter {
     } finally {
       context.returned();
     }
-    context.responder().send(request, answer);
+    context.respond(request, answer);
   }
 }

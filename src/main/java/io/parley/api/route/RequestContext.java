@@ -33,7 +33,7 @@ public final class RequestContext {
   private @Nullable Caller caller;
   private AcceptHeader accept = new AcceptHeader(List.of());
   private Runnable onBodyRead = () -> {};
-  private Responder responder = (request, response) -> {};
+  private @Nullable Responder responder;
   private volatile boolean suspended;
 
   /** Takes the whole path, as it was sent. */
@@ -94,8 +94,13 @@ public final class RequestContext {
     this.accept = accept;
   }
 
-  public Responder responder() {
-    return responder;
+  /** Runs the responder, if any, and drops it: an idle connection may keep its last request. */
+  public void respond(HttpServletRequest request, HttpServletResponse response) throws IOException {
+    Responder pending = responder;
+    responder = null;
+    if (pending != null) {
+      pending.send(request, response);
+    }
   }
 
   public void setResponder(Responder responder) {
