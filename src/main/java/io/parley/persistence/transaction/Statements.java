@@ -27,7 +27,8 @@ public final class Statements {
     T map(ResultSet row) throws SQLException;
   }
 
-  private static final int BATCH_ROWS = 128;
+  /** As hibernate.jdbc.batch_size, for which the statement caches are sized. */
+  private static final int BATCH_ROWS = 64;
 
   private Statements() {}
 
