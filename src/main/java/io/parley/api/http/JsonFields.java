@@ -4,6 +4,7 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
 import io.parley.api.text.JsonMembers;
 import io.parley.api.text.JsonText;
+import io.parley.api.text.ParseLimit;
 import io.parley.api.text.Quoted;
 import io.parley.text.Durations;
 import jakarta.json.stream.JsonParser;

@@ -5,6 +5,7 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.text.JsonFault;
 import io.parley.api.text.JsonMembers;
 import io.parley.api.text.JsonText;
+import io.parley.api.text.ParseLimit;
 import io.parley.api.text.StrictText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package io.parley.api.http;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.JsonFault;
 import io.parley.api.text.JsonText;
+import io.parley.api.text.ParseLimit;
 import io.parley.text.EncodingException;
 import io.parley.text.Utf8;
 import java.util.Arrays;

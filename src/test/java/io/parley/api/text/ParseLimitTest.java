@@ -1,4 +1,4 @@
-package io.parley.api.http;
+package io.parley.api.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

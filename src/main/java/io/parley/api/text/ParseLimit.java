@@ -1,4 +1,4 @@
-package io.parley.api.http;
+package io.parley.api.text;
 
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
