@@ -1,12 +1,15 @@
 package io.parley.it.upgrade;
 
+import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.Tier;
 import io.parley.it.cluster.Cluster;
 import io.parley.it.server.Deployments;
 import io.parley.it.server.Server;
 import io.parley.it.server.ServerSetup;
+import io.parley.it.support.Admin;
 import io.parley.it.support.CheckpointClient;
 import io.parley.it.support.LogEntry;
 import io.parley.it.support.NodeClient;
@@ -14,6 +17,7 @@ import io.parley.released.Released;
 import jakarta.json.JsonValue;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jboss.arquillian.container.test.api.ContainerController;
 import org.jboss.arquillian.container.test.api.RunAsClient;
@@ -40,9 +44,9 @@ class ReleasedNodesIT {
     cluster =
         Cluster.started(
             List.of(
-                new Server("n1", ServerSetup.of("wildfly"), containers).withWar(released),
-                new Server("n2", ServerSetup.of("payara"), containers).withWar(released),
-                new Server("n3", ServerSetup.of("wildfly"), containers).withWar(released)));
+                new Server("n1", withAccounts("wildfly"), containers).withWar(released),
+                new Server("n2", withAccounts("payara"), containers).withWar(released),
+                new Server("n3", withAccounts("wildfly"), containers).withWar(released)));
     useEveryNode();
     for (Server server : cluster.servers()) {
       String origin = server.client().origin();
@@ -53,6 +57,46 @@ class ReleasedNodesIT {
       cluster.awaitEqual();
       assertEquals(origin, server.client().origin(), "the incarnation of " + server);
       useEveryNode();
+      if (server != cluster.server(2)) {
+        String refusal = putUser(server, "the first password").expect(503).body();
+        assertTrue(refusal.matches(".*n[23].*"), refusal);
+      }
+    }
+    useClusterUser();
+  }
+
+  /** A node with a users file would ignore the cluster's users. */
+  private static ServerSetup withAccounts(String product) {
+    return new ServerSetup(
+        product,
+        ServerSetup.of(product).installation(),
+        Map.of("parley.admin-password-file", Admin.file().toString()));
+  }
+
+  private void useClusterUser() {
+    putUser(cluster.server(0), "the first password").expect(201);
+    assertLoginEverywhere("the first password", 200);
+    putUser(cluster.server(1), "the second password").expect(200);
+    assertLoginEverywhere("the second password", 200);
+    assertLoginEverywhere("the first password", 401);
+    cluster.client(2).call("DELETE", "/users/shop", null, null).expect(204);
+    assertLoginEverywhere("the second password", 401);
+  }
+
+  private static NodeClient.Answer putUser(Server server, String password) {
+    String user = "{\"password\":\"%s\",\"roles\":[\"parley-reader\"]}".formatted(password);
+    return server.client().call("PUT", "/users/shop?scope=cluster", NodeClient.JSON, user);
+  }
+
+  private void assertLoginEverywhere(String password, int status) {
+    cluster.awaitEqual();
+    String login = Admin.basic("shop", password);
+    for (Server server : cluster.servers()) {
+      String url = server.url() + "/parley/api/v1/counters";
+      eventually(
+          "the login at " + server,
+          () -> server.client().call("GET", url, null, null, Admin.HEADER, login).status(),
+          got -> got == status);
     }
   }
 
