@@ -669,7 +669,7 @@
           <attachClasses>true</attachClasses>
           <classesClassifier>classes</classesClassifier>
           <!-- Leaves out code that starts servers or runs without one. Trimmed, indexed jars replace the full ones. -->
-          <packagingExcludes>WEB-INF/classes/io/parley/api/DataApi*.class,WEB-INF/classes/io/parley/client/**,WEB-INF/classes/io/parley/local/**,WEB-INF/classes/io/parley/run/**,WEB-INF/classes/io/parley/verify/**,WEB-INF/lib/hazelcast-${hazelcast.version}.jar,WEB-INF/lib/bc*-jdk18on-*.jar,WEB-INF/lib/uplot-*.jar</packagingExcludes>
+          <packagingExcludes>WEB-INF/classes/io/parley/client/**,WEB-INF/classes/io/parley/local/**,WEB-INF/classes/io/parley/run/**,WEB-INF/classes/io/parley/verify/**,WEB-INF/lib/hazelcast-${hazelcast.version}.jar,WEB-INF/lib/bc*-jdk18on-*.jar,WEB-INF/lib/uplot-*.jar</packagingExcludes>
           <webResources>
             <resource>
               <directory>${indexed.directory}</directory>
@@ -994,6 +994,7 @@
                   <include name="io/parley/checkpoint/**"/>
                   <include name="io/parley/crdt/**"/>
                   <include name="io/parley/gossip/**"/>
+                  <include name="io/parley/limit/**"/>
                   <include name="io/parley/local/**"/>
                   <include name="io/parley/merkle/**"/>
                   <include name="io/parley/replica/**"/>
@@ -1428,6 +1429,7 @@
                 <include>io/parley/merkle/**</include>
                 <include>io/parley/replica/**</include>
                 <include>io/parley/gossip/**</include>
+                <include>io/parley/limit/**</include>
                 <include>io/parley/local/**</include>
                 <include>io/parley/checkpoint/**</include>
               </includes>
