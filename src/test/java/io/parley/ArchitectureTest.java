@@ -8,11 +8,14 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -21,16 +24,19 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import io.parley.api.DataApi;
+import io.parley.limit.FairShares;
+import io.parley.node.Node;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.Timer;
 import java.util.TimerTask;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -44,11 +50,12 @@ class ArchitectureTest {
           List.of("api", "stock", "timer", "web"),
           List.of("node"),
           List.of("persistence", "hazelcast"),
-          List.of("access"),
+          List.of("access", "wire"),
           List.of("identity", "concurrent"),
           List.of("checkpoint", "gossip"),
           List.of("replica"),
-          List.of("crdt", "merkle"));
+          List.of("crdt", "merkle"),
+          List.of("limit"));
 
   /** The layers within {@code node}. Its own classes are on top. */
   private static final List<List<String>> NODE_ROWS =
@@ -60,22 +67,37 @@ class ArchitectureTest {
           List.of("node.config"),
           List.of("node.error"));
 
-  /** The layers within {@code api}. Its own classes, the resources, are on top. */
+  /** The layers within {@code api}. Its own classes are on top. */
   private static final List<List<String>> API_ROWS =
       List.of(
-          List.of("api.stream"),
-          List.of("api.guard"),
-          List.of("api.session", "api.grizzly"),
+          List.of("api.admin", "api.batch", "api.checkpoint"),
+          List.of("api.log"),
+          List.of("api.data"),
+          List.of("api.guard", "api.response", "api.stream"),
+          List.of("api.body", "api.session"),
+          List.of("api.route", "api.server"),
+          List.of("api.grizzly"),
           List.of("api.http"),
           List.of("api.problem"),
           List.of("api.text"));
 
-  /** The layers within {@code persistence}. */
+  /** The layers below {@code persistence}. Only {@code persistence.query} is above it. */
   private static final List<List<String>> PERSISTENCE_ROWS =
       List.of(
-          List.of("persistence.admin", "persistence.chunk"), List.of("persistence.transaction"));
+          List.of("persistence.schema"),
+          List.of("persistence.cell"),
+          List.of("persistence.admin", "persistence.chunk", "persistence.h2", "persistence.log"),
+          List.of("persistence.transaction"));
 
   private static final String[] CORE = packages(ROWS.subList(5, ROWS.size()));
+
+  /** Shares a package with the core's limiter, but the core must not use it. */
+  private static final DescribedPredicate<JavaClass> LOCKS = belongToAnyOf(FairShares.class);
+
+  private static final DescribedPredicate<JavaClass> IN_CORE =
+      resideInAnyPackage(CORE).and(DescribedPredicate.not(LOCKS));
+
+  private static final int MAX_FILES = 25;
 
   /** Starts servers, so it cannot use their libraries. */
   private static final String RUN = "io.parley.run..";
@@ -107,7 +129,7 @@ class ArchitectureTest {
   /** Annotations that only the compiler reads. */
   private static final String NULLNESS = "org.jspecify.annotations..";
 
-  /** Hibernate discovers two of these classes and lends its connection to the third. */
+  /** Hibernate discovers two of these classes and lends its sessions to the third. */
   private static final Set<String> FOR_HIBERNATE =
       Set.of(
           "io.parley.persistence.transaction.PayaraTransactions",
@@ -127,6 +149,30 @@ class ArchitectureTest {
   @ArchTest static final ArchRule arrowsPointDownOnly = arrows(ROWS);
 
   @ArchTest
+  static final ArchRule packagesFormNoCycles =
+      slices().matching("io.parley.(**)").should().beFreeOfCycles();
+
+  @ArchTest
+  static final ArchRule resourcesUseServicesAndNotTheNode =
+      noClasses()
+          .that()
+          .resideInAPackage(packageOf("api"))
+          .should()
+          .dependOnClassesThat(belongToAnyOf(Node.class));
+
+  /** The core and the client are exempt, because their public types cannot move. */
+  @ArchTest
+  static void packagesAreSmall(JavaClasses classes) {
+    Map<String, Integer> files = new TreeMap<>();
+    classes.stream()
+        .filter(JavaClass::isTopLevelClass)
+        .filter(IN_CORE.or(resideInAnyPackage(CLIENT, packageOf("wire.proto"))).negate())
+        .forEach(type -> files.merge(type.getPackageName(), 1, Integer::sum));
+    files.values().removeIf(count -> count <= MAX_FILES);
+    assertEquals(Map.of(), files);
+  }
+
+  @ArchTest
   static final ArchRule whatReadsTextUsesJavaAlone =
       classes()
           .that()
@@ -141,7 +187,7 @@ class ArchitectureTest {
           .that()
           .resideOutsideOfPackage(TESTING)
           .should()
-          .dependOnClassesThat(resideInAnyPackage(TESTING).or(belongToAnyOf(DataApi.class)));
+          .dependOnClassesThat(resideInAnyPackage(TESTING));
 
   @ArchTest static final ArchRule arrowsPointDownOnlyWithinANode = arrows(NODE_ROWS);
 
@@ -294,17 +340,14 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule theCoreUsesJavaAlone =
       classes()
-          .that()
-          .resideInAnyPackage(CORE)
+          .that(IN_CORE)
           .should()
-          .onlyDependOnClassesThat(
-              resideInAnyPackage("java..", NULLNESS).or(resideInAnyPackage(CORE)));
+          .onlyDependOnClassesThat(resideInAnyPackage("java..", NULLNESS).or(IN_CORE));
 
   @ArchTest
   static final ArchRule theCoreHasNoThreadLockNetworkFileOrDatabase =
       noClasses()
-          .that()
-          .resideInAnyPackage(CORE)
+          .that(IN_CORE)
           .should()
           .dependOnClassesThat(
               resideInAnyPackage(
@@ -332,21 +375,13 @@ class ArchitectureTest {
       CompositeArchRule.of(
               noMethods()
                   .that()
-                  .areDeclaredInClassesThat()
-                  .resideInAnyPackage(CORE)
+                  .areDeclaredInClassesThat(IN_CORE)
                   .should()
                   .haveModifier(SYNCHRONIZED))
-          .and(
-              noFields()
-                  .that()
-                  .areDeclaredInClassesThat()
-                  .resideInAnyPackage(CORE)
-                  .should()
-                  .haveModifier(VOLATILE))
+          .and(noFields().that().areDeclaredInClassesThat(IN_CORE).should().haveModifier(VOLATILE))
           .and(
               noClasses()
-                  .that()
-                  .resideInAnyPackage(CORE)
+                  .that(IN_CORE)
                   .should()
                   .accessTargetWhere(
                       calls("waiting and notifying", Object.class, "wait", "notify", "notifyAll")));
@@ -354,8 +389,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule theCoreReadsNoClock =
       noClasses()
-          .that()
-          .resideInAnyPackage(CORE)
+          .that(IN_CORE)
           .should()
           .accessTargetWhere(calls("the clock", System.class, "currentTimeMillis", "nanoTime"))
           .orShould()
@@ -382,8 +416,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule theCoreHasNoUnseededRandomness =
       noClasses()
-          .that()
-          .resideInAnyPackage(CORE)
+          .that(IN_CORE)
           .should()
           .dependOnClassesThat()
           .haveFullyQualifiedName("java.security.SecureRandom")

@@ -1,7 +1,5 @@
 package io.parley.persistence.transaction;
 
-import io.parley.persistence.h2.H2Transactions;
-import io.parley.persistence.h2.RedoLog;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
@@ -23,10 +21,10 @@ public class SettingRow {
   /** The position of the {@link CommitCounter}. */
   static final String COMMIT = "commit.number";
 
-  /** A random mark that {@link H2Transactions} changes whenever it has the file written. */
+  /** A random mark that {@code H2Transactions} changes whenever it has the file written. */
   public static final String STORED = "file.stored";
 
-  /** Present from the start of a {@link RedoLog} to its clean end. */
+  /** Present from the start of a {@code RedoLog} to its clean end. */
   public static final String REDO_OPEN = "redo.open";
 
   /** The {@link PostgresLease}. */
