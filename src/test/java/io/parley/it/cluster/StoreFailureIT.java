@@ -94,6 +94,26 @@ public class StoreFailureIT extends ClusterTest {
     NodeClient node = server.client();
     server.clock().ifPresent(clock -> useThePoolAndSetBack(clock, server));
     int logged = server.log().length();
+    // If H2 happens to store just before it closes, the pool reconnects and nothing fails.
+    for (int i = 0; i < 3 && !server.log().substring(logged).contains("closed"); i++) {
+      closeDatabaseBetweenAppends(server);
+    }
+    assertTrue(server.log().substring(logged).contains("closed"), "the log names the failure");
+    eventually("it opens new connections", () -> readAtOnce(node), Set.of(200)::equals);
+    for (int i = 0; i < 5; i++) {
+      assertEquals(Set.of(200), readAtOnce(node), "no dead connection is left");
+    }
+    cluster.awaitEqual();
+    eventually(
+        "all that was answered can be read",
+        () -> assertEquals(cluster.client(0).entries(), node.entries()));
+    eventually(
+        "its database is whole",
+        () -> assertEquals(0, node.verify().getJsonArray("mismatches").size()));
+  }
+
+  private void closeDatabaseBetweenAppends(Server server) throws IOException {
+    NodeClient node = server.client();
     deployBreaker(server);
     int sequence = node.append("{\"id\":\"before closing\"}").getInt("sequence");
     try {
@@ -107,18 +127,6 @@ public class StoreFailureIT extends ClusterTest {
     JsonObject next =
         eventually("it takes writes again", () -> node.append("{\"id\":\"after\"}"), a -> true);
     assertEquals(sequence + 1, next.getInt("sequence"), "the number of the next entry");
-    assertTrue(server.log().substring(logged).contains("closed"), "the log names the failure");
-    eventually("it opens new connections", () -> readAtOnce(node), Set.of(200)::equals);
-    for (int i = 0; i < 5; i++) {
-      assertEquals(Set.of(200), readAtOnce(node), "no dead connection is left");
-    }
-    cluster.awaitEqual();
-    eventually(
-        "all that was answered can be read",
-        () -> assertEquals(cluster.client(0).entries(), node.entries()));
-    eventually(
-        "its database is whole",
-        () -> assertEquals(0, node.verify().getJsonArray("mismatches").size()));
   }
 
   /** The pool then believes that it has checked its connections two hours from now. */
