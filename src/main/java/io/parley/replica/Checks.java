@@ -50,7 +50,7 @@ final class Checks {
     return mediaType;
   }
 
-  private static void text(String what, String text, int max) {
+  static void text(String what, String text, int max) {
     int characters = text.codePointCount(0, text.length());
     if (characters < 1 || characters > max) {
       throw new InvalidInputException(

@@ -14,6 +14,12 @@ public final class Entry implements Cell {
   /** Long enough that nobody can guess a salt. */
   public static final int SALT_BYTES = 16;
 
+  /** The stream of entries that name none. */
+  public static final String DEFAULT_STREAM = "default";
+
+  /** The first version of the protocol with streams and {@link EntryAttributes}. */
+  public static final int STREAMS_SINCE = 10;
+
   private final Stamp stamp;
   private final EntryHeader header;
   private final @Nullable EntryBody body;
@@ -90,9 +96,19 @@ public final class Entry implements Cell {
     return header.mediaType();
   }
 
-  /** Not a copy; do not change it. */
+  /** The name of its stream. */
+  public String stream() {
+    return header.stream();
+  }
+
+  /** Key, identity and writer; none if the body is absent. */
+  public EntryAttributes attributes() {
+    return body == null ? EntryAttributes.NONE : body.attributes();
+  }
+
+  /** All that is hashed before the payload: the {@link EntryBody#prefix}. Do not change it. */
   public byte[] salt() {
-    return body().salt();
+    return body().prefix();
   }
 
   /** Not a copy; do not change it. */

@@ -1,15 +1,17 @@
 package io.parley.replica;
 
 import io.parley.merkle.Hash;
+import java.util.Arrays;
 
 /**
  * The part of an {@link Entry} that its leaf covers only by a salted hash. It is hashed, sent and
- * stored as a prefix and a payload. A new field goes into the prefix, after the salt.
+ * stored as a prefix and a payload. The prefix is the salt, followed by the attributes.
  *
  * <p>No array is copied; do not change them.
  */
 public final class EntryBody {
-  private final byte[] salt;
+  private final byte[] prefix;
+  private final EntryAttributes attributes;
   private final byte[] payload;
   private final Hash digest;
 
@@ -19,22 +21,33 @@ public final class EntryBody {
    */
   public EntryBody(byte[] prefix, byte[] payload) {
     Checks.bytes("payload", payload, Limits.MAX_VALUE_BYTES);
-    if (prefix.length != Entry.SALT_BYTES && prefix.length != 0) {
+    if (prefix.length < Entry.SALT_BYTES && prefix.length != 0) {
       throw new IllegalArgumentException(
           "salt: got " + prefix.length + " bytes, want " + Entry.SALT_BYTES + " or none");
     }
-    this.salt = prefix;
+    this.prefix = prefix;
+    this.attributes =
+        prefix.length > Entry.SALT_BYTES
+            ? EntryAttributes.decode(Arrays.copyOfRange(prefix, Entry.SALT_BYTES, prefix.length))
+            : EntryAttributes.NONE;
     this.payload = payload;
     this.digest = Hash.sha256(prefix, payload);
   }
 
-  /** All fields but the payload, encoded. */
-  public byte[] prefix() {
-    return salt;
+  static EntryBody of(byte[] salt, EntryAttributes attributes, byte[] payload) {
+    byte[] fields = attributes.encode();
+    byte[] prefix = Arrays.copyOf(salt, Entry.SALT_BYTES + fields.length);
+    System.arraycopy(fields, 0, prefix, Entry.SALT_BYTES, fields.length);
+    return new EntryBody(prefix, payload);
   }
 
-  byte[] salt() {
-    return salt;
+  /** All fields but the payload, encoded. */
+  public byte[] prefix() {
+    return prefix;
+  }
+
+  EntryAttributes attributes() {
+    return attributes;
   }
 
   /** The bytes that were appended. */

@@ -1,6 +1,7 @@
 package io.parley.replica;
 
 import io.parley.merkle.Hash;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of an {@link Entry} that is hashed into its leaf, and so can never be erased.
@@ -11,8 +12,23 @@ import io.parley.merkle.Hash;
  * @param sequence the number of the entry at its origin, from 0, without gaps
  * @param size of the payload, in bytes
  * @param digest the {@link EntryBody#digest}
+ * @param partition a hash of the key, below {@link #PARTITIONS}; or {@link #NO_PARTITION}
+ * @param identity the {@link Identity#hash}
  */
-public record EntryHeader(long sequence, String mediaType, int size, Hash digest) {
+public record EntryHeader(
+    long sequence,
+    String mediaType,
+    int size,
+    Hash digest,
+    String stream,
+    int partition,
+    @Nullable Hash identity) {
+  /** Few enough that a partition does not reveal its key. */
+  public static final int PARTITIONS = 1024;
+
+  /** The partition of an entry without a key. */
+  public static final int NO_PARTITION = -1;
+
   private static final int TAG = 1;
 
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
@@ -20,6 +36,15 @@ public record EntryHeader(long sequence, String mediaType, int size, Hash digest
     Checks.atLeast("sequence", sequence, 0);
     Checks.mediaType(mediaType);
     checkedSize(size);
+    checkedPartition(partition);
+    if (!Entry.DEFAULT_STREAM.equals(stream)) {
+      StreamPattern.requireName(stream);
+    }
+  }
+
+  /** A header without optional fields. */
+  public EntryHeader(long sequence, String mediaType, int size, Hash digest) {
+    this(sequence, mediaType, size, digest, Entry.DEFAULT_STREAM, NO_PARTITION, null);
   }
 
   /**
@@ -32,15 +57,34 @@ public record EntryHeader(long sequence, String mediaType, int size, Hash digest
     if (tag != TAG) {
       throw new IllegalArgumentException("header's tag: got " + tag + ", want " + TAG);
     }
-    EntryHeader header =
-        new EntryHeader(in.natural(), in.name(), checkedSize(in.natural()), in.hash());
+    long sequence = in.natural();
+    String mediaType = in.name();
+    int size = checkedSize(in.natural());
+    Hash digest = in.hash();
+    String stream = in.text();
+    int partition = checkedPartition(in.natural() - 1);
+    byte[] identity = in.bytes();
     in.end();
-    return header;
+    if (Entry.DEFAULT_STREAM.equals(stream)) {
+      throw new IllegalArgumentException("stream: got default, want it left out");
+    }
+    return new EntryHeader(
+        sequence,
+        mediaType,
+        size,
+        digest,
+        stream == null ? Entry.DEFAULT_STREAM : stream,
+        partition,
+        identity == null ? null : Hash.of(identity));
   }
 
   /** The tag 1 and the fields, in canonical form. */
   public byte[] encode() {
-    return required(sequence, mediaType, size, digest).toByteArray();
+    return required(sequence, mediaType, size, digest)
+        .text(stream.equals(Entry.DEFAULT_STREAM) ? null : stream)
+        .number(partition + 1L)
+        .bytes(identity == null ? null : identity.bytes())
+        .toByteArray();
   }
 
   static CanonicalWriter required(long sequence, String mediaType, int size, Hash digest) {
@@ -54,7 +98,15 @@ public record EntryHeader(long sequence, String mediaType, int size, Hash digest
 
   /** Whether it has no optional field. Messages and rows have a shorter form for such a header. */
   public boolean isPlain() {
-    return equals(new EntryHeader(sequence, mediaType, size, digest));
+    return stream.equals(Entry.DEFAULT_STREAM) && partition == NO_PARTITION && identity == null;
+  }
+
+  private static int checkedPartition(long partition) {
+    if (partition < NO_PARTITION || partition >= PARTITIONS) {
+      throw new IllegalArgumentException(
+          "partition: got " + partition + ", want below " + PARTITIONS);
+    }
+    return (int) partition;
   }
 
   private static int checkedSize(long size) {

@@ -106,10 +106,20 @@ public final class WriteBatch {
 
   /** Appends an entry to this node's log. */
   public Entry append(String mediaType, byte[] payload) {
+    return append(new NewEntry(mediaType, payload));
+  }
+
+  /**
+   * Appends an entry, whether or not its identity is known.
+   *
+   * @throws UnknownKindException if another node would not understand it
+   */
+  public Entry append(NewEntry next) {
+    NewEntry understood = next.within(compatibility);
     Frontier log = writeSet.state(current).log();
     byte[] salt = new byte[Entry.SALT_BYTES];
     random.nextBytes(salt);
-    Entry entry = new Entry(stamp(), log.size(), mediaType, salt, payload);
+    Entry entry = understood.at(stamp(), log.size(), salt);
     return stage(entry, log.append(entry.leaf()));
   }
 

@@ -1,0 +1,109 @@
+package io.parley.replica;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.merkle.Hash;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The optional fields of an entry's body. They may be personal, so no leaf holds them.
+ *
+ * @param writer the user or token subject that appended the entry
+ * @param fingerprint a hash of the payload's meaning, for formats with several encodings of one
+ *     content. It is compared in place of the payload
+ * @param copyOf reserved for an entry that is written again under another origin: names the
+ *     original
+ */
+public record EntryAttributes(
+    @Nullable String key,
+    @Nullable Identity identity,
+    @Nullable String writer,
+    @Nullable Hash fingerprint,
+    @Nullable String copyOf) {
+  /** The length limit of each text. */
+  public static final int MAX_CHARS = 512;
+
+  /** No field is set. */
+  public static final EntryAttributes NONE = new EntryAttributes(null, null, null);
+
+  private static final int TAG = 1;
+
+  /** Refuses invalid values with an {@link io.parley.crdt.InvalidInputException}. */
+  public EntryAttributes {
+    check("key", key);
+    check("writer", writer);
+    check("copy of", copyOf);
+  }
+
+  /** The fields of an ordinary append. */
+  public EntryAttributes(
+      @Nullable String key, @Nullable Identity identity, @Nullable String writer) {
+    this(key, identity, writer, null, null);
+  }
+
+  /** Validates a key, id, source or writer. The error names {@code field}. */
+  public static void check(String field, @Nullable String text) {
+    if (text != null) {
+      Checks.text(field, text, MAX_CHARS);
+    }
+  }
+
+  /** The same fields with another writer. */
+  public EntryAttributes withWriter(@Nullable String name) {
+    return new EntryAttributes(key, identity, name, fingerprint, copyOf);
+  }
+
+  int partition() {
+    return key == null
+        ? EntryHeader.NO_PARTITION
+        : Math.floorMod(
+            ByteBuffer.wrap(Hash.sha256(key.getBytes(UTF_8)).bytes()).getInt(),
+            EntryHeader.PARTITIONS);
+  }
+
+  @Nullable Hash identityHash(String stream) {
+    return identity == null ? null : identity.hash(stream);
+  }
+
+  byte[] encode() {
+    if (equals(NONE)) {
+      return new byte[0];
+    }
+    return new CanonicalWriter(TAG)
+        .text(writer)
+        .text(key)
+        .text(identity == null ? null : identity.id())
+        .text(identity == null ? null : identity.source())
+        .number(identity == null ? 0 : identity.sequence())
+        .bytes(fingerprint == null ? null : fingerprint.bytes())
+        .text(copyOf)
+        .toByteArray();
+  }
+
+  static EntryAttributes decode(byte[] bytes) {
+    CanonicalReader in = new CanonicalReader(bytes);
+    long tag = in.number();
+    String writer = in.text();
+    String key = in.text();
+    String id = in.text();
+    String source = in.text();
+    long sequence = in.natural();
+    byte[] fingerprint = in.bytes();
+    EntryAttributes attributes =
+        new EntryAttributes(
+            key,
+            id == null && source == null && sequence == 0
+                ? null
+                : new Identity(id, source, sequence),
+            writer,
+            fingerprint == null ? null : Hash.of(fingerprint),
+            in.text());
+    in.end();
+    if (tag != TAG || attributes.equals(NONE)) {
+      throw new IllegalArgumentException(
+          "attributes: got tag " + tag + ", want " + TAG + " and at least one field");
+    }
+    return attributes;
+  }
+}

@@ -1,0 +1,58 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.merkle.Hash;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+
+/**
+ * Port: finds entries without scanning the log. It reflects every commit of its {@link Store}, and
+ * has the same rules for threads and failures.
+ */
+public interface LogIndex {
+  /**
+   * A stream's totals, with every stored copy of an identity.
+   *
+   * @param bytes of the payloads
+   * @param first the least timestamp
+   * @param last the greatest timestamp
+   */
+  record StreamSummary(long entries, long bytes, long first, long last) {}
+
+  /** Where an entry is. */
+  record Location(Origin origin, long sequence, long version) {}
+
+  /** Consecutive sequence numbers of a source, both inclusive. */
+  record SequenceRange(long first, long last) {}
+
+  /** As {@link Store#entries}, but only those that the filter selects. */
+  List<Entry> entries(
+      EntryFilter filter, Origin origin, long after, long upTo, int max, long bytes);
+
+  /** The entries with each of these identities. Unknown identities are left out. */
+  Map<Hash, List<Location>> locate(Set<Hash> identities);
+
+  /** The entry at a location that {@link #locate} returned. */
+  Entry entry(Location location);
+
+  /** The streams that have entries, by name. It costs no query. */
+  SortedMap<String, StreamSummary> streams();
+
+  /**
+   * The first {@code max} ranges that are stored of a source, ascending, with gaps between them.
+   */
+  List<SequenceRange> sequences(String source, int max);
+
+  /**
+   * Forgets the ids of entries that are older than {@code before} and covered by {@code stable}.
+   * Sequence numbers are kept, and so are ids with several entries, which the feed needs. Only the
+   * store's writer may call this.
+   *
+   * @param max the number of entries to examine
+   * @return whether more may be due
+   */
+  boolean expire(VersionVector stable, long before, int max);
+}

@@ -1,0 +1,70 @@
+package io.parley.replica;
+
+import io.parley.merkle.Hash;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** An entry before it is appended. The payload is not copied. */
+public record NewEntry(
+    String stream, String mediaType, byte[] payload, EntryAttributes attributes) {
+  /** Refuses an invalid stream name with an {@link io.parley.crdt.InvalidInputException}. */
+  public NewEntry {
+    if (!Entry.DEFAULT_STREAM.equals(stream)) {
+      StreamPattern.requireName(stream);
+    }
+  }
+
+  /** An entry of the default stream, without attributes. */
+  public NewEntry(String mediaType, byte[] payload) {
+    this(Entry.DEFAULT_STREAM, mediaType, payload, EntryAttributes.NONE);
+  }
+
+  /** The {@link EntryHeader#identity} that it will have. */
+  public @Nullable Hash identity() {
+    return attributes.identityHash(stream);
+  }
+
+  /** Whether stream, key and payload are the entry's. An absent body counts as equal. */
+  public boolean hasContentOf(Entry entry) {
+    if (!stream.equals(entry.stream())) {
+      return false;
+    }
+    if (!entry.hasBody()) {
+      return true;
+    }
+    EntryAttributes other = entry.attributes();
+    return Objects.equals(attributes.key(), other.key())
+        && Objects.equals(attributes.fingerprint(), other.fingerprint())
+        && (other.fingerprint() != null
+            || (mediaType.equals(entry.mediaType()) && Arrays.equals(payload, entry.payload())));
+  }
+
+  /** The form that the peers understand. Only the writer may be left out for an older one. */
+  NewEntry within(Compatibility peers) {
+    String older = peers.without(Entry.STREAMS_SINCE).orElse(null);
+    if (older == null) {
+      return this;
+    }
+    if (!stream.equals(Entry.DEFAULT_STREAM)
+        || !attributes.withWriter(null).equals(EntryAttributes.NONE)) {
+      throw new UnknownKindException(older, Entry.STREAMS_SINCE);
+    }
+    return new NewEntry(mediaType, payload);
+  }
+
+  /** The entry at this place of a log. */
+  public Entry at(Stamp stamp, long sequence, byte[] salt) {
+    EntryBody body = EntryBody.of(salt, attributes, payload);
+    EntryHeader header =
+        new EntryHeader(
+            sequence,
+            mediaType,
+            payload.length,
+            body.digest(),
+            stream,
+            attributes.partition(),
+            identity());
+    return new Entry(stamp, header, body);
+  }
+}

@@ -1,0 +1,63 @@
+package io.parley.replica;
+
+import io.parley.crdt.InvalidInputException;
+import java.util.regex.Pattern;
+
+/**
+ * Selects streams by name. A name consists of tokens between dots. In a pattern, {@code *} matches
+ * one token, and a final {@code **} matches one or more.
+ */
+public record StreamPattern(String text) {
+  /** The length limit of names and patterns. */
+  public static final int MAX_CHARS = 128;
+
+  private static final String TOKEN = "[A-Za-z0-9_-]+";
+  private static final Pattern NAME = Pattern.compile("(" + TOKEN + "\\.)*" + TOKEN);
+  private static final Pattern PATTERN =
+      Pattern.compile("((" + TOKEN + "|\\*)\\.)*(" + TOKEN + "|\\*\\*?)");
+
+  /** Refuses an invalid pattern with an {@link InvalidInputException}. */
+  public StreamPattern {
+    require(text, PATTERN, "; * for one token, or a final ** for the rest");
+  }
+
+  /** Returns a valid stream name, and refuses others with an {@link InvalidInputException}. */
+  public static String requireName(String name) {
+    require(name, NAME, ", such as orders.berlin");
+    return name;
+  }
+
+  private static void require(String text, Pattern form, String hint) {
+    Checks.present("stream", text);
+    Checks.text("stream", text, MAX_CHARS);
+    if (!form.matcher(text).matches()) {
+      throw new InvalidInputException(
+          "stream: got \"" + text + "\", want tokens of A-Z a-z 0-9 _ - between dots" + hint);
+    }
+  }
+
+  /** Whether it selects the stream with this valid name. */
+  public boolean matches(String stream) {
+    int at = 0;
+    for (int i = 0; i < text.length(); i++) {
+      if (at == stream.length()) {
+        return false;
+      }
+      if (text.startsWith("**", i)) {
+        return true;
+      }
+      if (text.charAt(i) == '*') {
+        int dot = stream.indexOf('.', at);
+        at = dot < 0 ? stream.length() : dot;
+      } else if (text.charAt(i) != stream.charAt(at++)) {
+        return false;
+      }
+    }
+    return at == stream.length();
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
+}
