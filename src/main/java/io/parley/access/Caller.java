@@ -10,10 +10,15 @@ import java.util.function.BooleanSupplier;
  * @param current whether the login is still valid; false once the user is changed or removed, or
  *     the token expires
  */
-public record Caller(String name, Set<Role> roles, BooleanSupplier current) {
+public record Caller(String name, Set<Role> roles, Rights rights, BooleanSupplier current) {
   /** Copies the roles. */
   public Caller {
     roles = Set.copyOf(roles);
+  }
+
+  /** A caller whom only roles limit. */
+  public Caller(String name, Set<Role> roles, BooleanSupplier current) {
+    this(name, roles, Rights.ALL, current);
   }
 
   /** Whether any of its roles includes this one. */
