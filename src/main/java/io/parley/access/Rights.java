@@ -1,7 +1,10 @@
 package io.parley.access;
 
+import io.parley.crdt.InvalidInputException;
 import io.parley.replica.StreamPattern;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The streams, and the names of counters, registers and maxima, that a caller may use. Rights
@@ -72,6 +75,43 @@ public record Rights(
 
   public void requireWriteName(String name) {
     require(mayWriteName(name), "name", name, "writeNames");
+  }
+
+  /** For data that may contain any stream or name, and cannot be filtered. */
+  public void requireReadEverything(String what) {
+    if (!readsEverything()) {
+      throw new ForbiddenException(what + " needs the right to read all streams and names.");
+    }
+  }
+
+  public void requireUnrestricted(String what) {
+    if (isRestricted()) {
+      throw new ForbiddenException(what + " needs unrestricted rights.");
+    }
+  }
+
+  /** Sorted, disjoint prefixes that cover exactly the readable names that begin with this one. */
+  public List<String> readablePrefixes(String prefix) {
+    if (mayReadName(prefix)) {
+      return List.of(prefix);
+    }
+    List<String> disjoint = new ArrayList<>();
+    for (String readable : readNames.stream().sorted().toList()) {
+      if (readable.startsWith(prefix) && !startsWithAny(disjoint, readable)) {
+        disjoint.add(readable);
+      }
+    }
+    return disjoint;
+  }
+
+  /** Refuses to restrict an administrator, who could create an unrestricted user. */
+  Rights checkedFor(Set<Role> roles) {
+    if (isRestricted() && roles.contains(Role.ADMIN)) {
+      throw new InvalidInputException(
+          "rights: %s cannot be restricted, want another role or no rights (null in JSON)"
+              .formatted(Role.ADMIN.label()));
+    }
+    return this;
   }
 
   private static void require(boolean allowed, String what, String got, String list) {

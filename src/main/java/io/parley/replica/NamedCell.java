@@ -41,6 +41,11 @@ public non-sealed interface NamedCell extends Cell {
     return true;
   }
 
+  /** The first protocol version that knows this cell's kind and all its fields; 0: all do. */
+  default int since() {
+    return kind().since();
+  }
+
   /** Whether the content is only for other nodes. Snapshots leave such a cell out. */
   default boolean confidential() {
     return false;

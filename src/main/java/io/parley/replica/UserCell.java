@@ -4,13 +4,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user of the whole cluster. Merge: the latest write wins, with both its roles and its password.
+ * A user of the whole cluster. Merge: the latest write wins, with its roles, rights and password.
  *
  * @param passwordHash null if the user was removed
+ * @param rights null if only the roles limit the user
  */
-public record UserCell(Stamp stamp, String name, @Nullable String passwordHash, List<String> roles)
+public record UserCell(
+    Stamp stamp,
+    String name,
+    @Nullable String passwordHash,
+    List<String> roles,
+    @Nullable String rights)
     implements NamedCell {
   private static final int MAX_ROLES = 64;
+  private static final int MAX_RIGHTS_CHARS = 4000;
+  private static final int RIGHTS_SINCE = 10;
 
   public static final CellKind<UserCell> KIND =
       new CellKind<>(
@@ -18,10 +26,19 @@ public record UserCell(Stamp stamp, String name, @Nullable String passwordHash, 
           9,
           UserCell.class,
           false,
-          (stamp, in) -> new UserCell(stamp, in.name(), in.text(), in.texts(MAX_ROLES)));
+          (stamp, in) -> new UserCell(stamp, in.name(), in.text(), in.texts(MAX_ROLES), in.text()));
 
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
-  public UserCell(Stamp stamp, String name, @Nullable String passwordHash, List<String> roles) {
+  public UserCell(
+      Stamp stamp,
+      String name,
+      @Nullable String passwordHash,
+      List<String> roles,
+      @Nullable String rights) {
+    if (rights != null) {
+      Checks.text("rights", rights, MAX_RIGHTS_CHARS);
+    }
+    this.rights = rights;
     this.stamp = stamp;
     this.name = Checks.name(name);
     this.passwordHash = passwordHash;
@@ -37,6 +54,16 @@ public record UserCell(Stamp stamp, String name, @Nullable String passwordHash, 
     }
   }
 
+  /** A user whom only the roles limit. */
+  public UserCell(Stamp stamp, String name, @Nullable String passwordHash, List<String> roles) {
+    this(stamp, name, passwordHash, roles, null);
+  }
+
+  @Override
+  public int since() {
+    return rights == null ? KIND.since() : RIGHTS_SINCE;
+  }
+
   @Override
   public CellKind<UserCell> kind() {
     return KIND;
@@ -44,7 +71,7 @@ public record UserCell(Stamp stamp, String name, @Nullable String passwordHash, 
 
   @Override
   public void write(FieldWriter to) {
-    to.text(name).text(passwordHash).texts(roles);
+    to.text(name).text(passwordHash).texts(roles).text(rights);
   }
 
   @Override

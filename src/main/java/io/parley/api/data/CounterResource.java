@@ -1,8 +1,10 @@
 package io.parley.api.data;
 
+import io.parley.access.Rights;
 import io.parley.api.http.Names;
 import io.parley.api.http.RequestBody;
 import io.parley.api.response.DataWrites;
+import io.parley.api.route.RequestContext;
 import io.parley.node.DataServices;
 import io.parley.node.Service;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -58,10 +60,13 @@ public class CounterResource {
       @PathParam("name") String name,
       InputStream body,
       @Context HttpHeaders headers,
-      @Context UriInfo uri) {
+      @Context UriInfo uri,
+      @Context HttpServletRequest request) {
     Names.check(name);
     long by = by(body, headers);
-    writes.respond(DataTypes.COUNTER.adding(data.get(), name, by), uri);
+    Rights rights = RequestContext.of(request).caller().rights();
+    writes.respond(
+        NameRights.write(rights, name, DataTypes.COUNTER.adding(data.get(), name, by)), uri);
   }
 
   /** Takes away from a counter. */
@@ -71,10 +76,13 @@ public class CounterResource {
       @PathParam("name") String name,
       InputStream body,
       @Context HttpHeaders headers,
-      @Context UriInfo uri) {
+      @Context UriInfo uri,
+      @Context HttpServletRequest request) {
     Names.check(name);
     long by = by(body, headers);
-    writes.respond(DataTypes.COUNTER.adding(data.get(), name, -by), uri);
+    Rights rights = RequestContext.of(request).caller().rights();
+    writes.respond(
+        NameRights.write(rights, name, DataTypes.COUNTER.adding(data.get(), name, -by)), uri);
   }
 
   private static long by(InputStream body, HttpHeaders headers) {

@@ -1,7 +1,9 @@
 package io.parley.api.data;
 
+import io.parley.access.Rights;
 import io.parley.api.http.Names;
 import io.parley.api.response.PageBudget;
+import io.parley.api.route.RequestContext;
 import io.parley.api.stream.WatchFilter;
 import io.parley.api.text.Json;
 import io.parley.node.DataServices;
@@ -11,6 +13,7 @@ import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -22,13 +25,20 @@ public class DataReads {
   /** About the longest name with the longest media type. */
   private static final long ITEM_BYTES = 1024;
 
+  /** Built at once, so that a page holds the counter shares of only one prefix at a time. */
+  private record Listed(String name, JsonObjectBuilder json) {
+    Listed(DataType.Item item) {
+      this(item.name(), item.json().get());
+    }
+  }
+
   @Inject private NodeStatus node;
   @Inject private Service<DataServices> data;
   @Inject private Service<NamedCellReader> reader;
   @Inject private PageBudget budget;
 
   public Response one(DataType<?> type, String name, HttpServletRequest request) {
-    Names.check(name);
+    RequestContext.of(request).caller().rights().requireReadName(Names.check(name));
     return budget.page(request, 0, origins(type), () -> Json.bytes(type.show(data.get(), name)));
   }
 
@@ -39,13 +49,19 @@ public class DataReads {
       @Nullable String after,
       HttpServletRequest request) {
     NamedList list = NamedList.of(type, prefix, limit, after);
+    Rights rights = RequestContext.of(request).caller().rights();
     return budget.page(
         request,
         list.limit() * ITEM_BYTES,
         origins(type),
         () -> {
-          NamedPage<DataType.Item> page = page(type, list.prefix(), list.after(), list.limit());
-          return Json.bytes(list.json(page, item -> item.json().get()));
+          NamedPage<Listed> page =
+              NameRights.page(
+                  rights,
+                  list,
+                  (readable, from, max) -> page(type, readable, from, max).map(Listed::new),
+                  Listed::name);
+          return Json.bytes(list.json(page, Listed::json));
         });
   }
 

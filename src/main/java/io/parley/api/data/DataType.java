@@ -1,5 +1,7 @@
 package io.parley.api.data;
 
+import io.parley.access.ForbiddenException;
+import io.parley.access.Rights;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.Names;
 import io.parley.api.response.DataWrite;
@@ -31,7 +33,22 @@ public interface DataType<V> {
    *
    * @param fields those besides {@code op}, {@code name} and {@code key}
    */
-  record BatchOp(String name, List<String> fields, Parser parser) {}
+  record BatchOp(String name, List<String> fields, Parser parser) {
+    /**
+     * Parses a line. The supplier throws a {@link ForbiddenException} unless the rights allow it.
+     */
+    public Supplier<DataWrite<?>> parse(
+        DataServices data, String item, JsonFields line, Rights rights) {
+      Supplier<DataWrite<?>> write = parser.parse(data, item, line);
+      boolean conditional = RegisterType.isConditional(line);
+      return () -> {
+        if (conditional) {
+          rights.requireReadName(item);
+        }
+        return NameRights.write(rights, item, write.get());
+      };
+    }
+  }
 
   /** Invalid fields fail the whole batch; a refusal by the returned supplier fails one line. */
   interface Parser {

@@ -1,8 +1,10 @@
 package io.parley.api.data;
 
+import io.parley.access.Rights;
 import io.parley.api.http.Names;
 import io.parley.api.http.RequestBody;
 import io.parley.api.response.DataWrites;
+import io.parley.api.route.RequestContext;
 import io.parley.node.DataServices;
 import io.parley.node.Service;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -57,9 +59,12 @@ public class MaximumResource {
       @PathParam("name") String name,
       InputStream body,
       @Context HttpHeaders headers,
-      @Context UriInfo uri) {
+      @Context UriInfo uri,
+      @Context HttpServletRequest request) {
     Names.check(name);
     long value = MaximumType.value(RequestBody.fields(body, headers, List.of("value")));
-    writes.respond(DataTypes.MAXIMUM.raising(data.get(), name, value), uri);
+    Rights rights = RequestContext.of(request).caller().rights();
+    writes.respond(
+        NameRights.write(rights, name, DataTypes.MAXIMUM.raising(data.get(), name, value)), uri);
   }
 }

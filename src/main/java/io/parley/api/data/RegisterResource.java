@@ -1,11 +1,13 @@
 package io.parley.api.data;
 
+import io.parley.access.Rights;
 import io.parley.api.http.EntityTags;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Names;
 import io.parley.api.http.RequestBody;
 import io.parley.api.response.DataWrites;
 import io.parley.api.response.StoredBytes;
+import io.parley.api.route.RequestContext;
 import io.parley.api.text.Json;
 import io.parley.node.DataServices;
 import io.parley.node.Service;
@@ -62,6 +64,7 @@ public class RegisterResource {
       @PathParam("name") String name,
       @Context HttpHeaders headers,
       @Context HttpServletRequest request) {
+    RequestContext.of(request).caller().rights().requireReadName(Names.check(name));
     RegisterCell cell = DataTypes.REGISTER.require(data.get(), name);
     return StoredBytes.of(cell).read(headers, request);
   }
@@ -74,15 +77,21 @@ public class RegisterResource {
       @PathParam("name") String name,
       InputStream body,
       @Context HttpHeaders headers,
-      @Context UriInfo uri) {
+      @Context UriInfo uri,
+      @Context HttpServletRequest request) {
     Names.check(name);
     String mediaType = MediaTypes.ofBody(headers.getHeaderString(HttpHeaders.CONTENT_TYPE));
-    Precondition precondition = EntityTags.precondition(headers);
+    Rights rights = RequestContext.of(request).caller().rights();
+    Precondition precondition = precondition(rights, name, headers);
     byte[] value =
         RequestBody.read(
             body, headers, data.get().settings().get(LimitSettings.MAX_VALUE), "parley.max-value");
     writes.respond(
-        DataTypes.REGISTER.putting(data.get(), name, new Value(mediaType, value), precondition),
+        NameRights.write(
+            rights,
+            name,
+            DataTypes.REGISTER.putting(
+                data.get(), name, new Value(mediaType, value), precondition)),
         uri,
         RegisterResource::written);
   }
@@ -92,12 +101,26 @@ public class RegisterResource {
   @Path("{name}")
   @Produces(MediaType.APPLICATION_JSON)
   public void delete(
-      @PathParam("name") String name, @Context HttpHeaders headers, @Context UriInfo uri) {
+      @PathParam("name") String name,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri,
+      @Context HttpServletRequest request) {
     Names.check(name);
+    Rights rights = RequestContext.of(request).caller().rights();
+    Precondition precondition = precondition(rights, name, headers);
     writes.respond(
-        DataTypes.REGISTER.deleting(data.get(), name, EntityTags.precondition(headers)),
+        NameRights.write(rights, name, DataTypes.REGISTER.deleting(data.get(), name, precondition)),
         uri,
         RegisterResource::written);
+  }
+
+  /** A precondition is a read: its outcome tells whether the register exists, and its stamp. */
+  private static Precondition precondition(Rights rights, String name, HttpHeaders headers) {
+    Precondition precondition = EntityTags.precondition(headers);
+    if (!precondition.equals(Precondition.NONE)) {
+      rights.requireReadName(name);
+    }
+    return precondition;
   }
 
   private static Response written(JsonObjectBuilder json) {

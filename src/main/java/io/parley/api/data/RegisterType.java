@@ -131,6 +131,10 @@ public final class RegisterType implements DataType<RegisterCell> {
     return () -> deleting(data, name, asked);
   }
 
+  static boolean isConditional(JsonFields line) {
+    return line.has(IF_MATCH) || line.has(IF_NONE_MATCH);
+  }
+
   private static Precondition precondition(JsonFields fields) {
     return new Precondition(stamps(fields, IF_MATCH), stamps(fields, IF_NONE_MATCH));
   }

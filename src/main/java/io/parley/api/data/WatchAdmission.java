@@ -1,5 +1,6 @@
 package io.parley.api.data;
 
+import io.parley.api.route.RequestContext;
 import jakarta.ws.rs.NameBinding;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
@@ -22,6 +23,7 @@ public class WatchAdmission implements ContainerRequestFilter {
 
   @Override
   public void filter(ContainerRequestContext request) {
-    WatchQuery.of(request.getUriInfo().getQueryParameters());
+    WatchQuery.of(request.getUriInfo().getQueryParameters())
+        .within(RequestContext.of(request).caller().rights());
   }
 }

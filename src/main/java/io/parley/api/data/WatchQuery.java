@@ -1,5 +1,6 @@
 package io.parley.api.data;
 
+import io.parley.access.Rights;
 import io.parley.api.http.Names;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.RequestException;
@@ -19,7 +20,17 @@ import java.util.stream.Stream;
 /** Which items a caller wants to watch: by name or by prefix. */
 public record WatchQuery(List<Selection> selections, boolean synced) {
   /** What is asked of one type. */
-  public record Selection(DataType<?> type, Set<String> names, Set<String> prefixes) {}
+  public record Selection(DataType<?> type, Set<String> names, Set<String> prefixes) {
+    private Selection within(Rights rights) {
+      names.forEach(rights::requireReadName);
+      return new Selection(
+          type,
+          names,
+          prefixes.stream()
+              .flatMap(prefix -> rights.readablePrefixes(prefix).stream())
+              .collect(Collectors.toUnmodifiableSet()));
+    }
+  }
 
   /** Lists names like {@link DataType#list}, from a database or from memory. */
   public interface NameIndex {
@@ -51,6 +62,11 @@ public record WatchQuery(List<Selection> selections, boolean synced) {
           "query: got %d names and prefixes, want 1 to %d of %s".formatted(all, MAX, parameters));
     }
     return new WatchQuery(selections, synced);
+  }
+
+  /** Narrows the prefixes to what a caller may read, and refuses an exact name outside that. */
+  WatchQuery within(Rights rights) {
+    return new WatchQuery(selections.stream().map(one -> one.within(rights)).toList(), synced);
   }
 
   /** Binds the query to a node's data. */

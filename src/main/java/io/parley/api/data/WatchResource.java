@@ -1,5 +1,6 @@
 package io.parley.api.data;
 
+import io.parley.api.route.RequestContext;
 import io.parley.api.stream.EventStreamAdmission;
 import io.parley.api.stream.EventStreams;
 import io.parley.api.stream.FeedCursor;
@@ -50,7 +51,9 @@ public class WatchResource {
       @Context Sse sse,
       @Context UriInfo uri,
       @Context HttpServletRequest request) {
-    WatchQuery asked = WatchQuery.of(uri.getQueryParameters());
+    WatchQuery asked =
+        WatchQuery.of(uri.getQueryParameters())
+            .within(RequestContext.of(request).caller().rights());
     VersionVector seen = FeedCursor.position(after, lastEventId);
     streams.openWatch(
         sink,
