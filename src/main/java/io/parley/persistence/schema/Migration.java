@@ -39,7 +39,8 @@ public final class Migration {
           "V7__cells.sql",
           "V9__old_cells.sql",
           "V10__events.sql",
-          "V12__log_starts.sql");
+          "V12__log_starts.sql",
+          "V13__streams.sql");
 
   private static final String FOLDER = "db/migration/";
 
