@@ -222,6 +222,7 @@ final class PasswordLogin {
         new Caller(
             user.name(),
             user.roles(),
+            user.rights(),
             () -> users.find(user.name()).filter(now -> now == user).isPresent()));
   }
 

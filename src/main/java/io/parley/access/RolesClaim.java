@@ -1,15 +1,18 @@
 package io.parley.access;
 
+import io.parley.crdt.InvalidInputException;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a token's roles by a dotted path. A dot either leads into a nested object or is part of a
- * name, as in Auth0's {@code https://example.com/roles}. If both exist, the nested one counts.
+ * Finds a token's roles and rights by a dotted path. A dot either leads into a nested object or is
+ * part of a name, as in Auth0's {@code https://example.com/roles}. If both exist, the nested one
+ * counts.
  */
 final class RolesClaim {
   private RolesClaim() {}
@@ -26,6 +29,21 @@ final class RolesClaim {
     Set<Role> roles = EnumSet.noneOf(Role.class);
     labels.forEach(label -> Role.of(String.valueOf(label)).ifPresent(roles::add));
     return roles;
+  }
+
+  /**
+   * The rights at a path: an object, the text form, or a list of its words. Only a missing claim
+   * means no restriction; a malformed one causes an {@link InvalidInputException}.
+   */
+  static Rights rights(Map<String, Object> claims, List<String> path) {
+    Object claim = find(claims, path);
+    if (claim instanceof Map<?, ?> lists) {
+      return RightsFormat.of(lists);
+    } else if (claim instanceof List<?> words) {
+      return RightsFormat.parse(
+          words.stream().map(String::valueOf).collect(Collectors.joining(" ")));
+    }
+    return claim == null ? Rights.ALL : RightsFormat.parse(claim.toString());
   }
 
   private static @Nullable Object find(@Nullable Object value, List<String> path) {

@@ -19,6 +19,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.jwt.proc.BadJWTException;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
+import io.parley.crdt.InvalidInputException;
 import io.parley.merkle.Hash;
 import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
@@ -118,6 +119,8 @@ final class TokenLogin {
         return new Login.Refused("token: the subject is empty");
       }
       return accept(hash, claimed, now);
+    } catch (InvalidInputException e) {
+      return new Login.Refused("token: " + e.getMessage());
     } catch (ParseException | RuntimeException e) {
       // The library's parser throws unchecked exceptions too, for example for the header "null".
       return new Login.Refused("token: no signed JWT");
@@ -145,10 +148,12 @@ final class TokenLogin {
 
   private Login accept(Hash hash, JWTClaimsSet claimed, Instant now) throws ParseException {
     Instant expiry = claimed.getExpirationTime().toInstant().plus(SKEW);
+    Set<Role> roles = RolesClaim.roles(claimed.getClaims(), settings.rolesClaim());
     Caller caller =
         new Caller(
             "token:" + claimed.getSubject(),
-            RolesClaim.roles(claimed.getClaims(), settings.rolesClaim()),
+            roles,
+            RolesClaim.rights(claimed.getClaims(), settings.rightsClaim()).checkedFor(roles),
             () -> clock.instant().isBefore(expiry));
     Instant until = now.plus(REMEMBERED).isBefore(expiry) ? now.plus(REMEMBERED) : expiry;
     synchronized (good) {

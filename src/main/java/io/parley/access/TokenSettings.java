@@ -16,13 +16,20 @@ import java.util.Objects;
  * @param audience whom they must be for
  * @param keys a file with the issuer's key set, or its https URL
  * @param rolesClaim the names that lead to the roles, such as {@code realm_access}, {@code roles}
+ * @param rightsClaim likewise for the rights
  */
-public record TokenSettings(String issuer, String audience, String keys, List<String> rolesClaim) {
+public record TokenSettings(
+    String issuer,
+    String audience,
+    String keys,
+    List<String> rolesClaim,
+    List<String> rightsClaim) {
   /** Refuses missing values, and keys that would cross a network unencrypted. */
   public TokenSettings {
     Objects.requireNonNull(issuer, "issuer");
     Objects.requireNonNull(audience, "audience");
     rolesClaim = List.copyOf(rolesClaim);
+    rightsClaim = List.copyOf(rightsClaim);
     requireKeys(keys);
   }
 

@@ -30,18 +30,20 @@ public final class User {
   private final Scope scope;
   private final String name;
   private final Set<Role> roles;
+  private final Rights rights;
   private final PasswordHash password;
 
-  /** A user of this node. */
+  /** An unrestricted user of this node. */
   public User(String name, Set<Role> roles, PasswordHash password) {
-    this(name, roles, password, Scope.NODE);
+    this(name, roles, Rights.ALL, password, Scope.NODE);
   }
 
-  /** Refuses an invalid name. */
-  public User(String name, Set<Role> roles, PasswordHash password, Scope scope) {
+  /** Refuses an invalid name, and a restricted administrator. */
+  public User(String name, Set<Role> roles, Rights rights, PasswordHash password, Scope scope) {
     this.scope = scope;
     this.name = requireName(name);
     this.roles = Set.copyOf(roles);
+    this.rights = rights.checkedFor(roles);
     this.password = Objects.requireNonNull(password, "password");
   }
 
@@ -69,6 +71,17 @@ public final class User {
   /** The user's roles. A user without roles may do nothing. */
   public Set<Role> roles() {
     return roles;
+  }
+
+  public Rights rights() {
+    return rights;
+  }
+
+  /** Whether the other has the same roles, rights and password, so that logins can stay valid. */
+  public boolean hasAccessOf(User other) {
+    return roles.equals(other.roles)
+        && rights.equals(other.rights)
+        && password.encoded().equals(other.password.encoded());
   }
 
   public Scope scope() {

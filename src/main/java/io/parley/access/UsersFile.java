@@ -1,5 +1,6 @@
 package io.parley.access;
 
+import io.parley.crdt.InvalidInputException;
 import io.parley.identity.PrivateFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,9 +14,10 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * Users from a file. Each line has a name, comma-separated roles, and a {@link PasswordHash}. Lines
- * that begin with {@code #} are comments. A change takes effect within seconds. If the file cannot
- * be read, the error is logged and the users stay unchanged.
+ * Users from a file. Each line has a name, comma-separated roles, a {@link PasswordHash}, and
+ * optionally rights in the text form of {@link RightsFormat}. Lines that begin with {@code #} are
+ * comments. A change takes effect within seconds. If the file cannot be read, the error is logged
+ * and the users stay unchanged.
  */
 public final class UsersFile implements Users {
   private static final System.Logger LOG = System.getLogger(UsersFile.class.getName());
@@ -90,10 +92,7 @@ public final class UsersFile implements Users {
       }
       User user = user(i + 1, lines.get(i));
       User same = before.get(user.name());
-      boolean unchanged =
-          same != null
-              && same.roles().equals(user.roles())
-              && same.password().encoded().equals(user.password().encoded());
+      boolean unchanged = same != null && same.hasAccessOf(user);
       if (parsed.put(user.name(), unchanged ? same : user) != null) {
         throw file.refused("has " + user.name() + " twice, want each name once");
       }
@@ -108,26 +107,39 @@ public final class UsersFile implements Users {
   }
 
   private User user(int number, String line) {
-    String[] parts = line.replaceAll(",\\s+", ",").split("\\s+", -1);
-    if (parts.length != 3) {
-      throw file.refused(
-          "line " + number + ": has " + parts.length + " words, want name, roles, password hash");
-    }
-    Set<Role> roles = EnumSet.noneOf(Role.class);
-    for (String label : parts[1].split(",", -1)) {
-      roles.add(Role.of(label).orElseThrow(() -> wrong(number)));
-    }
     try {
-      return new User(parts[0], roles, PasswordHash.parse(parts[2]));
-    } catch (IllegalArgumentException e) {
-      throw wrong(number);
+      return user(line);
+    } catch (InvalidInputException e) {
+      throw file.refused("line " + number + ": " + e.getMessage());
     }
   }
 
+  /** Parses one line, or throws an {@link InvalidInputException}. */
+  static User user(String line) {
+    String[] parts = line.replaceAll(",\\s+", ",").split("\\s+", 4);
+    if (parts.length < 3) {
+      throw new InvalidInputException(
+          "has " + parts.length + " words, want name, roles, password hash");
+    }
+    Set<Role> roles = EnumSet.noneOf(Role.class);
+    for (String label : parts[1].split(",", -1)) {
+      roles.add(Role.of(label).orElseThrow(UsersFile::wrong));
+    }
+    PasswordHash hash;
+    try {
+      User.requireName(parts[0]);
+      hash = PasswordHash.parse(parts[2]);
+    } catch (IllegalArgumentException e) {
+      throw wrong();
+    }
+    Rights rights = parts.length == 4 ? RightsFormat.parse(parts[3]) : Rights.ALL;
+    return new User(parts[0], roles, rights, hash, User.Scope.NODE);
+  }
+
   /** An error that does not quote the line, because a misplaced hash would end up in the log. */
-  private IllegalArgumentException wrong(int number) {
-    return file.refused(
-        "line %d: want a name, roles of %s with commas between, and a hash as HashPassword makes it"
-            .formatted(number, Arrays.stream(Role.values()).map(Role::label).toList()));
+  private static InvalidInputException wrong() {
+    return new InvalidInputException(
+        "want a name, roles of %s with commas between, and a hash as HashPassword makes it"
+            .formatted(Arrays.stream(Role.values()).map(Role::label).toList()));
   }
 }

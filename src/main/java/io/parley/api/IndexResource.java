@@ -1,6 +1,7 @@
 package io.parley.api;
 
 import io.parley.access.Caller;
+import io.parley.api.admin.RightsJson;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.api.route.Routes;
@@ -44,7 +45,12 @@ public class IndexResource {
         Json.object()
             .add("name", "Parley")
             .add("node", node.state().current().node())
-            .add("caller", Json.object().add("name", caller.name()).add("roles", roles))
+            .add(
+                "caller",
+                Json.object()
+                    .add("name", caller.name())
+                    .add("roles", roles)
+                    .addAll(RightsJson.field(caller.rights())))
             .add("playground", playground)
             .add("paths", paths)
             .add("openapi", uri.getBaseUri().resolve("/openapi").toString()));

@@ -7,11 +7,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.security.SecureRandom;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HashPasswordTest {
@@ -20,11 +22,12 @@ class HashPasswordTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
-  private boolean run(byte[] input) {
+  private boolean run(byte[] input, String... arguments) {
     return HashPassword.run(
         new ByteArrayInputStream(input),
         new PrintStream(out, true, UTF_8),
-        new PrintStream(err, true, UTF_8));
+        new PrintStream(err, true, UTF_8),
+        arguments);
   }
 
   @Test
@@ -51,5 +54,17 @@ class HashPasswordTest {
     assertFalse(run(PASSWORD.getBytes(ISO_8859_1)));
     assertTrue(err.toString(UTF_8).contains("Windows-1252"));
     assertEquals(0, out.size());
+  }
+
+  @Test
+  void printsAUsersLineOnlyIfItIsValid() {
+    byte[] input = PASSWORD.getBytes(UTF_8);
+    assertFalse(run(input, "--user", "ann"));
+    assertFalse(run(input, "--user", "ann", "parley-reader", "readNames=a*"));
+    assertTrue(run(input, "--user", "ann", "parley-reader", "readNames=a"));
+
+    User ann = UsersFile.user(out.toString(UTF_8).strip());
+    assertTrue(ann.password().matches(PASSWORD));
+    assertEquals(List.of("a"), ann.rights().readNames());
   }
 }

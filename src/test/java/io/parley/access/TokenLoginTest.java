@@ -69,7 +69,9 @@ class TokenLoginTest {
   private Authenticator authenticatorWith(String keys, String... rolesClaim) {
     return new Authenticator(
         new NoUsers(),
-        Optional.of(new TokenSettings("https://issuer", "parley", keys, List.of(rolesClaim))),
+        Optional.of(
+            new TokenSettings(
+                "https://issuer", "parley", keys, List.of(rolesClaim), List.of("app", "rights"))),
         new InstantSource() {
           @Override
           public Instant instant() {
@@ -105,6 +107,46 @@ class TokenLoginTest {
     String access =
         KEYS.sign(JWSAlgorithm.RS256, h -> h.type(new JOSEObjectType("at+jwt")), claims().build());
     assertInstanceOf(Login.Accepted.class, login(access));
+  }
+
+  private Login loginWith(Object rights, Role role) {
+    return login(
+        KEYS.sign(
+            JWSAlgorithm.ES256,
+            claims().claim("roles", role.label()).claim("app", Map.of("rights", rights)).build()));
+  }
+
+  @Test
+  void rightsAreAnObjectATextOrAListOfWords() {
+    String text = "readStreams=a.* readNames=b";
+    for (Object claim :
+        List.of(
+            text,
+            List.of(text.split(" ", -1)),
+            Map.of("readStreams", List.of("a.*"), "readNames", List.of("b")))) {
+      Login login = loginWith(claim, Role.READER);
+      assertEquals(
+          RightsFormat.parse(text),
+          assertInstanceOf(Login.Accepted.class, login).caller().rights());
+      assertInstanceOf(Login.Refused.class, loginWith(claim, Role.ADMIN));
+    }
+  }
+
+  @Test
+  void malformedRightsRefuseTheToken() {
+    for (Object claim :
+        List.of(
+            "",
+            7,
+            false,
+            List.of(),
+            List.of("orders.*"),
+            Map.of("read", List.of("a")),
+            Map.of("readNames", "a"),
+            Map.of("readNames", List.of(1)))) {
+      String why = assertInstanceOf(Login.Refused.class, loginWith(claim, Role.READER)).why();
+      assertTrue(why.matches("token: (rights|readNames): .*"), why);
+    }
   }
 
   @Test

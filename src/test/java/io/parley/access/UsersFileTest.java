@@ -144,4 +144,24 @@ class UsersFileTest {
     write(BOB);
     assertEquals(List.of("bob"), names(users));
   }
+
+  @Test
+  void changedRightsEndLoginsAndBadOnesNameTheirLine() throws Exception {
+    write(ANN + "\treadStreams=a.*, b  readNames=x/ \r");
+    Authenticator authenticator =
+        new Authenticator(
+            new UsersFile(file, nanos::get), Optional.empty(), InstantSource.system(), nanos::get);
+    Caller ann = accepted(login(authenticator, "ann"));
+    assertEquals(RightsFormat.parse("readStreams=a.*,b readNames=x/"), ann.rights());
+
+    write(ANN + " readStreams=a..b");
+    assertRejected("line 1: readStreams: stream: got \"a..b\"");
+    write("ann parley-admin " + HASH + " readStreams=a");
+    assertRejected("line 1: rights: parley-admin cannot be restricted");
+    assertTrue(ann.isCurrent());
+
+    write(ANN + " readStreams=b");
+    assertFalse(ann.isCurrent());
+    assertFalse(accepted(login(authenticator, "ann")).rights().mayReadStream("a.x"));
+  }
 }

@@ -16,6 +16,7 @@ final class UserJson {
     return Json.object()
         .add("name", user.name())
         .add("roles", roles)
-        .add("scope", user.scope().label());
+        .add("scope", user.scope().label())
+        .addAll(RightsJson.field(user.rights()));
   }
 }

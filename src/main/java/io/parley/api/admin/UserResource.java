@@ -85,7 +85,9 @@ public class UserResource {
       InputStream body,
       @Context HttpHeaders headers) {
     User.requireName(name);
-    JsonFields fields = RequestBody.fields(body, headers, List.of(PASSWORD, ROLES), MAX_BODY_BYTES);
+    JsonFields fields =
+        RequestBody.fields(
+            body, headers, List.of(PASSWORD, ROLES, RightsJson.FIELD), MAX_BODY_BYTES);
     Accounts.Saved saved =
         access
             .get()
@@ -94,6 +96,7 @@ public class UserResource {
                 name,
                 fields.secret(PASSWORD).orElse(null),
                 fields.texts(ROLES, "roles").map(UserResource::roles).orElse(null),
+                RightsJson.read(fields).orElse(null),
                 scope(name, scope));
     Response.Status status = saved.created() ? Response.Status.CREATED : Response.Status.OK;
     return Responses.jsonBuilder(status, UserJson.of(saved.user())).build();

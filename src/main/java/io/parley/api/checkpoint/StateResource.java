@@ -70,6 +70,7 @@ public class StateResource {
       @Context HttpServletRequest request,
       @Context UriInfo uri)
       throws IOException {
+    RequestContext.of(request).caller().rights().requireUnrestricted("Submitting a state");
     check(id, owner);
     long logicalTime = whole("logicalTime", logicalTimeText, Long.MAX_VALUE);
     Optional<Hash> stated = statedRoot(headers.getRequestHeader(ROOT));
@@ -101,6 +102,12 @@ public class StateResource {
             CheckpointJson.submitted(
                 submitted.header(), checkpoints.get().service().find(submitted.header().id())))
         .build();
+  }
+
+  /** A state may hold any data, and a filtered one would not match its root. */
+  private static void checkRead(String id, String owner, HttpServletRequest request) {
+    RequestContext.of(request).caller().rights().requireReadEverything("Reading a state");
+    check(id, owner);
   }
 
   private static void check(String id, String owner) {
@@ -150,7 +157,7 @@ public class StateResource {
       @Context HttpHeaders headers,
       @Context HttpServletRequest request,
       @Context UriInfo uri) {
-    check(id, owner);
+    checkRead(id, owner, request);
     return states.get(
         RequestContext.of(request).caller().name(), id, owner, headers, Paths.of(uri));
   }
@@ -160,8 +167,11 @@ public class StateResource {
   @Path("state")
   @Produces(MediaType.APPLICATION_OCTET_STREAM)
   public Response stateHead(
-      @PathParam("id") String id, @PathParam("node") String owner, @Context HttpHeaders headers) {
-    check(id, owner);
+      @PathParam("id") String id,
+      @PathParam("node") String owner,
+      @Context HttpHeaders headers,
+      @Context HttpServletRequest request) {
+    checkRead(id, owner, request);
     return states.head(id, owner, headers);
   }
 
@@ -172,8 +182,9 @@ public class StateResource {
   public Response proof(
       @PathParam("id") String id,
       @PathParam("node") String owner,
-      @PathParam("chunk") String chunk) {
-    check(id, owner);
+      @PathParam("chunk") String chunk,
+      @Context HttpServletRequest request) {
+    checkRead(id, owner, request);
     int index = (int) whole("chunk", chunk, StateHead.MAX_CHUNKS - 1);
     return Response.ok(ProofJson.write(checkpoints.get().states().prove(id, owner, index))).build();
   }
@@ -186,7 +197,7 @@ public class StateResource {
       @PathParam("id") String id,
       @PathParam("node") String owner,
       @Context HttpServletRequest request) {
-    check(id, owner);
+    checkRead(id, owner, request);
     return budget.page(
         request,
         () ->

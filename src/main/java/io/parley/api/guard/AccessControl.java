@@ -19,6 +19,7 @@ import io.parley.persistence.admin.StoredEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.core.HttpHeaders;
 import java.time.Duration;
 import java.util.Collections;
@@ -167,11 +168,25 @@ public class AccessControl {
     }
   }
 
-  /** A callback that audits the status of an admin-only call; empty for other calls. */
+  /**
+   * A callback that audits an admin-only call, or a refusal for lack of rights; empty if neither
+   * can apply.
+   */
   Optional<IntConsumer> audited(HttpServletRequest request) {
-    return Optional.of(RequestContext.of(request))
-        .filter(AccessControl::isAudited)
-        .map(context -> auditor(context, proxies().origin(request)));
+    RequestContext context = RequestContext.of(request);
+    if (isAudited(context)) {
+      return Optional.of(auditor(context, proxies().origin(request)));
+    } else if (!context.caller().rights().isRestricted()) {
+      return Optional.empty();
+    }
+    AuditTrail trail = audit.get();
+    String from = proxies().origin(request);
+    return Optional.of(
+        status -> {
+          if (status == HttpServletResponse.SC_FORBIDDEN) {
+            trail.refused(context.caller().name(), from, context.method(), context.path(), status);
+          }
+        });
   }
 
   private static boolean isAudited(RequestContext context) {

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 
 /**
  * The fields of a request's JSON object. Refuses unknown fields, duplicates, trailing content, and
- * any nesting except arrays of single values.
+ * any nesting except arrays of single values and one level of objects.
  *
  * <p>All errors are {@link RequestException}s that name the field, the actual value and the
  * expected one.
@@ -45,10 +45,20 @@ public final class JsonFields {
    *
    * @param text a string's characters, or the literal
    * @param items of an array
+   * @param members of an object
    */
-  private record FieldValue(JsonParser.Event type, String text, List<FieldValue> items) {
+  private record FieldValue(
+      JsonParser.Event type, String text, List<FieldValue> items, Map<String, FieldValue> members) {
     FieldValue(JsonParser.Event type, String text) {
-      this(type, text, List.of());
+      this(type, text, List.of(), Map.of());
+    }
+
+    int count() {
+      int count = 1 + items.size();
+      for (FieldValue member : members.values()) {
+        count += member.count();
+      }
+      return count;
     }
 
     String shown() {
@@ -99,8 +109,8 @@ public final class JsonFields {
             name,
             name.equals(raw)
                 ? whole(type, parser, JsonMembers.values(text).get(values.size()))
-                : value(name, type, parser));
-        count += 1 + Objects.requireNonNull(values.get(name)).items().size();
+                : field(name, type, parser));
+        count += Objects.requireNonNull(values.get(name)).count();
         requireFew(count);
       }
     }
@@ -137,9 +147,25 @@ public final class JsonFields {
     return Objects.requireNonNull(values.get(name), name).text();
   }
 
+  private static FieldValue field(String name, JsonParser.Event type, JsonParser parser) {
+    if (type != JsonParser.Event.START_OBJECT) {
+      return value(name, type, parser);
+    }
+    Map<String, FieldValue> members = new LinkedHashMap<>();
+    int count = 0;
+    while (parser.next() == JsonParser.Event.KEY_NAME) {
+      String key = parser.getString();
+      FieldValue member = value(name, parser.next(), parser);
+      members.put(key, member);
+      count += member.count();
+      requireFew(count);
+    }
+    return new FieldValue(type, "an object", List.of(), members);
+  }
+
   private static FieldValue value(String name, JsonParser.Event type, JsonParser parser) {
     return switch (type) {
-      case START_ARRAY -> new FieldValue(type, "an array", items(name, parser));
+      case START_ARRAY -> new FieldValue(type, "an array", items(name, parser), Map.of());
       case VALUE_STRING -> new FieldValue(type, parser.getString());
       case VALUE_NUMBER -> {
         String literal = parser.getString();
@@ -243,6 +269,15 @@ public final class JsonFields {
       throw RequestException.invalid("%s: got no string, want one".formatted(name));
     }
     return Optional.ofNullable(value).map(FieldValue::text);
+  }
+
+  /** An object that has no fields except the known ones. */
+  public Optional<JsonFields> object(String name, List<String> known) {
+    Optional<JsonFields> object =
+        typed(name, JsonParser.Event.START_OBJECT, "an object with " + known)
+            .map(value -> new JsonFields(value.members()));
+    object.ifPresent(fields -> fields.requireOnly(known));
+    return object;
   }
 
   /** An array of strings. */

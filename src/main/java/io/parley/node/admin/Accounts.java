@@ -1,6 +1,7 @@
 package io.parley.node.admin;
 
 import io.parley.access.PasswordHash;
+import io.parley.access.Rights;
 import io.parley.access.Role;
 import io.parley.access.User;
 import io.parley.access.Users;
@@ -65,7 +66,7 @@ public final class Accounts implements Users {
 
   /** Creates or changes a user of this node, and returns whether the user is new. */
   boolean put(String name, String password, Set<Role> roles) {
-    return put(name, password, roles, User.Scope.NODE).created();
+    return put(name, password, roles, null, User.Scope.NODE).created();
   }
 
   /**
@@ -74,13 +75,18 @@ public final class Accounts implements Users {
    *
    * @param password null keeps the current password
    * @param roles null keeps the current roles
+   * @param rights null keeps the current rights; a new user is then unrestricted
    * @throws IllegalArgumentException if a value is not allowed, or one that a new user needs is
    *     missing
    * @throws MergeConflictException if nobody would be an administrator
    * @throws LimitReachedException if there are too many users
    */
   public synchronized Saved put(
-      String name, @Nullable String password, @Nullable Set<Role> roles, User.Scope scope) {
+      String name,
+      @Nullable String password,
+      @Nullable Set<Role> roles,
+      @Nullable Rights rights,
+      User.Scope scope) {
     Optional<User> inScope = find(User.requireName(name), scope);
     Optional<User> before = inScope.or(() -> find(name));
     if (before.isEmpty() && (password == null || roles == null)) {
@@ -93,6 +99,7 @@ public final class Accounts implements Users {
         new User(
             name,
             roles == null ? before.orElseThrow().roles() : roles,
+            rights == null ? keptRights(name, before) : rights,
             password == null ? before.orElseThrow().password() : PasswordHash.of(password, random),
             scope);
     requireAdministrator(name, Optional.of(user));
@@ -104,6 +111,18 @@ public final class Accounts implements Users {
       removeOwn(name);
     }
     return new Saved(user, before.isEmpty());
+  }
+
+  /** Replacing a node's user by the cluster's must not lift a restriction unasked. */
+  private Rights keptRights(String name, Optional<User> before) {
+    Rights kept = before.map(User::rights).orElse(Rights.ALL);
+    Rights effective = find(name).map(User::rights).orElse(kept);
+    if (effective.isRestricted() && !effective.equals(kept)) {
+      throw new InvalidInputException(
+          "user %s: has other rights at this node than in the cluster, want the field rights"
+              .formatted(name));
+    }
+    return kept;
   }
 
   /**

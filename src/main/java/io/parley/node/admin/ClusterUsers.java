@@ -1,6 +1,7 @@
 package io.parley.node.admin;
 
 import io.parley.access.PasswordHash;
+import io.parley.access.RightsFormat;
 import io.parley.access.Role;
 import io.parley.access.User;
 import io.parley.access.Users;
@@ -54,7 +55,14 @@ public final class ClusterUsers implements Users {
   void put(User user) {
     List<String> roles = user.roles().stream().map(Role::label).sorted().toList();
     writer.write(
-        user.name(), stamp -> new UserCell(stamp, user.name(), user.password().encoded(), roles));
+        user.name(),
+        stamp ->
+            new UserCell(
+                stamp,
+                user.name(),
+                user.password().encoded(),
+                roles,
+                RightsFormat.stored(user.rights())));
   }
 
   void remove(String name) {
@@ -103,13 +111,8 @@ public final class ClusterUsers implements Users {
     user(cell)
         .ifPresentOrElse(
             user ->
-                users.merge(user.name(), user, (old, next) -> isUnchanged(old, next) ? old : next),
+                users.merge(user.name(), user, (old, next) -> old.hasAccessOf(next) ? old : next),
             () -> users.remove(cell.name()));
-  }
-
-  private static boolean isUnchanged(User old, User next) {
-    return old.roles().equals(next.roles())
-        && old.password().encoded().equals(next.password().encoded());
   }
 
   private static Optional<User> user(UserCell cell) {
@@ -117,9 +120,16 @@ public final class ClusterUsers implements Users {
         cell.roles().stream().map(Role::of).flatMap(Optional::stream).collect(Collectors.toSet());
     try {
       return Optional.ofNullable(cell.passwordHash())
-          .map(hash -> new User(cell.name(), roles, PasswordHash.parse(hash), User.Scope.CLUSTER));
+          .map(
+              hash ->
+                  new User(
+                      cell.name(),
+                      roles,
+                      RightsFormat.parse(cell.rights()),
+                      PasswordHash.parse(hash),
+                      User.Scope.CLUSTER));
     } catch (IllegalArgumentException e) {
-      // A later release may hash differently. That must not lock the other users out.
+      // A later release may have other hashes or rights. That must lock out only this user.
       return Optional.empty();
     }
   }

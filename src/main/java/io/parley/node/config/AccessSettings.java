@@ -55,15 +55,16 @@ public final class AccessSettings {
           true);
 
   static final Setting<List<String>> ROLES_CLAIM =
-      new Setting<>(
+      claim(
           "parley.jwt.roles",
           "roles",
-          "a path of claim names, separated by dots; a name may contain dots",
-          "Where a token has its roles: a list of texts, or one text with spaces between.",
-          value -> {
-            Setting.require(!value.isEmpty(), "a name");
-            return List.of(value.split("\\.", -1));
-          });
+          "Where a token has its roles: a list of texts, or one text with spaces between.");
+
+  static final Setting<List<String>> RIGHTS_CLAIM =
+      claim(
+          "parley.jwt.rights",
+          "parley_rights",
+          "Where a token has its rights. Without that claim, only its roles limit it.");
 
   /** Names of this server. */
   public static final Setting<Set<String>> HOSTS =
@@ -169,6 +170,7 @@ public final class AccessSettings {
           AUDIENCE,
           KEYS,
           ROLES_CLAIM,
+          RIGHTS_CLAIM,
           HOSTS,
           ADVERTISED,
           PROXIES,
@@ -228,6 +230,23 @@ public final class AccessSettings {
               .formatted(ISSUER.name(), AUDIENCE.name(), KEYS.name(), three));
     }
     return Optional.of(
-        new TokenSettings(three.get(0), three.get(1), three.get(2), settings.get(ROLES_CLAIM)));
+        new TokenSettings(
+            three.get(0),
+            three.get(1),
+            three.get(2),
+            settings.get(ROLES_CLAIM),
+            settings.get(RIGHTS_CLAIM)));
+  }
+
+  private static Setting<List<String>> claim(String name, String byDefault, String meaning) {
+    return new Setting<>(
+        name,
+        byDefault,
+        "a path of claim names, separated by dots; a name may contain dots",
+        meaning,
+        value -> {
+          Setting.require(!value.isEmpty(), "a name");
+          return List.of(value.split("\\.", -1));
+        });
   }
 }

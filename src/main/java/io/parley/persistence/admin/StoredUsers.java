@@ -1,6 +1,7 @@
 package io.parley.persistence.admin;
 
 import io.parley.access.PasswordHash;
+import io.parley.access.RightsFormat;
 import io.parley.access.Role;
 import io.parley.access.User;
 import io.parley.persistence.transaction.Reads;
@@ -45,14 +46,23 @@ public final class StoredUsers {
             .map(Role::of)
             .flatMap(Optional::stream)
             .collect(Collectors.toSet()),
-        PasswordHash.parse(row.password));
+        RightsFormat.parse(row.rights),
+        PasswordHash.parse(row.password),
+        User.Scope.NODE);
   }
 
   /** Inserts or replaces a user. */
   public void put(User user) {
     String roles = user.roles().stream().map(Role::label).sorted().collect(Collectors.joining(" "));
     transactions.write(
-        "write a user", em -> em.merge(new UserRow(user.name(), roles, user.password().encoded())));
+        "write a user",
+        em ->
+            em.merge(
+                new UserRow(
+                    user.name(),
+                    roles,
+                    user.password().encoded(),
+                    RightsFormat.stored(user.rights()))));
   }
 
   /** Removes a user, if there is one of this name. */

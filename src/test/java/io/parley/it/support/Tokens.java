@@ -45,6 +45,13 @@ public final class Tokens {
     return "Bearer " + KEYS.sign(algorithm, claims(role, DAY).build());
   }
 
+  /** A writer's token with rights in their text form. */
+  public static String restricted(String rights) {
+    return "Bearer "
+        + KEYS.sign(
+            JWSAlgorithm.ES256, claims(Role.WRITER, DAY).claim("parley_rights", rights).build());
+  }
+
   /** Returns a token that expires after the given seconds. */
   public static String ending(Role role, int seconds) {
     return "Bearer " + KEYS.sign(JWSAlgorithm.ES256, claims(role, seconds).build());

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.Logged;
 import io.parley.access.PasswordHash;
+import io.parley.access.Rights;
+import io.parley.access.RightsFormat;
 import io.parley.access.Role;
 import io.parley.access.User;
+import io.parley.crdt.InvalidInputException;
 import io.parley.node.config.Settings;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
@@ -126,7 +129,7 @@ class AccessTest {
     try (Database database = Database.h2(folder)) {
       start(database, file("parley.admin-password-file", PASSWORD))
           .accounts()
-          .put("bob", PASSWORD, Set.of(), User.Scope.CLUSTER);
+          .put("bob", PASSWORD, Set.of(), null, User.Scope.CLUSTER);
       String hash = PasswordHash.of(PASSWORD, new SecureRandom()).encoded();
       Access access = start(database, file("parley.users-file", "ann parley-admin " + hash));
       assertEquals(List.of("ann"), names(access));
@@ -160,11 +163,11 @@ class AccessTest {
       Map<String, String> given = file("parley.admin-password-file", PASSWORD);
       Accounts accounts = start(database, given).accounts();
       accounts.put("ann", PASSWORD, Set.of(Role.WRITER));
-      assertFalse(accounts.put("ann", null, null, User.Scope.CLUSTER).created());
+      assertFalse(accounts.put("ann", null, null, null, User.Scope.CLUSTER).created());
       assertTrue(cluster.users.find("ann").orElseThrow().password().matches(PASSWORD));
       assertEquals(User.Scope.CLUSTER, start(database, given).accounts().scopeOf("ann"));
 
-      accounts.put("ann", null, Set.of(Role.READER), User.Scope.NODE);
+      accounts.put("ann", null, Set.of(Role.READER), null, User.Scope.NODE);
       assertEquals(Set.of(Role.READER), accounts.find("ann").orElseThrow().roles());
       assertEquals(2, accounts.all().size());
       accounts.remove("ann", User.Scope.NODE);
@@ -178,7 +181,7 @@ class AccessTest {
     System.setProperty(SERVERS_FOLDER, folder.toString());
     try (Database database = Database.h2(folder)) {
       Accounts accounts = start(database, Map.of()).accounts();
-      accounts.put("ann", PASSWORD, Set.of(Role.ADMIN), User.Scope.CLUSTER);
+      accounts.put("ann", PASSWORD, Set.of(Role.ADMIN), null, User.Scope.CLUSTER);
       accounts.put("bob", PASSWORD, Set.of(Role.READER));
       accounts.remove("admin", User.Scope.NODE);
       assertThrows(MergeConflictException.class, () -> accounts.remove("ann", User.Scope.CLUSTER));
@@ -198,6 +201,31 @@ class AccessTest {
       User admin = access.users().find("admin").orElseThrow();
       assertTrue(admin.password().matches(PASSWORD));
       assertTrue(admin.password().matches("\uFEFF" + PASSWORD));
+    }
+  }
+
+  @Test
+  void rightsSurviveRestartsAndUpdatesThatOmitThem() throws Exception {
+    Map<String, String> given = file("parley.admin-password-file", PASSWORD);
+    Rights rights = RightsFormat.parse("appendStreams=orders.* readNames=köln%20");
+    try (Database database = Database.h2(folder)) {
+      Accounts accounts = start(database, given).accounts();
+      accounts.put("ann", PASSWORD, Set.of(Role.READER), rights, User.Scope.NODE);
+      for (User.Scope scope : User.Scope.values()) {
+        accounts.put("ann", null, Set.of(Role.WRITER), null, scope);
+        assertThrows(
+            InvalidInputException.class,
+            () -> accounts.put("ann", null, Set.of(Role.ADMIN), null, scope));
+        assertEquals(rights, start(database, given).users().find("ann").orElseThrow().rights());
+      }
+      accounts.put("ann", null, null, Rights.ALL, User.Scope.CLUSTER);
+      assertEquals(Rights.ALL, accounts.find("ann").orElseThrow().rights());
+
+      accounts.put("ann", null, null, rights, User.Scope.NODE);
+      assertThrows(
+          InvalidInputException.class,
+          () -> accounts.put("ann", null, null, null, User.Scope.CLUSTER));
+      assertEquals(rights, accounts.find("ann").orElseThrow().rights());
     }
   }
 }

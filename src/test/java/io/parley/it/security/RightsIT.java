@@ -1,0 +1,349 @@
+package io.parley.it.security;
+
+import static io.parley.it.support.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.access.Role;
+import io.parley.it.Tier;
+import io.parley.it.api.ApiClient.Answer;
+import io.parley.it.api.ApiTest;
+import io.parley.it.support.Admin;
+import io.parley.it.support.Eventually;
+import io.parley.it.support.Tokens;
+import jakarta.json.JsonObject;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What a caller with rights to only some streams and names can see and change. */
+@Tag(Tier.DEFAULT)
+class RightsIT extends ApiTest {
+  private static final String PASSWORD = "a good password";
+  private static final String KEY = "Idempotency-Key";
+
+  private final String id = "r" + UUID.randomUUID();
+  private final String own = id + ".own";
+  private final String hidden = id + ".hidden";
+
+  /** Bodies are JSON with single quotes. A null caller is the administrator. */
+  private Answer call(String caller, String method, String path, String body, String... more) {
+    List<String> headers = new ArrayList<>(List.of(more));
+    if (caller != null) {
+      headers.addAll(List.of(Admin.HEADER, caller));
+    }
+    if (body != null) {
+      headers.addAll(List.of("Content-Type", JSON));
+    }
+    return api.call(
+        method,
+        path,
+        body == null ? null : bytes(body.replace('\'', '"')),
+        headers.toArray(String[]::new));
+  }
+
+  private JsonObject read(String caller, String path) {
+    return call(caller, "GET", path, null).is(200).json();
+  }
+
+  private Answer putUser(String body) {
+    return call(null, "PUT", "/users/" + id, body);
+  }
+
+  private String createUser(String rights) {
+    putUser("{'password':'%s','roles':['parley-writer'],'rights':%s}".formatted(PASSWORD, rights))
+        .is(201);
+    return Admin.basic(id, PASSWORD);
+  }
+
+  private void writeNames(String name) {
+    call(null, "POST", "/counters/" + name + "/increments", "{'by':424242}").is(200);
+    call(null, "POST", "/maxima/" + name, "{'value':424242}").is(200);
+    call(null, "PUT", "/registers/" + name, "424242").is(200);
+  }
+
+  private Answer append(String caller, String stream) {
+    return call(caller, "POST", "/streams/" + stream + "/entries", "'" + stream + "'");
+  }
+
+  private static List<JsonObject> items(JsonObject page) {
+    return page.getJsonArray("items").getValuesAs(JsonObject.class);
+  }
+
+  private static List<String> column(JsonObject page, String field) {
+    return items(page).stream().map(item -> item.getString(field)).toList();
+  }
+
+  private static Map<String, String> table(String file) throws IOException {
+    return Files.readAllLines(Path.of("src/test/resources/api", file)).stream()
+        .filter(line -> !line.startsWith("#"))
+        .map(line -> line.split("\t", -1))
+        .collect(Collectors.toMap(row -> row[0], row -> row[1]));
+  }
+
+  @Test
+  void everyRouteHasARuleForRestrictedCallersAndFollowsIt() throws Exception {
+    Map<String, String> rules = table("rights.tsv");
+    Map<String, String> routes = new TreeMap<>(table("roles.tsv"));
+    routes.values().removeIf(Role.ADMIN.label()::equals);
+    assertEquals(routes.keySet(), new TreeSet<>(rules.keySet()), "the routes in rights.tsv");
+
+    writeNames(hidden);
+    JsonObject entry = append(null, hidden).is(201).json();
+    String caller = Tokens.restricted("readStreams=");
+    List<String> wrong = new ArrayList<>();
+    rules.forEach(
+        (route, rule) -> {
+          if (Arrays.stream(RightsIT.class.getDeclaredMethods())
+              .noneMatch(test -> test.getName().equals(rule))) {
+            Answer response = sample(caller, route, entry);
+            if (!follows(rule, response)) {
+              wrong.add(route + ": " + response.status() + " " + response.text());
+            }
+          }
+        });
+    assertEquals(List.of(), wrong);
+  }
+
+  /** A valid request for hidden data. */
+  private Answer sample(String caller, String route, JsonObject entry) {
+    String[] parts = route.split(" /api/v1", -1);
+    String path =
+        parts[1]
+            .replace("{origin}", entry.getString("origin"))
+            .replace("{sequence}", entry.get("sequence").toString().replace("\"", ""))
+            .replaceAll("\\{(name|stream)}", hidden)
+            .replaceAll("\\{[a-z]+}", "0");
+    if (!parts[0].startsWith("P") || path.equals("/log/removals")) {
+      return call(caller, parts[0], path, null);
+    } else if (path.endsWith("/events")) {
+      return call(
+          caller,
+          "POST",
+          path,
+          "{}",
+          "ce-specversion",
+          "1.0",
+          "ce-id",
+          id,
+          "ce-source",
+          "/a",
+          "ce-type",
+          "b");
+    }
+    return call(caller, parts[0], path, path.startsWith("/maxima") ? "{'value':1}" : "{}");
+  }
+
+  private boolean follows(String rule, Answer response) {
+    boolean discreet = !response.text().contains(hidden);
+    return switch (rule) {
+      case "refused" -> fault(response, 403, "forbidden") == null;
+      case "unknown" -> response.status() == 404 && discreet;
+      case "empty" -> response.status() == 200 && items(response.json()).isEmpty();
+      case "open" -> List.of(200, 404).contains(response.status()) && discreet;
+      default -> false;
+    };
+  }
+
+  @Test
+  void rightsAreShownAuditedAndLiftedOnlyOnRequest() {
+    String user = createUser("{'readNames':['a']}");
+    JsonObject rights =
+        putUser("{'roles':['parley-reader']}").is(200).json().getJsonObject("rights");
+    assertEquals(
+        "{'readStreams':[],'appendStreams':[],'readNames':['a'],'writeNames':[]}",
+        rights.toString().replace('"', '\''));
+    putUser("{'roles':['parley-admin']}").is(400);
+    for (String bad :
+        List.of(
+            "[]",
+            "''",
+            "{'read':[]}",
+            "{'readNames':'a'}",
+            "{'readNames':null}",
+            "{'readNames':{}}",
+            "{'readNames':[],'readNames':['*']}",
+            "{'readStreams':['a*']}")) {
+      putUser("{'rights':" + bad + "}").is(400);
+    }
+    assertEquals(rights, read(user, "").getJsonObject("caller").get("rights"));
+
+    call(user, "GET", "/counters/" + hidden, null).is(403);
+    eventually(
+        "the refusal is audited",
+        () -> items(read(null, "/audit")),
+        events ->
+            events.stream()
+                .anyMatch(
+                    event ->
+                        event.getString("caller", "").equals(id) && event.getInt("status") == 403));
+
+    assertFalse(putUser("{'rights':null}").is(200).json().containsKey("rights"));
+    call(user, "GET", "/counters/" + hidden, null).is(404);
+    call(null, "DELETE", "/users/" + id, null).is(204);
+  }
+
+  @Test
+  void listsPageAcrossReadablePrefixes() {
+    Stream.of("a1", "b1", "b2", "c1", "d1", "e1").forEach(name -> writeNames(id + name));
+    String caller = Tokens.restricted("readNames=%1$sd,%1$sb,%1$sb2".formatted(id));
+    for (String list : List.of("/counters", "/maxima", "/registers")) {
+      JsonObject first = read(caller, list + "?limit=2");
+      JsonObject last = read(caller, list + "?limit=2&after=" + first.getString("next"));
+      assertEquals(List.of(id + "b1", id + "b2"), column(first, "name"));
+      assertEquals(List.of(id + "d1"), column(last, "name"));
+      assertFalse(last.containsKey("next"));
+      call(caller, "GET", list + "/" + id + "b1", null).is(200);
+      call(caller, "HEAD", list + "/" + id + "c1", null).is(403);
+    }
+    call(caller, "PUT", "/registers/" + id + "b1", "1").is(403);
+  }
+
+  @Test
+  void aCallerWhoMayOnlyWriteGetsNoValue() {
+    writeNames(own);
+    String caller = Tokens.restricted("writeNames=" + own);
+    String increments = "/counters/" + own + "/increments";
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertEquals(
+          Set.of("name"), call(caller, "POST", increments, "{}", KEY, own).is(200).json().keySet());
+    }
+    assertEquals("424243", read(null, "/counters/" + own).getString("value"));
+    assertEquals(
+        Set.of("name"),
+        call(caller, "POST", "/maxima/" + own, "{'value':1}").is(200).json().keySet());
+    Answer overflow = call(caller, "POST", increments, "{'by':" + Long.MAX_VALUE + "}").is(409);
+    assertFalse(overflow.text().replace(own, "").contains("424243"), overflow::text);
+
+    call(null, "POST", increments, "{}", KEY, id).is(200);
+    call(caller, "POST", increments, "{}", KEY, id).is(409);
+
+    call(caller, "PUT", "/registers/" + own, "1", "If-None-Match", "*").is(403);
+    call(caller, "DELETE", "/registers/" + own, null, "If-Match", "*").is(403);
+    call(caller, "PUT", "/registers/" + own, "1").is(200);
+  }
+
+  @Test
+  void aBatchChecksEachLine() {
+    String caller = Tokens.restricted("appendStreams=%1$s writeNames=%1$s".formatted(own));
+    String batch =
+        """
+        [{'op':'increment','name':'%1$s'}, {'op':'append','stream':'%1$s','text':'x'},
+         {'op':'increment','name':'%2$s'}, {'op':'append','stream':'%2$s','text':'x'},
+         {'op':'append','text':'x'}, {'op':'put','name':'%1$s','text':'x','ifMatch':'*'}]
+        """
+            .formatted(own, hidden);
+    long before = entries();
+    call(caller, "POST", "/batch?atomic=true", batch).is(403);
+    Answer keyed = call(caller, "POST", "/batch", "[{'op':'append','text':'x'}]", KEY, own);
+    assertTrue(keyed.text().contains("problem:forbidden"), keyed::text);
+    assertEquals(before, entries());
+
+    List<JsonObject> lines = items(call(caller, "POST", "/batch", batch).is(200).json());
+    assertEquals(
+        List.of(200, 201, 403, 403, 403, 403),
+        lines.stream().map(line -> line.getInt("status")).toList());
+    assertEquals(Set.of("name"), lines.get(0).getJsonObject("body").keySet());
+
+    call(null, "POST", "/batch", batch, KEY, id).is(200);
+    call(caller, "POST", "/batch", batch, KEY, id).is(409);
+  }
+
+  @Test
+  void theLogShowsOnlyReadableStreams() throws Exception {
+    String caller = Tokens.restricted("readStreams=%s appendStreams=%s.*".formatted(own, id));
+    for (String stream : List.of(hidden, own, hidden)) {
+      append(caller, stream).is(201);
+    }
+    for (String path :
+        List.of(
+            "/log/feed",
+            "/log/feed?stream=**",
+            "/log/entries",
+            "/log/entries?order=desc",
+            "/log/latest")) {
+      assertEquals(List.of(own), column(read(caller, path), "stream"), path);
+    }
+    assertEquals(List.of(own), column(read(caller, "/streams"), "name"));
+    assertEquals(1, read(caller, "/log/lag").getInt("entries"));
+    assertEquals(1, call(caller, "POST", "/log/lag", "{}").is(200).json().getInt("entries"));
+    try (InputStream body = open(caller, "/log/events")) {
+      assertTrue(nextEvent(reader(body)).contains(own));
+    }
+  }
+
+  @Test
+  void aWatchShowsOnlyReadableNamesAndEndsWhenRightsChange() throws Exception {
+    writeNames(hidden);
+    writeNames(own);
+    String user = createUser("{'readNames':['" + own + "']}");
+    call(user, "GET", "/watch?counter=" + hidden, null).is(403);
+    try (InputStream body = open(user, "/watch?counters=")) {
+      BufferedReader events = reader(body);
+      assertTrue(nextEvent(events).contains(own));
+      writeNames(hidden);
+      writeNames(own + "2");
+      assertTrue(nextEvent(events).contains(own + "2"));
+
+      putUser("{'rights':{}}").is(200);
+      assertEquals("", nextEvent(events));
+    }
+    call(null, "DELETE", "/users/" + id, null).is(204);
+  }
+
+  @Test
+  void aStateNeedsTheRightToReadEverything() {
+    String node = "/checkpoints/" + id + "/nodes/n1";
+    String readsAll = Tokens.restricted("readStreams=** readNames=*");
+    for (String part : List.of("/state", "/proofs/0", "/increment")) {
+      for (String method : List.of("GET", "HEAD")) {
+        call(Tokens.restricted("readStreams=**"), method, node + part, null).is(403);
+        call(Tokens.restricted("readNames=*"), method, node + part, null).is(403);
+        call(readsAll, method, node + part, null).is(404);
+      }
+    }
+    call(readsAll, "PUT", node + "?logicalTime=1", "1").is(403);
+  }
+
+  private InputStream open(String caller, String path) throws Exception {
+    HttpResponse<InputStream> response = api.stream(path, Admin.HEADER, caller);
+    assertEquals(200, response.statusCode());
+    return response.body();
+  }
+
+  private static BufferedReader reader(InputStream body) {
+    return new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
+  }
+
+  /** The next item's data, or an empty string at the end of the stream. */
+  private static String nextEvent(BufferedReader events) throws Exception {
+    return CompletableFuture.supplyAsync(
+            () ->
+                events
+                    .lines()
+                    .filter(line -> line.matches("data: ?\\{\".*"))
+                    .findFirst()
+                    .orElse(""))
+        .get(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS);
+  }
+}
