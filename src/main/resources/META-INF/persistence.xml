@@ -10,6 +10,12 @@
     <class>io.parley.persistence.log.EntryRow</class>
     <class>io.parley.persistence.log.LogStartRow</class>
     <class>io.parley.persistence.log.TileRow</class>
+    <class>io.parley.persistence.index.StreamRow</class>
+    <class>io.parley.persistence.index.UnsizedEntryRow</class>
+    <class>io.parley.persistence.index.StreamRunRow</class>
+    <class>io.parley.persistence.index.EntryKeyRow</class>
+    <class>io.parley.persistence.index.IdentityRow</class>
+    <class>io.parley.persistence.index.SourceRangeRow</class>
     <class>io.parley.persistence.cell.CellRow</class>
     <class>io.parley.persistence.GlobalCheckpointRow</class>
     <class>io.parley.persistence.chunk.ChunkRow</class>

@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.merkle.SetHash;
 import io.parley.persistence.cell.CellRow;
+import io.parley.persistence.index.IndexWriter;
 import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.OpenTiles;
 import io.parley.persistence.log.OriginKey;
@@ -44,10 +45,17 @@ final class ChangeWriter {
   private final Origins origins;
   private final CommittedState before;
   private final OpenTiles tiles;
+  private final IndexWriter index;
   private final Map<Origin, Integer> numbers = new HashMap<>();
   private final Map<Origin, SetHash> hashes = new HashMap<>();
 
-  ChangeWriter(EntityManager em, Origins origins, CommittedState before, OpenTiles tiles) {
+  ChangeWriter(
+      EntityManager em,
+      Origins origins,
+      CommittedState before,
+      OpenTiles tiles,
+      IndexWriter index) {
+    this.index = index;
     this.tiles = tiles;
     this.em = em;
     this.origins = origins;
@@ -63,6 +71,7 @@ final class ChangeWriter {
     writeOrigins(changes.origins());
     EntryTable.insert(em, changes.entries(), this::number);
     writeTiles(changes.entries());
+    index.write(em, changes.entries(), this::number);
     remove(
         "parley_cell where id",
         changes.removed(),
@@ -78,9 +87,9 @@ final class ChangeWriter {
       Optional<List<Hash>> leaves = tiles.add(entry);
       if ((entry.sequence() + 1) % TileRow.WIDTH == 0) {
         TileWriter writer = new TileWriter(origins.entries(em, entry.origin()).orElseThrow());
-        long index = entry.sequence() / TileRow.WIDTH;
+        long tile = entry.sequence() / TileRow.WIDTH;
         leaves.ifPresentOrElse(
-            known -> writer.completed(index, known), () -> writer.completed(index));
+            known -> writer.completed(tile, known), () -> writer.completed(tile));
       }
     }
   }

@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.merkle.SetHash;
 import io.parley.persistence.h2.H2Transactions;
 import io.parley.persistence.h2.RedoLog;
+import io.parley.persistence.index.IndexWriter;
 import io.parley.persistence.log.OpenTiles;
 import io.parley.persistence.log.OriginRow;
 import io.parley.persistence.log.Origins;
@@ -28,6 +29,7 @@ import java.util.function.Consumer;
 final class Commits {
   private final Transactions settled;
   private final Origins origins;
+  private final IndexWriter index;
   private final Durability durability;
 
   private final OpenTiles tiles = new OpenTiles();
@@ -38,7 +40,9 @@ final class Commits {
       EntityManagerFactory factory,
       Transactions transactions,
       Origins origins,
+      IndexWriter index,
       CommitCounter counter) {
+    this.index = index;
     this.origins = origins;
     if (transactions instanceof H2Transactions h2) {
       this.settled = h2::runInMemory;
@@ -67,7 +71,7 @@ final class Commits {
     ChangeWriter[] writer = new ChangeWriter[1];
     Consumer<EntityManager> work =
         em -> {
-          writer[0] = new ChangeWriter(em, origins, written, tiles);
+          writer[0] = new ChangeWriter(em, origins, written, tiles, index);
           writer[0].write(commit);
         };
     failing(() -> durability.commit(work, () -> RedoRecord.of(commit, written)));
@@ -84,6 +88,7 @@ final class Commits {
   private void failing(Runnable write) {
     try {
       write.run();
+      index.committed();
     } catch (RuntimeException e) {
       forget();
       throw StoreFailure.of("write", e);
@@ -92,6 +97,7 @@ final class Commits {
 
   private void forget() {
     origins.clear();
+    index.forget();
     tiles.clear();
     written = CommittedState.UNKNOWN;
   }
@@ -131,7 +137,9 @@ final class Commits {
             });
     // Statements that the provider does not see will change the loaded rows.
     em.clear();
-    new ChangeWriter(em, origins, CommittedState.UNKNOWN, new OpenTiles()).write(commit);
+    new ChangeWriter(em, origins, CommittedState.UNKNOWN, new OpenTiles(), index).write(commit);
+    // If this transaction fails, so does the recovery, and the next one reads the streams anew.
+    index.committed();
   }
 
   private int number(EntityManager em, Origin origin) {

@@ -16,6 +16,8 @@ import io.parley.replica.Entry;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.RepairStore;
+import io.parley.replica.RepairStore.Rewrite;
+import io.parley.replica.RepairStore.Row;
 import io.parley.replica.Stamp;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
@@ -113,10 +115,12 @@ public final class JpaRepairStore implements RepairStore {
     Origin origin = copies.get(0).origin();
     store.repair(
         copies,
-        em ->
-            new EntryRepair(origins.entries(em, origin).orElseThrow())
-                .restore(copies, leaves)
-                .forEach(this::suspect));
+        em -> {
+          EntryTable table = origins.entries(em, origin).orElseThrow();
+          EntryRepair repair = new EntryRepair(table);
+          repair.restore(copies, leaves).forEach(this::suspect);
+          store.indexWriter().repaired(table, repair.replaced());
+        });
   }
 
   @Override

@@ -6,6 +6,8 @@ import io.parley.persistence.cell.CellReader;
 import io.parley.persistence.cell.CellRow;
 import io.parley.persistence.cell.TimestampWriter;
 import io.parley.persistence.h2.H2Transactions;
+import io.parley.persistence.index.IndexWriter;
+import io.parley.persistence.index.JpaLogIndex;
 import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.log.OriginRow;
@@ -60,6 +62,8 @@ public final class JpaStore implements Store {
 
   private final Reads reads;
   private final Origins origins = new Origins();
+  private final IndexWriter indexWriter = new IndexWriter();
+  private final JpaLogIndex index;
   private final Commits commits;
   private final Suspects suspects = new Suspects();
   private final IdempotentAnswers answers;
@@ -87,9 +91,19 @@ public final class JpaStore implements Store {
     CommitCounter counter = new CommitCounter(health);
     this.health = health;
     this.versions = new StoredVersions(counter);
-    this.commits = new Commits(factory, transactions, origins, counter);
+    this.commits = new Commits(factory, transactions, origins, indexWriter, counter);
     this.reads = new Reads(factory, counter, suspects::add);
     this.answers = new IdempotentAnswers(reads, this.commits);
+    this.index = new JpaLogIndex(reads, origins, indexWriter, commits::run, versions::require);
+  }
+
+  /** Finds entries by stream, key, time and identity. */
+  public JpaLogIndex index() {
+    return index;
+  }
+
+  IndexWriter indexWriter() {
+    return indexWriter;
   }
 
   /** What is wrong with the database. */
@@ -136,6 +150,7 @@ public final class JpaStore implements Store {
     } catch (RuntimeException e) {
       throw StoreFailure.of("read the origins", e);
     }
+    indexWriter.committed();
     answers.resetCount();
     visible.loaded(contents[0].states());
     return contents[0];
@@ -149,6 +164,7 @@ public final class JpaStore implements Store {
   private Contents load(EntityManager em) {
     List<OriginState> states = loadOrigins(em);
     bounds.load(em);
+    indexWriter.load(em);
     versions.committed(states);
     var current = Optional.ofNullable(em.find(SettingRow.class, SettingRow.CURRENT_ORIGIN));
     List<CheckpointCell> checkpoints =
@@ -329,7 +345,13 @@ public final class JpaStore implements Store {
   @Override
   public void restamp(Restamping restamping) {
     bounds.forgetTimestamps(restamping.state().origin());
-    commits.run(em -> new TimestampWriter(em, origins).write(restamping));
+    commits.run(
+        em -> {
+          new TimestampWriter(em, origins).write(restamping);
+          EntryTable table = origins.entries(em, restamping.state().origin()).orElseThrow();
+          indexWriter.restamp(
+              table, origins.sequenceAfter(table, restamping.first() - 1), restamping.offset());
+        });
   }
 
   /** {@inheritDoc} Writes to database pages that nothing else uses. */

@@ -59,4 +59,12 @@ class PostgresTest {
       return Address.postgres();
     }
   }
+
+  @Nested
+  class Index extends LogIndexTest {
+    @Override
+    Address address() throws SQLException {
+      return Address.postgres();
+    }
+  }
 }

@@ -175,7 +175,7 @@ public final class CellReader {
   }
 
   /** Takes cells until their total weight reaches {@code bytes}. */
-  private static <C extends Cell> List<C> within(List<C> cells, long bytes) {
+  public static <C extends Cell> List<C> within(List<C> cells, long bytes) {
     long weight = 0;
     int count = 0;
     while (count < cells.size() && (count == 0 || weight < bytes)) {

@@ -3,6 +3,7 @@ package io.parley.persistence.log;
 import io.parley.merkle.Hash;
 import io.parley.replica.Damage;
 import io.parley.replica.Entry;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 public final class EntryRepair {
   private final EntryTable table;
   private final LogTree tree;
+  private final List<Entry> replaced = new ArrayList<>();
 
   public EntryRepair(EntryTable table) {
     this.table = table;
@@ -49,6 +51,11 @@ public final class EntryRepair {
         .toList();
   }
 
+  /** The entries whose rows {@link #restore} has written. */
+  public List<Entry> replaced() {
+    return replaced;
+  }
+
   /** The peer's leaves, and the rows' where it lags, if the frontier or all rows confirm them. */
   private Optional<List<Hash>> proved(LogTree.Span span, List<Hash> peerLeaves) {
     List<Hash> rows = tree.computed(span);
@@ -65,6 +72,7 @@ public final class EntryRepair {
     if (table.rows(entry.sequence(), entry.sequence() + 1).stream()
         .noneMatch(row -> row.unchecked(table.origin()).equals(Optional.of(entry)))) {
       table.replace(entry);
+      replaced.add(entry);
     }
   }
 }

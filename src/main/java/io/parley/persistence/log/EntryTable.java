@@ -1,16 +1,24 @@
 package io.parley.persistence.log;
 
 import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
 import io.parley.replica.Limits;
 import jakarta.persistence.EntityManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Every query and update of the entry table. An instance is one origin's part of it, for one read
@@ -25,6 +33,28 @@ public record EntryTable(EntityManager em, int originNo, Origin origin, long fir
   private static final String RANGE =
       " from EntryRow e where e.id >= :from and e.id < :to order by e.id";
   private static final int HEADER_COLUMNS = 6;
+
+  /** Plain SQL for scattered rows: with an array, one statement serves any number of them. */
+  private static final String SQL_HEADER =
+      "select e.id, e.version, e.stamp, e.media_type, e.size_bytes, e.digest";
+
+  private static final String SQL_AMONG =
+      " from parley_entry e where e.id = any(?) order by e.id fetch first ? rows only";
+
+  /** The entry's hash in its tile. The parameter is the origin's share of the tile's id. */
+  private static final String SQL_LEAF =
+      String.format(
+          Locale.ROOT,
+          "(select substring(t.hashes from cast(mod(e.id, %1$d) as integer) * %2$d + 1 for %2$d)"
+              + " from parley_tile t where t.id = e.id / %1$d + cast(? as bigint))",
+          TileRow.WIDTH,
+          Hash.SIZE);
+
+  /** H2 compares each row that it finds with every id of the statement. */
+  private static final int IDS_AT_ONCE = 128;
+
+  /** A whole row, and its leaf if a tile has it. */
+  record WithLeaf(EntryRow row, byte @Nullable [] leaf) {}
 
   /** Inserts entries of any origins. Later statements of the transaction see them. */
   public static void insert(EntityManager em, List<Entry> entries, ToIntFunction<Origin> numbers) {
@@ -55,7 +85,67 @@ public record EntryTable(EntityManager em, int originNo, Origin origin, long fir
     return select(HEADER + RANGE, from, to);
   }
 
-  /** As {@link #headers}, but only up to the first missing row. */
+  /** The rows of ascending sequences without their bodies, up to the first missing row. */
+  public List<EntryRow> headers(List<Long> sequences) {
+    if (areConsecutive(sequences)) {
+      return consecutiveHeaders(sequences.get(0), sequences.get(0) + sequences.size());
+    }
+    List<EntryRow> rows =
+        among(
+            sequences,
+            ids ->
+                Statements.query(em, SQL_HEADER + SQL_AMONG, EntryTable::header, ids, ids.length));
+    int count = 0;
+    while (count < rows.size() && rows.get(count).sequence() == sequences.get(count)) {
+      count++;
+    }
+    return rows.subList(0, count);
+  }
+
+  static boolean areConsecutive(List<Long> ascending) {
+    return ascending.size() > 1
+        && ascending.get(ascending.size() - 1) - ascending.get(0) < ascending.size();
+  }
+
+  /** The rows of ascending sequences. Of each tile, only the needed leaf leaves the database. */
+  List<WithLeaf> withLeaves(List<Long> sequences) {
+    long tiles = TileRow.id(originNo, 0, 0) - OriginKey.of(originNo, 0) / TileRow.WIDTH;
+    String query = SQL_HEADER + ", e.salt, e.payload, " + SQL_LEAF + SQL_AMONG;
+    return among(
+        sequences,
+        ids -> Statements.query(em, query, EntryTable::withLeaf, tiles, ids, ids.length));
+  }
+
+  private <R> List<R> among(List<Long> sequences, Function<Long[], List<R>> query) {
+    Long[] ids = sequences.stream().map(at -> OriginKey.of(originNo, at)).toArray(Long[]::new);
+    List<R> rows = new ArrayList<>();
+    for (int from = 0; from < ids.length; from += IDS_AT_ONCE) {
+      rows.addAll(
+          query.apply(Arrays.copyOfRange(ids, from, Math.min(ids.length, from + IDS_AT_ONCE))));
+    }
+    return rows;
+  }
+
+  private static EntryRow header(ResultSet columns) throws SQLException {
+    return row(
+        new Object[] {
+          columns.getLong(1),
+          columns.getLong(2),
+          columns.getLong(3),
+          columns.getString(4),
+          columns.getInt(5),
+          columns.getBytes(6)
+        });
+  }
+
+  private static WithLeaf withLeaf(ResultSet columns) throws SQLException {
+    EntryRow row = header(columns);
+    row.prefix = columns.getBytes(7);
+    row.payload = columns.getBytes(8);
+    return new WithLeaf(row, columns.getBytes(9));
+  }
+
+  /** As {@link #headers(long, long)}, but only up to the first missing row. */
   public List<EntryRow> consecutiveHeaders(long from, long to) {
     List<EntryRow> rows = headers(from, to);
     int count = 0;

@@ -17,7 +17,7 @@ public final class LogSearch {
    */
   static long afterVersion(EntryTable table, long version, long guess) {
     // A version is greater than its sequence.
-    return search(table, row -> row.version > version, guess, version);
+    return search(table, row -> row.version > version, guess, table.first(), version);
   }
 
   /**
@@ -25,15 +25,20 @@ public final class LogSearch {
    * from the end, where most readers are.
    */
   public static long fromTimestamp(EntryTable table, long timestamp, long size) {
-    long from = search(table, row -> row.stamp >= timestamp, size - 1, size);
+    return fromTimestamp(table, timestamp, table.first(), size);
+  }
+
+  /** The same among the sequences [{@code start}, {@code end}). */
+  public static long fromTimestamp(EntryTable table, long timestamp, long start, long end) {
+    long found = search(table, row -> row.stamp >= timestamp, end - 1, start, end);
     // A damaged timestamp would mislead the search.
-    table.headers(from - 1, Math.min(size, from + 1)).forEach(new LogTree(table)::check);
-    return from;
+    new LogTree(table).checkAround(found, start, end);
+    return found;
   }
 
   /** Takes a missing row for one beyond the end of the log. */
-  private static long search(EntryTable table, Predicate<EntryRow> wanted, long guess, long end) {
-    long start = table.first();
+  private static long search(
+      EntryTable table, Predicate<EntryRow> wanted, long guess, long start, long end) {
     LongPredicate found = i -> table.headers(start + i, start + i + 1).stream().allMatch(wanted);
     return start + first(found, guess - start, end - start);
   }

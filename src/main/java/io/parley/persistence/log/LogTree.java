@@ -7,6 +7,7 @@ import io.parley.persistence.transaction.Statements;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -85,6 +86,42 @@ public final class LogTree {
       throw table.damaged(from + entries.size());
     }
     return entries;
+  }
+
+  /** As {@link #entries(long, long)}, for ascending sequences that may be far apart. */
+  public List<Entry> entries(List<Long> sequences) {
+    if (EntryTable.areConsecutive(sequences)) {
+      return entries(sequences.get(0), sequences.get(0) + sequences.size());
+    }
+    List<Entry> entries = new ArrayList<>();
+    for (EntryTable.WithLeaf found : table.withLeaves(sequences)) {
+      long sequence = sequences.get(entries.size());
+      entries.add(
+          found
+              .row()
+              .unchecked(table.origin())
+              .filter(entry -> entry.sequence() == sequence)
+              .filter(
+                  entry ->
+                      Arrays.equals(entry.leaf().bytes(), found.leaf())
+                          || has(sequence, entry.leaf()))
+              .orElseThrow(() -> table.damaged(sequence)));
+    }
+    if (entries.size() < sequences.size()) {
+      throw table.damaged(sequences.get(entries.size()));
+    }
+    return entries;
+  }
+
+  /** Confirms a search of [{@code from}, {@code to}) by the rows before and at its result. */
+  public void checkAround(long found, long from, long to) {
+    long start = Math.max(from, found - 1);
+    long end = Math.min(to, found + 1);
+    List<EntryRow> rows = table.consecutiveHeaders(start, end);
+    rows.forEach(this::check);
+    if (start + rows.size() < end) {
+      throw table.damaged(start + rows.size());
+    }
   }
 
   /** Checks a row that was read without its payload. */

@@ -3,20 +3,22 @@ package io.parley.persistence.query;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.persistence.JpaStore;
+import io.parley.persistence.index.Selection;
 import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.LogTree;
 import io.parley.persistence.log.Origins;
 import io.parley.persistence.transaction.Reads;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -59,12 +61,19 @@ public final class LogReader {
    * @param bytes stops after the entry with which the payloads reach this sum
    */
   public LogPage page(ReplicaState state, Origin origin, long from, int max, long bytes) {
+    return page(state, EntryFilter.ALL, origin, from, max, bytes);
+  }
+
+  /** One origin's entries that a filter selects, from a sequence on. */
+  public LogPage page(
+      ReplicaState state, EntryFilter filter, Origin origin, long from, int max, long bytes) {
     return reads.read(
         "a log",
         em -> {
-          LogScan scan = new LogScan(em, origins, state, max, bytes);
+          Selection selection = store.index().select(em, filter);
+          LogScan scan = new LogScan(em, origins, state, selection, max, bytes);
           origins.entries(em, origin).ifPresent(table -> scan.one(table, from));
-          return new LogPage(load(em, scan.chosen()), scan.more());
+          return new LogPage(load(em, selection, scan.chosen()), scan.more());
         });
   }
 
@@ -76,12 +85,19 @@ public final class LogReader {
    * @param bytes stops after the entry with which the payloads reach this sum
    */
   public LogPage page(ReplicaState state, Optional<LogPosition> after, int max, long bytes) {
+    return page(state, EntryFilter.ALL, after, max, bytes);
+  }
+
+  /** All origins' entries that a filter selects, in log order. */
+  public LogPage page(
+      ReplicaState state, EntryFilter filter, Optional<LogPosition> after, int max, long bytes) {
     return reads.read(
         "the log",
         em -> {
-          LogScan scan = new LogScan(em, origins, state, max, bytes);
+          Selection selection = store.index().select(em, filter);
+          LogScan scan = new LogScan(em, origins, state, selection, max, bytes);
           scan.all(after.orElse(null), origin -> store.earliest(origin, 0));
-          return new LogPage(load(em, scan.chosen()), scan.more());
+          return new LogPage(load(em, selection, scan.chosen()), scan.more());
         });
   }
 
@@ -97,52 +113,83 @@ public final class LogReader {
 
   /** As {@link #latest(ReplicaState, int, long)}, but only entries before a position, if given. */
   public LogPage latest(ReplicaState state, Optional<LogPosition> before, int max, long bytes) {
+    return latest(state, EntryFilter.ALL, before, max, bytes);
+  }
+
+  /** All origins' entries that a filter selects, the newest first. */
+  public LogPage latest(
+      ReplicaState state, EntryFilter filter, Optional<LogPosition> before, int max, long bytes) {
+    return backwards(
+        filter,
+        max,
+        bytes,
+        (em, tail) ->
+            tail.all(state.origins().values(), before, origin -> store.earliest(origin, 0)));
+  }
+
+  /**
+   * One origin's entries that a filter selects, the newest first.
+   *
+   * @param before a sequence, exclusive; it may lie beyond the log's end
+   */
+  public LogPage latest(
+      ReplicaState state, EntryFilter filter, Origin origin, long before, int max, long bytes) {
+    long end = Math.min(before, state.of(origin).log().size());
+    return backwards(
+        filter,
+        max,
+        bytes,
+        (em, tail) -> origins.entries(em, origin).ifPresent(table -> tail.one(table, end)));
+  }
+
+  private LogPage backwards(
+      EntryFilter filter, int max, long bytes, BiConsumer<EntityManager, LogTail> logs) {
     return reads.read(
         "the end of the log",
         em -> {
-          LogTail tail = new LogTail(em, origins, before, max);
-          List<LogPosition> chosen = tail.chosen(state.origins().values(), bytes);
-          return new LogPage(load(em, chosen), tail.candidates() > chosen.size());
+          Selection selection = store.index().select(em, filter);
+          LogTail tail = new LogTail(em, origins, selection, max);
+          logs.accept(em, tail);
+          List<LogPosition> chosen = tail.chosen(bytes);
+          return new LogPage(load(em, selection, chosen), tail.candidates() > chosen.size());
         });
   }
 
   /** How many entries of the state follow a cursor of the feed. */
   public long countAfter(ReplicaState state, VersionVector cursor) {
+    return countAfter(state, EntryFilter.ALL, cursor);
+  }
+
+  /** How many of those a filter selects. Every stored copy of an identity counts. */
+  public long countAfter(ReplicaState state, EntryFilter filter, VersionVector cursor) {
     return reads.read(
         "a consumer's lag",
         em -> {
+          Selection selection = store.index().select(em, filter);
           long count = 0;
           for (OriginState origin : state.origins().values()) {
             long version = cursor.get(origin.origin());
-            if (version < origin.version()) {
+            if (version < origin.version() && selection.mayMatch(0, origin.timestamp())) {
               EntryTable table = origins.entries(em, origin.origin()).orElseThrow();
               long from = version == 0 ? table.first() : origins.sequenceAfter(table, version);
-              count += Math.max(0, origin.log().size() - from);
+              count += selection.in(table, from, origin.log().size()).count();
             }
           }
           return count;
         });
   }
 
-  /** A page has one range of each origin's log. */
-  private List<Entry> load(EntityManager em, List<LogPosition> chosen) {
-    Map<Origin, LongSummaryStatistics> ranges =
-        chosen.stream()
-            .collect(
-                Collectors.groupingBy(
-                    LogPosition::origin, Collectors.summarizingLong(LogPosition::sequence)));
+  private List<Entry> load(EntityManager em, Selection selection, List<LogPosition> chosen) {
     Map<LogPosition, Entry> loaded = new HashMap<>();
-    ranges.forEach(
-        (origin, range) -> {
-          EntryTable table = origins.entries(em, origin).orElseThrow();
-          LogTree tree = new LogTree(table);
-          if (range.getMax() - range.getMin() >= range.getCount()) {
-            // Only a damaged timestamp leaves a hole. Find it without loading more than the page.
-            table.headers(range.getMin(), range.getMax() + 1).forEach(tree::check);
-          }
-          tree.entries(range.getMin(), range.getMax() + 1)
-              .forEach(entry -> loaded.put(LogPosition.of(entry), entry));
-        });
+    chosen.stream()
+        .collect(Collectors.groupingBy(LogPosition::origin))
+        .forEach(
+            (origin, positions) -> {
+              LogTree tree = new LogTree(origins.entries(em, origin).orElseThrow());
+              selection
+                  .load(tree, positions.stream().map(LogPosition::sequence).sorted().toList())
+                  .forEach(entry -> loaded.put(LogPosition.of(entry), entry));
+            });
     List<Entry> entries = new ArrayList<>();
     for (LogPosition at : chosen) {
       Entry entry = loaded.get(at);

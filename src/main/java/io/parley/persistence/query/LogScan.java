@@ -1,18 +1,19 @@
 package io.parley.persistence.query;
 
 import io.parley.crdt.Origin;
+import io.parley.persistence.index.SelectedLog;
+import io.parley.persistence.index.Selection;
 import io.parley.persistence.log.EntryRow;
 import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.LogSearch;
 import io.parley.persistence.log.Origins;
 import io.parley.replica.ReplicaState;
 import jakarta.persistence.EntityManager;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -25,53 +26,58 @@ final class LogScan {
   /** Rows in an origin's first query. Small, because most origins have no more. */
   private static final int FIRST_ROWS = 16;
 
-  private static final int MAX_ROWS = 256;
-
   private record Found(LogPosition at, int size) {}
 
   /** One origin's log from some place on. */
   private final class Log {
-    private final EntryTable table;
-    private final long end;
-    private final Deque<Found> read = new ArrayDeque<>();
-    private int rows = FIRST_ROWS;
-    private long next;
+    private final Origin origin;
+    private final SelectedLog selected;
+    private long rows = Math.min(FIRST_ROWS, max + 1L);
+    private @Nullable Found next;
 
     Log(EntryTable table, long from) {
-      this.table = table;
-      this.end = state.of(table.origin()).log().size();
-      this.next = Math.max(table.first(), from);
+      this.origin = table.origin();
+      this.selected = selection.in(table, from, state.of(origin).log().size());
     }
 
     LogPosition position() {
-      return read.element().at();
+      return Objects.requireNonNull(next).at();
     }
 
     boolean hasNext() {
-      if (read.isEmpty() && next < end) {
-        long to = Math.min(end, next + Math.min(rows, max + 1L));
-        for (EntryRow row : table.consecutiveHeaders(next, to)) {
-          read.add(new Found(new LogPosition(row.stamp, table.origin(), next++), row.sizeBytes));
-        }
-        if (read.isEmpty()) {
-          throw table.damaged(next);
-        }
-        rows = MAX_ROWS;
-      }
-      return !read.isEmpty();
+      EntryRow row = selected.peek(rows);
+      rows = max + 1L - chosen.size();
+      next =
+          row == null
+              ? null
+              : new Found(new LogPosition(row.stamp, origin, row.sequence()), row.sizeBytes);
+      return next != null;
+    }
+
+    Found remove() {
+      selected.advance();
+      return Objects.requireNonNull(next);
     }
   }
 
   private final EntityManager em;
   private final Origins origins;
   private final ReplicaState state;
+  private final Selection selection;
   private final int max;
   private final long bytes;
   private final List<LogPosition> chosen = new ArrayList<>();
   private long chosenBytes;
   private boolean more;
 
-  LogScan(EntityManager em, Origins origins, ReplicaState state, int max, long bytes) {
+  LogScan(
+      EntityManager em,
+      Origins origins,
+      ReplicaState state,
+      Selection selection,
+      int max,
+      long bytes) {
+    this.selection = selection;
     this.em = em;
     this.origins = origins;
     this.state = state;
@@ -89,7 +95,7 @@ final class LogScan {
 
   void one(EntryTable table, long from) {
     Log log = new Log(table, from);
-    while (log.hasNext() && take(log.read.remove())) {
+    while (log.hasNext() && take(log.remove())) {
       // The next one.
     }
   }
@@ -105,7 +111,9 @@ final class LogScan {
         .states()
         .forEach(
             (origin, of) -> {
-              if (of.log().size() > 0 && (after == null || of.timestamp() >= after.timestamp())) {
+              if (of.log().size() > 0
+                  && selection.mayMatch(earliest.applyAsLong(origin), of.timestamp())
+                  && (after == null || of.timestamp() >= after.timestamp())) {
                 unopened.add(Map.entry(origin, earliest.applyAsLong(origin)));
               }
             });
@@ -118,7 +126,7 @@ final class LogScan {
         log = open(unopened.remove().getKey(), after);
       } else {
         log = logs.remove();
-        if (!take(log.read.remove())) {
+        if (!take(log.remove())) {
           return;
         }
       }
@@ -137,7 +145,7 @@ final class LogScan {
     Log log = new Log(table, from);
     // An origin has at most one entry with that timestamp.
     if (log.hasNext() && log.position().compareTo(after) <= 0) {
-      log.read.remove();
+      log.remove();
     }
     return log;
   }

@@ -1,8 +1,11 @@
 package io.parley.persistence.query;
 
+import io.parley.crdt.Origin;
+import io.parley.persistence.index.Selection;
 import io.parley.persistence.log.EntryRow;
 import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.LogSearch;
+import io.parley.persistence.log.LogTree;
 import io.parley.persistence.log.Origins;
 import io.parley.replica.OriginState;
 import jakarta.persistence.EntityManager;
@@ -12,44 +15,80 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 
 /** Finds the entries at the end of the log, using only positions and sizes. */
 final class LogTail {
   private final EntityManager em;
   private final Origins origins;
-  private final Optional<LogPosition> before;
+  private final Selection selection;
   private final int max;
   private long candidates;
 
   /** The sizes of at most {@code max} entries, by position. */
   private final TreeMap<LogPosition, Integer> latest = new TreeMap<>();
 
-  LogTail(EntityManager em, Origins origins, Optional<LogPosition> before, int max) {
+  LogTail(EntityManager em, Origins origins, Selection selection, int max) {
     this.em = em;
     this.origins = origins;
-    this.before = before;
+    this.selection = selection;
     this.max = max;
   }
 
-  /** Selects entries, the newest first, until their payloads reach {@code bytes}. */
-  List<LogPosition> chosen(Collection<OriginState> states, long bytes) {
+  /**
+   * Considers the logs of all origins.
+   *
+   * @param earliest a lower bound on the timestamps of an origin
+   */
+  void all(
+      Collection<OriginState> states,
+      Optional<LogPosition> before,
+      ToLongFunction<Origin> earliest) {
     List<OriginState> byTime =
         states.stream()
             .filter(state -> state.log().size() > 0)
+            .filter(
+                state ->
+                    selection.mayMatch(earliest.applyAsLong(state.origin()), state.timestamp()))
             .sorted(Comparator.comparingLong(OriginState::timestamp).reversed())
             .toList();
     for (OriginState state : byTime) {
       EntryTable table = origins.entries(em, state.origin()).orElseThrow();
-      // This origin and the remaining ones have only older entries.
-      if (latest.size() == max && state.timestamp() < latest.firstKey().timestamp()) {
-        candidates += state.log().size() - table.first();
-        if (candidates > max) {
-          break;
-        }
+      if (latest.size() < max || state.timestamp() >= latest.firstKey().timestamp()) {
+        one(table, before.map(end -> countBefore(end, state, table)).orElse(state.log().size()));
+      } else if (candidates > max) {
+        // This origin and the remaining ones have only older entries.
+        return;
       } else {
-        read(state, table);
+        candidates += selection.in(table, 0, state.log().size()).last(1).size();
       }
     }
+  }
+
+  /** Considers one log's entries before a sequence. */
+  void one(EntryTable table, long before) {
+    List<Long> found = selection.in(table, 0, before).last(max + 1L);
+    candidates += found.size();
+    List<Long> sequences = found.subList(Math.max(0, found.size() - max), found.size());
+    List<EntryRow> rows = table.headers(sequences);
+    if (rows.size() < sequences.size()) {
+      throw table.damaged(sequences.get(rows.size()));
+    }
+    for (int i = 0; i < rows.size(); i++) {
+      EntryRow row = rows.get(i);
+      if (i > 0 && row.stamp < rows.get(i - 1).stamp) {
+        // A damaged timestamp would leave a hole in the page.
+        rows.subList(i - 1, i + 1).forEach(new LogTree(table)::check);
+      }
+      latest.put(new LogPosition(row.stamp, table.origin(), row.sequence()), row.sizeBytes);
+      if (latest.size() > max) {
+        latest.pollFirstEntry();
+      }
+    }
+  }
+
+  /** Selects entries, the newest first, until their payloads reach {@code bytes}. */
+  List<LogPosition> chosen(long bytes) {
     List<LogPosition> chosen = new ArrayList<>();
     long sum = 0;
     for (var one : latest.descendingMap().entrySet()) {
@@ -71,22 +110,5 @@ final class LogTail {
     // Origins break ties, and each has at most one entry with a timestamp.
     long timestamp = end.timestamp() + (state.origin().compareTo(end.origin()) < 0 ? 1 : 0);
     return LogSearch.fromTimestamp(table, timestamp, state.log().size());
-  }
-
-  private void read(OriginState state, EntryTable table) {
-    long size = before.map(end -> countBefore(end, state, table)).orElse(state.log().size());
-    candidates += size - table.first();
-    long next = Math.max(table.first(), size - max);
-    // Sequences have no gaps, so the last ones are known; H2 would read all of them to find the
-    // end.
-    for (EntryRow row : table.consecutiveHeaders(next, size)) {
-      latest.put(new LogPosition(row.stamp, state.origin(), next++), row.sizeBytes);
-      if (latest.size() > max) {
-        latest.pollFirstEntry();
-      }
-    }
-    if (next < size) {
-      throw table.damaged(next);
-    }
   }
 }

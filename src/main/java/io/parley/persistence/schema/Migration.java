@@ -97,7 +97,7 @@ public final class Migration {
         .target(version)
         .resourceProvider(new Scripts())
         .javaMigrationClassProvider(List::of)
-        .javaMigrations(new CellMigration(), new ChecksumMigration())
+        .javaMigrations(new CellMigration(), new ChecksumMigration(), new StreamMigration())
         .baselineOnMigrate(true)
         .baselineVersion("0")
         // By default, Flyway lets an older version run on a newer one's schema.

@@ -7,6 +7,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.hibernate.Session;
 import org.hibernate.StatelessSession;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
@@ -62,11 +64,37 @@ public final class Statements {
         .doReturningWork(connection -> update(connection, sql, parameters));
   }
 
-  static int update(Connection connection, String sql, Object... parameters) throws SQLException {
+  /** The same on a plain connection. */
+  public static int update(Connection connection, String sql, Object... parameters)
+      throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       bind(statement, parameters);
       return statement.executeUpdate();
     }
+  }
+
+  /** Runs an update or delete for each item, in one batch. Returns those that changed no row. */
+  public static <T> List<T> updateEach(
+      EntityManager em, String sql, List<T> items, Function<T, Object[]> parameters) {
+    if (items.isEmpty()) {
+      return List.of();
+    }
+    int[] counts =
+        em.unwrap(Session.class)
+            .doReturningWork(
+                connection -> {
+                  try (PreparedStatement statement = connection.prepareStatement(sql)) {
+                    for (T item : items) {
+                      bind(statement, parameters.apply(item));
+                      statement.addBatch();
+                    }
+                    return statement.executeBatch();
+                  }
+                });
+    return IntStream.range(0, counts.length)
+        .filter(i -> counts[i] == 0)
+        .mapToObj(items::get)
+        .toList();
   }
 
   /** Reads all rows of a query, which must bound their number. */

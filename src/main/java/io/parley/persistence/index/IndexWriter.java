@@ -1,0 +1,225 @@
+package io.parley.persistence.index;
+
+import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
+import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.log.OriginKey;
+import io.parley.persistence.transaction.Statements;
+import io.parley.replica.Entry;
+import jakarta.persistence.EntityManager;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the index up to date, within the writer's transactions. Call {@link #committed} after each
+ * of them, and {@link #forget} after a failure. Only the writer may call its public methods.
+ */
+public final class IndexWriter {
+  private static final String ADD_TO_TOTALS =
+      "update parley_stream set entries = entries + ?, size_bytes = size_bytes + ?,"
+          + " last_id = ?, last_stamp = ? where id = ?";
+
+  private final AtomicReference<StreamCatalog> published = new AtomicReference<>();
+
+  /** The stream of each open run, by the origin's number, as far as it was needed. */
+  private final Map<Integer, Integer> openRuns = new HashMap<>();
+
+  /** What the current transaction adds to the totals, by the row's id. */
+  private final Map<Long, StreamRow> added = new LinkedHashMap<>();
+
+  /** Null while it is not known what was committed. */
+  private @Nullable StreamCatalog catalog;
+
+  /** The committed streams. Runs {@code read} only for a store that was never loaded. */
+  StreamCatalog catalog(Supplier<StreamCatalog> read) {
+    if (published.get() == null) {
+      published.compareAndSet(null, read.get());
+    }
+    return Objects.requireNonNull(published.get());
+  }
+
+  /** Reads the streams anew. */
+  public void load(EntityManager em) {
+    catalog = StreamCatalog.read(em);
+  }
+
+  /** Shows readers the streams of the last transaction. */
+  public void committed() {
+    if (catalog != null) {
+      added.values().forEach(catalog::add);
+      published.set(catalog);
+    }
+    added.clear();
+  }
+
+  /** Drops what the writer has cached. Readers keep the streams that were last committed. */
+  public void forget() {
+    catalog = null;
+    openRuns.clear();
+    added.clear();
+  }
+
+  /** Indexes new entries. Plain ones that follow plain ones cost one update per origin. */
+  public void write(EntityManager em, List<Entry> entries, ToIntFunction<Origin> originNumbers) {
+    if (entries.isEmpty()) {
+      return;
+    }
+    if (catalog == null) {
+      catalog = StreamCatalog.read(em);
+    }
+    Batch batch = new Batch(em, catalog);
+    entries.forEach(entry -> batch.add(originNumbers.applyAsInt(entry.origin()), entry));
+    batch.write();
+    SourceRanges.add(em, entries);
+  }
+
+  /** Follows {@link EntryTable#restamp}. */
+  public void restamp(EntryTable table, long from, long offset) {
+    copyTimestamps(table);
+    Identities.restamp(table, from, offset);
+    load(table.em());
+  }
+
+  /** Corrects totals that were migrated while these entries were damaged. */
+  public void repaired(EntryTable table, List<Entry> entries) {
+    if (entries.isEmpty()) {
+      return;
+    }
+    EntityManager em = table.em();
+    for (Entry entry : entries) {
+      long id = OriginKey.of(table.originNo(), entry.sequence());
+      if (em.createQuery("delete from UnsizedEntryRow u where u.id = :id")
+              .setParameter("id", id)
+              .executeUpdate()
+          > 0) {
+        updateTotals(
+            table,
+            "size_bytes = size_bytes + ? where name = ?",
+            entry.header().size(),
+            entry.stream());
+      }
+      updateTotals(table, "first_stamp = ? where first_id = ?", entry.timestamp(), id);
+      updateTotals(table, "last_stamp = ? where last_id = ?", entry.timestamp(), id);
+    }
+    load(em);
+  }
+
+  private static void updateTotals(EntryTable table, String change, long value, Object condition) {
+    Statements.update(
+        table.em(),
+        "update parley_stream set " + change + " and id >= ? and id < ?",
+        value,
+        condition,
+        OriginKey.of(table.originNo(), 0),
+        OriginKey.of(table.originNo() + 1, 0));
+  }
+
+  private static void copyTimestamps(EntryTable table) {
+    table
+        .em()
+        .createQuery(
+            "update StreamRow s set"
+                + " s.firstStamp = coalesce((select e.stamp from EntryRow e where e.id = s.firstId), s.firstStamp),"
+                + " s.lastStamp = coalesce((select e.stamp from EntryRow e where e.id = s.lastId), s.lastStamp)"
+                + " where s.id >= :from and s.id < :to")
+        .setParameter("from", OriginKey.of(table.originNo(), 0))
+        .setParameter("to", OriginKey.of(table.originNo() + 1, 0))
+        .executeUpdate();
+  }
+
+  /** The rows of one commit. */
+  private final class Batch {
+    private final EntityManager em;
+    private final StreamCatalog known;
+    private final Map<String, Integer> newStreams = new HashMap<>();
+    private final Map<Integer, StreamRunRow> newOpenRuns = new HashMap<>();
+    private final List<StreamRunRow> runs = new ArrayList<>();
+    private final List<EntryKeyRow> keys = new ArrayList<>();
+    private final List<IdentityRow> identities = new ArrayList<>();
+
+    Batch(EntityManager em, StreamCatalog known) {
+      this.em = em;
+      this.known = known;
+    }
+
+    void add(int originNo, Entry entry) {
+      long id = OriginKey.of(originNo, entry.sequence());
+      int streamNo = number(entry.stream());
+      added
+          .computeIfAbsent(
+              OriginKey.of(originNo, streamNo), row -> new StreamRow(row, entry.stream()))
+          .add(id, entry);
+      if (openRuns.computeIfAbsent(originNo, this::storedOpenRun) != streamNo) {
+        beginRun(originNo, new StreamRunRow(id, streamNo));
+      }
+      String key = entry.attributes().key();
+      if (key != null) {
+        keys.add(new EntryKeyRow(id, ShortHash.of(key), streamNo));
+      }
+      Hash identity = entry.header().identity();
+      if (identity != null) {
+        identities.add(new IdentityRow(id, ShortHash.of(identity), entry));
+      }
+    }
+
+    private int number(String stream) {
+      Integer number = known.number(stream);
+      return number != null
+          ? number
+          : newStreams.computeIfAbsent(stream, same -> known.lastNumber() + newStreams.size() + 1);
+    }
+
+    /** Its stream's number; 0 for an empty log. */
+    private int storedOpenRun(int originNo) {
+      return Statements.query(
+              em,
+              "select stream_no from parley_stream_run where last_id = ?",
+              row -> row.getInt(1),
+              StreamRunRow.openEnd(originNo))
+          .stream()
+          .findFirst()
+          .orElse(0);
+    }
+
+    private void beginRun(int originNo, StreamRunRow run) {
+      StreamRunRow previous = newOpenRuns.put(originNo, run);
+      if (previous != null) {
+        previous.lastId = run.firstId - 1;
+      } else {
+        Statements.update(
+            em,
+            "update parley_stream_run set last_id = ? where last_id = ?",
+            run.firstId - 1,
+            run.lastId);
+      }
+      runs.add(run);
+      openRuns.put(originNo, run.streamNo);
+    }
+
+    void write() {
+      List<Object> rows =
+          new ArrayList<>(
+              Statements.updateEach(
+                  em,
+                  ADD_TO_TOTALS,
+                  List.copyOf(added.values()),
+                  row ->
+                      new Object[] {
+                        row.entries, row.sizeBytes, row.lastId, row.lastStamp, row.id
+                      }));
+      // Table by table, so that the inserts are batched.
+      rows.addAll(runs);
+      rows.addAll(keys);
+      rows.addAll(identities);
+      Statements.insert(em, rows);
+    }
+  }
+}

@@ -1,0 +1,149 @@
+package io.parley.persistence.index;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.merkle.Hash;
+import io.parley.persistence.cell.CellReader;
+import io.parley.persistence.log.EntryRow;
+import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.log.LogTree;
+import io.parley.persistence.log.Origins;
+import io.parley.persistence.transaction.Reads;
+import io.parley.persistence.transaction.Transactions;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.LogIndex;
+import jakarta.persistence.EntityManager;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.BiConsumer;
+
+/** The index of a log in a relational database. Only the streams' totals are kept in memory. */
+public final class JpaLogIndex implements LogIndex {
+  private final Reads reads;
+  private final Origins origins;
+  private final IndexWriter writer;
+  private final Transactions transactions;
+  private final BiConsumer<Origin, Long> requireVersion;
+
+  /**
+   * @param transactions those of the store's writer
+   * @param requireVersion throws if the database has lost a version
+   */
+  public JpaLogIndex(
+      Reads reads,
+      Origins origins,
+      IndexWriter writer,
+      Transactions transactions,
+      BiConsumer<Origin, Long> requireVersion) {
+    this.reads = reads;
+    this.origins = origins;
+    this.writer = writer;
+    this.transactions = transactions;
+    this.requireVersion = requireVersion;
+  }
+
+  /** Resolves a filter. The result is valid for the entries that are committed by now. */
+  public Selection select(EntityManager em, EntryFilter filter) {
+    return new Selection(
+        filter,
+        filter.streams().isEmpty()
+            ? null
+            : writer.catalog(() -> StreamCatalog.read(em)).matching(filter));
+  }
+
+  @Override
+  public List<Entry> entries(
+      EntryFilter filter, Origin origin, long after, long upTo, int max, long bytes) {
+    return reads.read(
+        "entries",
+        em -> {
+          requireVersion.accept(origin, upTo);
+          return origins
+              .entries(em, origin)
+              .map(
+                  table ->
+                      filter.equals(EntryFilter.ALL)
+                          ? new CellReader(origins, table, after).entries(upTo, max, bytes)
+                          : entries(select(em, filter), table, after, upTo, max, bytes))
+              .orElse(List.of());
+        });
+  }
+
+  private List<Entry> entries(
+      Selection selection, EntryTable table, long after, long upTo, int max, long bytes) {
+    LogTree tree = new LogTree(table);
+    // A version is greater than its sequence.
+    SelectedLog log =
+        selection.in(table, sequenceAfter(table, tree, after), Math.min(tree.size(), upTo));
+    List<Long> chosen = new ArrayList<>();
+    // An entry weighs more than its payload, so this chooses enough.
+    for (long sum = 0; chosen.size() < max && (chosen.isEmpty() || sum < bytes); ) {
+      EntryRow row = log.peek(max - chosen.size());
+      if (row == null) {
+        break;
+      }
+      if (row.version > upTo) {
+        tree.check(row);
+        break;
+      }
+      log.advance();
+      chosen.add(row.sequence());
+      sum += row.sizeBytes;
+    }
+    return CellReader.within(selection.load(tree, chosen), bytes);
+  }
+
+  /** Checks the rows on either side, because a damaged one would mislead the search. */
+  private long sequenceAfter(EntryTable table, LogTree tree, long version) {
+    if (version == 0) {
+      return table.first();
+    }
+    long first = Math.min(tree.size(), origins.sequenceAfter(table, version));
+    tree.checkAround(first, table.first(), tree.size());
+    return first;
+  }
+
+  /** {@inheritDoc} Each list is in log order. */
+  @Override
+  public Map<Hash, List<Location>> locate(Set<Hash> identities) {
+    return identities.isEmpty()
+        ? Map.of()
+        : reads.read("identities", em -> new Identities(em, origins).locate(identities));
+  }
+
+  @Override
+  public Entry entry(Location location) {
+    return reads.read(
+        "an entry",
+        em -> {
+          requireVersion.accept(location.origin(), location.version());
+          return new LogTree(origins.entries(em, location.origin()).orElseThrow())
+              .entries(List.of(location.sequence()))
+              .get(0);
+        });
+  }
+
+  @Override
+  public SortedMap<String, StreamSummary> streams() {
+    return writer.catalog(() -> reads.read("the streams", StreamCatalog::read)).totals();
+  }
+
+  @Override
+  public List<SequenceRange> sequences(String source, int max) {
+    return reads.read("a source", em -> SourceRanges.read(em, ShortHash.of(source).uuid(), 0, max));
+  }
+
+  @Override
+  public boolean expire(VersionVector stable, long before, int max) {
+    List<Identities.Copy> due =
+        reads.read("old ids", em -> new Identities(em, origins).due(stable, before, max));
+    if (!due.isEmpty()) {
+      transactions.run(em -> new Identities(em, origins).expire(due));
+    }
+    return due.size() == max;
+  }
+}

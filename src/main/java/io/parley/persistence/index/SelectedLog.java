@@ -1,0 +1,105 @@
+package io.parley.persistence.index;
+
+import io.parley.persistence.log.EntryRow;
+import io.parley.persistence.log.EntryTable;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entries that a {@link Selection} has in a part of one origin's log. Use it for one of:
+ * iterating, {@link #last} or {@link #count}.
+ */
+public final class SelectedLog {
+  private static final int COUNTED_AT_ONCE = 4096;
+  private static final int HEADERS_AT_ONCE = 256;
+
+  private final Selection selection;
+  private final EntryTable table;
+  private final long end;
+  private final Deque<EntryRow> headers = new ArrayDeque<>();
+  private long start;
+
+  SelectedLog(Selection selection, EntryTable table, long start, long end) {
+    this.selection = selection;
+    this.table = table;
+    this.start = start;
+    this.end = end;
+  }
+
+  /**
+   * The next row, unchecked and without its body; null at the end.
+   *
+   * @param ahead how many rows are likely to be needed, at least 1
+   */
+  public @Nullable EntryRow peek(long ahead) {
+    if (headers.isEmpty() && start < end) {
+      int max = (int) Math.min(ahead, HEADERS_AT_ONCE);
+      List<Long> sequences = first(start, end, max);
+      headers.addAll(table.headers(sequences));
+      if (headers.isEmpty() && !sequences.isEmpty()) {
+        throw table.damaged(sequences.get(0));
+      }
+      boolean ended = sequences.size() < max && headers.size() == sequences.size();
+      start = ended ? end : headers.getLast().sequence() + 1;
+    }
+    return headers.peek();
+  }
+
+  /** Moves past the row that {@link #peek} returned. */
+  public void advance() {
+    headers.remove();
+  }
+
+  private List<Long> first(long from, long to, int max) {
+    List<Long> found = new ArrayList<>();
+    for (Range range : selection.ranges(table, from, to, max)) {
+      for (long at = range.from(); at < range.to() && found.size() < max; at++) {
+        found.add(at);
+      }
+    }
+    return found;
+  }
+
+  /**
+   * The last {@code max} sequences, ascending. H2 cannot read an index backwards, so this reads
+   * windows from the end. They grow until one has too many, and are halved from then on.
+   */
+  public List<Long> last(long max) {
+    List<Long> found = new ArrayList<>();
+    int tooMany = (int) Math.min(Integer.MAX_VALUE, 2 * max + 1);
+    long from = start;
+    long to = end;
+    long window = max;
+    while (from < to && found.size() < max) {
+      long low = Math.max(from, to - window);
+      int wanted = (int) Math.min(tooMany, max - found.size());
+      List<Long> some = first(low, to, tooMany);
+      if (some.size() == tooMany) {
+        from = some.get(tooMany - wanted);
+      } else {
+        found.addAll(0, some.subList(Math.max(0, some.size() - wanted), some.size()));
+        to = low;
+      }
+      window = from == start ? 4 * window : Math.max(max, (to - from) / 2);
+    }
+    return found;
+  }
+
+  /** How many there are. Reads only the index. */
+  public long count() {
+    long count = 0;
+    long from = start;
+    List<Range> ranges;
+    do {
+      ranges = selection.ranges(table, from, end, COUNTED_AT_ONCE);
+      for (Range range : ranges) {
+        count += range.size();
+        from = range.to();
+      }
+    } while (ranges.size() == COUNTED_AT_ONCE);
+    return count;
+  }
+}

@@ -1,0 +1,101 @@
+package io.parley.persistence.index;
+
+import io.parley.persistence.transaction.Statements;
+import io.parley.replica.Entry;
+import io.parley.replica.Identity;
+import io.parley.replica.LogIndex.SequenceRange;
+import jakarta.persistence.EntityManager;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/** The queries and updates of {@link SourceRangeRow}. */
+final class SourceRanges {
+  /** The usual case, which needs no read: the numbers follow the source's last range. */
+  private static final String EXTEND =
+      "update parley_source_range set last_sequence = ? where source_hash = ? and last_sequence = ?"
+          + " and not exists (select 1 from parley_source_range r where r.source_hash = ? and r.last_sequence > ?)";
+
+  private SourceRanges() {}
+
+  /** The first ranges that end at or after {@code from}. */
+  static List<SequenceRange> read(EntityManager em, UUID source, long from, long max) {
+    return Statements.query(
+        em,
+        "select first_sequence, last_sequence from parley_source_range"
+            + " where source_hash = ? and last_sequence >= ?"
+            + " order by source_hash, last_sequence fetch first ? rows only",
+        row -> new SequenceRange(row.getLong(1), row.getLong(2)),
+        source,
+        from,
+        max);
+  }
+
+  static void add(EntityManager em, List<Entry> entries) {
+    Statements.updateEach(
+            em,
+            EXTEND,
+            ranges(entries),
+            r ->
+                new Object[] {
+                  r.lastSequence,
+                  r.sourceHash,
+                  r.firstSequence - 1,
+                  r.sourceHash,
+                  r.firstSequence - 1
+                })
+        .forEach(range -> merge(em, range));
+  }
+
+  private static List<SourceRangeRow> ranges(List<Entry> entries) {
+    Map<String, SortedSet<Long>> sources = new HashMap<>();
+    for (Entry entry : entries) {
+      Identity identity = entry.attributes().identity();
+      if (identity != null && identity.sequence() > 0) {
+        sources
+            .computeIfAbsent(identity.source(), same -> new TreeSet<>())
+            .add(identity.sequence());
+      }
+    }
+    List<SourceRangeRow> ranges = new ArrayList<>();
+    sources.forEach(
+        (source, sequences) -> {
+          UUID hash = ShortHash.of(source).uuid();
+          SourceRangeRow range = null;
+          for (long sequence : sequences) {
+            if (range == null || range.lastSequence != sequence - 1) {
+              range = new SourceRangeRow(hash, sequence, sequence);
+              ranges.add(range);
+            }
+            range.lastSequence = sequence;
+          }
+        });
+    return ranges;
+  }
+
+  /** Stores a range in place of all that it touches. */
+  private static void merge(EntityManager em, SourceRangeRow range) {
+    long mayTouch = range.lastSequence - range.firstSequence + 2;
+    List<SequenceRange> touched =
+        read(em, range.sourceHash, range.firstSequence - 1, mayTouch).stream()
+            .filter(stored -> stored.first() - 1 <= range.lastSequence)
+            .toList();
+    if (!touched.isEmpty()) {
+      SequenceRange first = touched.get(0);
+      SequenceRange last = touched.get(touched.size() - 1);
+      Statements.update(
+          em,
+          "delete from parley_source_range where source_hash = ? and last_sequence between ? and ?",
+          range.sourceHash,
+          first.last(),
+          last.last());
+      range.firstSequence = Math.min(range.firstSequence, first.first());
+      range.lastSequence = Math.max(range.lastSequence, last.last());
+    }
+    Statements.insert(em, List.of(range));
+  }
+}

@@ -1,0 +1,59 @@
+package io.parley.persistence.index;
+
+import io.parley.persistence.log.OriginKey;
+import io.parley.replica.Entry;
+import jakarta.persistence.Column;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+
+/** The totals of one origin's entries in one stream. */
+@Entity
+@Table(name = "parley_stream")
+class StreamRow {
+  /** {@link OriginKey} with the stream's number. */
+  @Id long id;
+
+  @Column(nullable = false)
+  String name;
+
+  @Column(nullable = false)
+  long entries;
+
+  @Column(name = "size_bytes", nullable = false)
+  long sizeBytes;
+
+  /** Tells repairs and restamping which entry {@link #firstStamp} belongs to. */
+  @Column(name = "first_id", nullable = false)
+  long firstId;
+
+  @Column(name = "first_stamp", nullable = false)
+  long firstStamp;
+
+  @Column(name = "last_id", nullable = false)
+  long lastId;
+
+  @Column(name = "last_stamp", nullable = false)
+  long lastStamp;
+
+  protected StreamRow() {}
+
+  StreamRow(long id, String name) {
+    this.id = id;
+    this.name = name;
+  }
+
+  int streamNo() {
+    return (int) OriginKey.number(id);
+  }
+
+  void add(long entryId, Entry entry) {
+    if (entries++ == 0) {
+      firstId = entryId;
+      firstStamp = entry.timestamp();
+    }
+    sizeBytes += entry.header().size();
+    lastId = entryId;
+    lastStamp = entry.timestamp();
+  }
+}
