@@ -17,33 +17,47 @@ final class Compaction {
   /** Chunks that use at most this share, in percent, are emptied. */
   private static final int SPARSE = 75;
 
-  /** What one step moves at most, while writes wait. A chunk that holds more stays as it is. */
-  private static final int MAX_BYTES = 2 << 20;
+  /** What one step may move, while writes wait. A chunk that holds more stays as it is. */
+  private static final int MIN_BYTES = 2 << 20;
 
-  private static final H2Workaround REWRITE =
-      new H2Workaround("the database's file is not compacted", Compaction::rewrite);
+  private static final int MAX_BYTES = 48 << 20;
+
+  /**
+   * Hashes of keys and ids land on random pages of their indexes, and so leave every chunk sparse.
+   * To keep up, a step must move all new rows, which take more room here than in the redo log.
+   */
+  private static final int MOVED_PER_WRITTEN = 4;
 
   private Compaction() {}
 
-  /** Takes one step. Nobody may write meanwhile. */
-  static void step(Connection connection, DatabaseHealth health) throws SQLException {
+  /**
+   * Takes one step. Nobody may write meanwhile.
+   *
+   * @param written the bytes of the redo log since the last step
+   */
+  static void step(Connection connection, DatabaseHealth health, long written) throws SQLException {
     // The database may just have been reopened, and its threads would wait for the lock below.
     SynchronousStores.require(connection, health);
-    REWRITE.apply(connection, health);
+    rewriting((int) Math.min(MAX_BYTES, MIN_BYTES + MOVED_PER_WRITTEN * written))
+        .apply(connection, health);
   }
 
   /** Whether the last step failed. An idle node must then try again, or it would stay not ready. */
   static boolean hasFailed(DatabaseHealth health) {
-    return REWRITE.hasFailed(health);
+    return rewriting(MIN_BYTES).hasFailed(health);
   }
 
-  private static void rewrite(H2Internals h2) throws ReflectiveOperationException {
+  private static H2Workaround rewriting(int bytes) {
+    return new H2Workaround("the database's file is not compacted", h2 -> rewrite(h2, bytes));
+  }
+
+  private static void rewrite(H2Internals h2, int bytes) throws ReflectiveOperationException {
     // The public method would also move full chunks, again and again.
     Method rewrite = h2.ofFile("rewriteChunks", int.class, int.class);
     Runnable rewriting =
         () -> {
           try {
-            rewrite.invoke(h2.file(), MAX_BYTES, SPARSE);
+            rewrite.invoke(h2.file(), bytes, SPARSE);
           } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
           }

@@ -131,9 +131,9 @@ public record EmbeddedDatabase(
   }
 
   /** See {@link Compaction}. */
-  void compact() {
+  void compact(long written) {
     if (delayed) {
-      withConnection(connection -> Compaction.step(connection, health));
+      withConnection(connection -> Compaction.step(connection, health, written));
     }
   }
 

@@ -145,11 +145,11 @@ public final class H2Transactions implements Transactions {
    * Like {@link #store}, and takes a step of {@link Compaction}. The file is forced, so the moved
    * pages are on disk before H2 can reuse their old place.
    */
-  void storeCompacted(Consumer<EntityManager> check) {
+  void storeCompacted(Consumer<EntityManager> check, long written) {
     requireRoom();
     exclusively(
         () -> {
-          database.compact();
+          database.compact(written);
           store(check, true);
         });
   }

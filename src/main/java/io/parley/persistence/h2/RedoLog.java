@@ -256,8 +256,9 @@ public final class RedoLog implements Durability {
 
   private synchronized void shorten() {
     try {
+      long written = files.bytes();
       files.turn();
-      database.storeCompacted(counter::check);
+      database.storeCompacted(counter::check, written);
       files.dropOlder();
       stored = 0;
       shortened = database.nanoTime();

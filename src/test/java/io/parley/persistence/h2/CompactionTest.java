@@ -67,6 +67,38 @@ class CompactionTest {
     }
   }
 
+  /** More entries arrive between two steps than the smallest step moves. */
+  @Test
+  void itKeepsUpWithAHighWriteRate(@TempDir Path folder) throws Exception {
+    try (Database database = Database.h2(folder);
+        var pool = Database.pool(Address.h2(folder))) {
+      database.execute("set retention_time 0");
+      EmbeddedDatabase embedded = EmbeddedDatabase.of(pool).orElseThrow();
+      AtomicLong now = new AtomicLong();
+      LocalTransactions local = new LocalTransactions(database.factory());
+      JpaStore store =
+          new JpaStore(
+              database.factory(),
+              new H2Transactions(local, embedded, false, () -> Long.MAX_VALUE, now::get));
+      Replica replica = open(store);
+      long written = 0;
+      for (int second = 0; second < 150; second++) {
+        WriteBatch batch = replica.begin(0);
+        for (int i = 0; i < 3; i++) {
+          batch.append("text/plain", new byte[REGISTER_BYTES]);
+          batch.put("r" + i, "text/plain", new byte[3 * REGISTER_BYTES]);
+          written += 4 * REGISTER_BYTES;
+        }
+        store.write(batch.changes());
+        replica.install(batch);
+        now.addAndGet(Duration.ofSeconds(1).toNanos());
+        store.relieve();
+      }
+      long size = Files.size(embedded.file());
+      assertTrue(size < written * 0.6, size + " of " + written + " bytes");
+    }
+  }
+
   private static Replica open(JpaStore store) {
     return Replica.open("a", store, 1, Duration.ofSeconds(60), new SplittableRandom(1));
   }
