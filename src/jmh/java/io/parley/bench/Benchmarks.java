@@ -35,6 +35,7 @@ public final class Benchmarks {
     ALL.put("append", new DurableAppend());
     ALL.put("commit", new CommitBytes());
     ALL.put("origins", new ManyOrigins());
+    ALL.put("streams", StreamsBenchmark::measure);
     ALL.put("visibility", new Visibility());
     ALL.put("sustained", new Sustained());
     // Created late: it holds 256 MiB, and the members' processes load this class too.

@@ -51,6 +51,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -119,6 +120,28 @@ class LogIndexTest {
     for (int i = 0; i < 20; i++) {
       checkReads(earlier, filter());
     }
+  }
+
+  @Test
+  void aReaderMissesNothingWhileRunsAreClosed() {
+    write(A, 1, i -> entry("orders", null, null));
+    AtomicReference<ReplicaState> published = new AtomicReference<>(state());
+    var writing =
+        CompletableFuture.runAsync(
+            () -> {
+              for (int commit = 1; commit < 400; commit++) {
+                String stream = commit % 2 == 0 ? "orders" : "default";
+                write(A, 1, i -> entry(stream, null, null));
+                published.set(state());
+              }
+            });
+    do {
+      ReplicaState state = published.get();
+      assertEquals(
+          (state.entries() + 1) / 2,
+          new LogReader(store).countAfter(state, inStream("orders"), VersionVector.EMPTY));
+    } while (!writing.isDone());
+    writing.join();
   }
 
   @Test

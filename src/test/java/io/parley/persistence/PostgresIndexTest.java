@@ -15,15 +15,27 @@ import io.parley.persistence.query.LogReader;
 import io.parley.postgres.PostgresServer;
 import io.parley.postgres.SharedPostgres;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.Identity;
+import io.parley.replica.NewEntry;
 import io.parley.replica.OriginState;
+import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.Replicas;
 import io.parley.replica.Stamp;
+import io.parley.replica.StreamPattern;
 import io.parley.replica.Usage;
+import io.parley.replica.WriteBatch;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -93,6 +105,68 @@ class PostgresIndexTest {
             "rows of " + table + ": got " + result.getLong(3) + ", want at most " + 3 * rows);
       }
       assertEquals(3, seen.size());
+    }
+  }
+
+  @Test
+  void filtersAndIdentitiesScanNoTableEvenBeforeItHasStatistics() throws SQLException {
+    Address address = Address.postgres();
+    List<String> tables =
+        List.of("parley_entry", "parley_entry_key", "parley_identity", "parley_stream_run");
+    try (Database database = Database.at(address)) {
+      tables.forEach(
+          table -> database.execute("alter table " + table + " set (autovacuum_enabled = false)"));
+      JpaStore store = database.store();
+      Replica replica = Replica.open("a", store, 1, Replicas.MAX_AHEAD, new SplittableRandom(1));
+      int next = 0;
+      while (next < ENTRIES / 3) {
+        WriteBatch batch = replica.begin(0);
+        Set<Hash> identities = new HashSet<>();
+        for (int i = 0; i < PAGE; i++, next++) {
+          var attributes = new EntryAttributes("k" + i, Identity.of("id" + next), null);
+          identities.add(
+              batch
+                  .append(new NewEntry("s" + i, "a/b", new byte[200], attributes))
+                  .header()
+                  .identity());
+        }
+        assertEquals(Map.of(), store.index().locate(identities));
+        store.write(batch.changes());
+        replica.install(batch);
+      }
+      LogReader log = new LogReader(store);
+      for (int i = 0; i < PAGES; i++) {
+        for (EntryFilter filter :
+            List.of(
+                EntryFilter.ALL.inStreams(List.of(new StreamPattern("s" + i))),
+                new EntryFilter(List.of(), "k" + i, 0, Long.MAX_VALUE))) {
+          assertEquals(
+              PAGE,
+              log.page(replica.state(), filter, Optional.empty(), PAGE, Long.MAX_VALUE)
+                  .entries()
+                  .size());
+          assertEquals(
+              PAGE,
+              log.latest(replica.state(), filter, Optional.empty(), PAGE, Long.MAX_VALUE)
+                  .entries()
+                  .size());
+        }
+      }
+    }
+    try (var pool = Database.pool(address);
+        Connection connection = pool.getConnection();
+        var statement = connection.createStatement()) {
+      for (String table : tables) {
+        try (var result =
+            statement.executeQuery(
+                "select seq_tup_read + idx_tup_fetch from pg_stat_user_tables where relname = '"
+                    + table
+                    + "'")) {
+          assertTrue(result.next());
+          assertTrue(
+              result.getLong(1) < 2L * ENTRIES, "rows read of " + table + ": " + result.getLong(1));
+        }
+      }
     }
   }
 
