@@ -5,7 +5,7 @@ info:
   description: |
     One shared, convergent state for a group of Jakarta EE servers. Paths are under the application, at /parley.
 
-    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users and the audit; `parley-monitor` GET /metrics and /status alone; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, and submit states; `parley-admin` everything.
+    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users and the audit; `parley-monitor` GET /metrics and /status alone; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, and submit states; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
 
     Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds. `Parley-Served-By` gives the node's origin. A route refuses a `Parley-` header that it cannot honour with 400.
 
@@ -25,6 +25,8 @@ servers:
 tags:
 - name: log
   description: Append-only entries, and the feed for consumers
+- name: streams
+  description: Named parts of the log, sources, and CloudEvents
 - name: counters
   description: Named counters that go up and down
 - name: registers
@@ -96,12 +98,17 @@ paths:
       tags:
       - log
       summary: Append one entry, or one for each line
+      description: Writes to the stream `default`. `ce-` headers are not stored, and cause a `warning` in the response.
       parameters:
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/entryKey'
+      - $ref: '#/components/parameters/entryId'
+      - $ref: '#/components/parameters/source'
+      - $ref: '#/components/parameters/sourceSequence'
       requestBody:
         description: 'Any body becomes one entry with its media type (default: application/octet-stream). A body declared as JSON must be valid JSON, in UTF-8 whatever a charset says. With application/x-ndjson each line, ended by LF or CR LF, becomes
           one application/json entry, all or none. A JSON array is one entry.'
@@ -124,6 +131,24 @@ paths:
         '201':
           description: 'Appended, durable at this node. Of one body: `sequence` and `timestamp`; of lines: `first`,
             `last` and `count`.'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/AppendResult'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
+            Location:
+              description: The first entry
+              schema:
+                type: string
+                format: uri
+        '200':
+          description: A duplicate. Nothing was appended, and the body names the first entry with this identity
           content:
             application/json:
               schema:
@@ -171,7 +196,7 @@ paths:
       tags:
       - log
       summary: A page of the log in its one order, for browsing
-      description: 'A late entry may sort before a page already read: consumers use the feed.'
+      description: 'A late entry may sort before a page already read, and duplicates are listed too: consumers use the feed.'
       parameters:
       - name: origin
         in: query
@@ -182,6 +207,16 @@ paths:
       - $ref: '#/components/parameters/after'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/streams'
+      - $ref: '#/components/parameters/key'
+      - $ref: '#/components/parameters/from'
+      - $ref: '#/components/parameters/to'
+      - name: order
+        in: query
+        description: '`desc` pages backwards from the newest entry; default: `asc`'
+        schema:
+          type: string
+          enum: [asc, desc]
       responses:
         '200':
           description: A page
@@ -267,6 +302,30 @@ paths:
               description: When, by the hybrid clock
               schema:
                 $ref: '#/components/schemas/Time'
+            Parley-Stream:
+              description: The entry's stream
+              schema:
+                type: string
+            Parley-Key:
+              description: If the entry has one; percent-encoded UTF-8
+              schema:
+                type: string
+            Parley-Writer:
+              description: If the entry has one; percent-encoded UTF-8
+              schema:
+                type: string
+            Parley-Id:
+              description: If the entry has one; percent-encoded UTF-8
+              schema:
+                type: string
+            Parley-Source:
+              description: If the entry has one; percent-encoded UTF-8
+              schema:
+                type: string
+            Parley-Source-Sequence:
+              description: If the entry has one
+              schema:
+                type: string
             X-Content-Type-Options:
               schema:
                 type: string
@@ -325,12 +384,17 @@ paths:
       - log
       summary: 'The log for consumers: each entry exactly once'
       description: The order respects causality, whatever arrives late. The cursor is a version vector, valid on
-        every node.
+        every node. Duplicates are skipped, so a page may be empty although `more` is true. A node that must catch up with the cursor
+        to recognise them responds 503 (`behind`).
       parameters:
       - $ref: '#/components/parameters/limit'
       - $ref: '#/components/parameters/after'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/streams'
+      - $ref: '#/components/parameters/key'
+      - $ref: '#/components/parameters/from'
+      - $ref: '#/components/parameters/to'
       responses:
         '200':
           description: 'A page. `next` is always there: a consumer keeps it and asks again, on any node; `more`
@@ -339,7 +403,14 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/FeedPage'
+            application/cloudevents-batch+json:
+              schema:
+                $ref: '#/components/schemas/CloudEventBatch'
           headers:
+            Parley-Next:
+              $ref: '#/components/headers/Parley-Next'
+            Parley-More:
+              $ref: '#/components/headers/Parley-More'
             Parley-Cursor:
               $ref: '#/components/headers/Parley-Cursor'
             Parley-Served-By:
@@ -371,6 +442,10 @@ paths:
       - $ref: '#/components/parameters/limit'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/streams'
+      - $ref: '#/components/parameters/key'
+      - $ref: '#/components/parameters/from'
+      - $ref: '#/components/parameters/to'
       requestBody:
         required: true
         description: The cursor. At most `parley.max-lines-bytes`.
@@ -385,7 +460,14 @@ paths:
             application/json:
               schema:
                 $ref: '#/components/schemas/FeedPage'
+            application/cloudevents-batch+json:
+              schema:
+                $ref: '#/components/schemas/CloudEventBatch'
           headers:
+            Parley-Next:
+              $ref: '#/components/headers/Parley-Next'
+            Parley-More:
+              $ref: '#/components/headers/Parley-More'
             Parley-Cursor:
               $ref: '#/components/headers/Parley-Cursor'
             Parley-Served-By:
@@ -526,9 +608,13 @@ paths:
           type: string
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/streams'
+      - $ref: '#/components/parameters/key'
+      - $ref: '#/components/parameters/from'
+      - $ref: '#/components/parameters/to'
       responses:
         '200':
-          description: 'For each entry one event: its id is a cursor, its data is the entry as in the feed. A comment
+          description: 'For each entry one event: its id is a cursor, its data is the entry as in the feed. The event `skipped` has only an id, after entries that were left out. A comment
             about every 15 s keeps the stream alive.'
           content:
             text/event-stream:
@@ -571,6 +657,10 @@ paths:
       - $ref: '#/components/parameters/after'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/streams'
+      - $ref: '#/components/parameters/key'
+      - $ref: '#/components/parameters/from'
+      - $ref: '#/components/parameters/to'
       responses:
         '200':
           description: What follows a cursor of the feed
@@ -609,6 +699,10 @@ paths:
       parameters:
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/streams'
+      - $ref: '#/components/parameters/key'
+      - $ref: '#/components/parameters/from'
+      - $ref: '#/components/parameters/to'
       requestBody:
         required: true
         description: The cursor. At most `parley.max-lines-bytes`.
@@ -663,6 +757,10 @@ paths:
           type: string
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/streams'
+      - $ref: '#/components/parameters/key'
+      - $ref: '#/components/parameters/from'
+      - $ref: '#/components/parameters/to'
       responses:
         '200':
           description: The latest entries of all origins that are here
@@ -755,6 +853,348 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '507':
           $ref: '#/components/responses/LimitReached'
+  /api/v1/streams:
+    get:
+      operationId: listStreams
+      tags:
+      - streams
+      summary: The streams that the caller may read, by name
+      description: The totals include every stored copy of a duplicate.
+      parameters:
+      - $ref: '#/components/parameters/streams'
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/StreamPage'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/streams/{stream}:
+    get:
+      operationId: getStream
+      tags:
+      - streams
+      summary: The totals of one stream
+      description: 404 if this node has no entry of it.
+      parameters:
+      - $ref: '#/components/parameters/streamName'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The stream at this node
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/StreamSummary'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '404':
+          $ref: '#/components/responses/NotFound'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+  /api/v1/streams/{stream}/entries:
+    post:
+      operationId: appendToStream
+      tags:
+      - streams
+      summary: Append one entry to a stream, or one for each line
+      description: The first append creates the stream. While a registered peer is too old for streams, the response is 503. `ce-` headers are refused.
+      parameters:
+      - $ref: '#/components/parameters/streamName'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/entryKey'
+      - $ref: '#/components/parameters/entryId'
+      - $ref: '#/components/parameters/source'
+      - $ref: '#/components/parameters/sourceSequence'
+      requestBody:
+        description: 'Any body becomes one entry with its media type (default: application/octet-stream). A body declared as JSON must be valid JSON, in UTF-8 whatever a charset says. With application/x-ndjson each line, ended by LF or CR LF, becomes
+          one application/json entry, all or none. A JSON array is one entry.'
+        required: false
+        content:
+          # Generators take the first media type, and cannot send a wildcard.
+          application/json:
+            schema: {}
+          application/x-ndjson:
+            schema:
+              type: string
+          application/jsonl:
+            schema:
+              type: string
+          '*/*':
+            schema:
+              type: string
+              format: binary
+      responses:
+        '201':
+          description: 'Appended, durable at this node. Of one body: `sequence` and `timestamp`; of lines: `first`,
+            `last` and `count`.'
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/AppendResult'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
+            Location:
+              description: The first entry
+              schema:
+                type: string
+                format: uri
+        '200':
+          description: A duplicate. Nothing was appended, and the body names the first entry with this identity
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/AppendResult'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
+            Location:
+              description: The first entry
+              schema:
+                type: string
+                format: uri
+        '202':
+          $ref: '#/components/responses/PendingAppendResult'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '507':
+          $ref: '#/components/responses/LimitReached'
+  /api/v1/streams/{stream}/events:
+    post:
+      operationId: appendCloudEvents
+      tags:
+      - streams
+      summary: Append CloudEvents 1.0 in structured, batched or binary mode
+      description: Each event becomes one entry of type application/cloudevents+json. `source` and `id` are its identity in the stream, and `partitionkey` is its key. A batch is atomic.
+      parameters:
+      - $ref: '#/components/parameters/streamName'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - $ref: '#/components/parameters/prefer'
+      - name: ce-specversion
+        in: header
+        description: Required in binary mode
+        schema:
+          type: string
+      - name: ce-id
+        in: header
+        description: Required in binary mode
+        schema:
+          type: string
+      - name: ce-source
+        in: header
+        description: Required in binary mode
+        schema:
+          type: string
+      - name: ce-type
+        in: header
+        description: Required in binary mode
+        schema:
+          type: string
+      requestBody:
+        description: In binary mode, the body is the data, and each attribute is a percent-encoded header `ce-NAME`.
+        required: false
+        content:
+          application/cloudevents+json:
+            schema:
+              $ref: '#/components/schemas/CloudEvent'
+          application/cloudevents-batch+json:
+            schema:
+              $ref: '#/components/schemas/CloudEventBatch'
+          '*/*':
+            schema:
+              type: string
+              format: binary
+      responses:
+        '201':
+          description: At least one event is new, and durable at this node
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CloudEventResult'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
+            Location:
+              description: The first entry
+              schema:
+                type: string
+                format: uri
+        '200':
+          description: All events are duplicates, or the batch is empty
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CloudEventResult'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+            Parley-Nodes:
+              $ref: '#/components/headers/Parley-Nodes'
+            Location:
+              description: The first entry
+              schema:
+                type: string
+                format: uri
+        '202':
+          $ref: '#/components/responses/PendingCloudEventResult'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '409':
+          $ref: '#/components/responses/Conflict'
+        '413':
+          $ref: '#/components/responses/TooLarge'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
+        '507':
+          $ref: '#/components/responses/LimitReached'
+  /api/v1/sources/{source}:
+    get:
+      operationId: getSource
+      tags:
+      - streams
+      summary: The sequence numbers that this node has of a source
+      description: A producer resumes after `highWater`, which is 0 for an unknown source.
+      parameters:
+      - name: source
+        in: path
+        required: true
+        schema:
+          $ref: '#/components/schemas/EntryText'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The source at this node
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/SourceProgress'
+          headers:
+            Parley-Cursor:
+              $ref: '#/components/headers/Parley-Cursor'
+            Parley-Served-By:
+              $ref: '#/components/headers/Parley-Served-By'
+        '400':
+          $ref: '#/components/responses/InvalidRequest'
+        '401':
+          $ref: '#/components/responses/Unauthenticated'
+        '403':
+          $ref: '#/components/responses/Forbidden'
+        '406':
+          $ref: '#/components/responses/NotAcceptable'
+        '415':
+          $ref: '#/components/responses/UnsupportedMediaType'
+        '421':
+          $ref: '#/components/responses/Misdirected'
+        '429':
+          $ref: '#/components/responses/TooManyRequests'
+        '500':
+          $ref: '#/components/responses/Internal'
+        '503':
+          $ref: '#/components/responses/Unavailable'
   /api/v1/counters:
     get:
       operationId: listCounters
@@ -3521,7 +3961,7 @@ components:
                 description: Where clients reach that node, if it advertises an address
         features:
           type: array
-          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`'
+          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities'
           items:
             type: string
         ready:
@@ -3849,6 +4289,37 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/Role'
+        rights:
+          $ref: '#/components/schemas/Rights'
+    Rights:
+      type: object
+      description: Restricts what the roles allow. An omitted list allows nothing
+      additionalProperties: false
+      properties:
+        readStreams:
+          type: array
+          description: Stream patterns; `**` for all
+          maxItems: 64
+          items:
+            type: string
+        appendStreams:
+          type: array
+          description: As `readStreams`
+          maxItems: 64
+          items:
+            type: string
+        readNames:
+          type: array
+          description: Prefixes of counters, maxima and registers; `*` alone for all
+          maxItems: 64
+          items:
+            type: string
+        writeNames:
+          type: array
+          description: As `readNames`
+          maxItems: 64
+          items:
+            type: string
     UserPage:
       type: object
       properties:
@@ -3909,6 +4380,12 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/Role'
+        rights:
+          description: 'Absent: unchanged; null: unrestricted. Not with `parley-admin`'
+          type: object
+          nullable: true
+          allOf:
+          - $ref: '#/components/schemas/Rights'
     NodeId:
       type: string
       description: A node id
@@ -3974,6 +4451,8 @@ components:
               type: array
               items:
                 $ref: '#/components/schemas/Role'
+            rights:
+              $ref: '#/components/schemas/Rights'
         playground:
           type: array
           description: All nodes of a cluster for learning, else none
@@ -4009,6 +4488,14 @@ components:
           format: int64
         timestamp:
           $ref: '#/components/schemas/Time'
+        stream:
+          $ref: '#/components/schemas/StreamName'
+        duplicate:
+          type: boolean
+          description: Whether this entry existed already
+        warning:
+          type: string
+          description: Says that `ce-` headers were not stored
       required:
       - origin
       - sequence
@@ -4021,14 +4508,26 @@ components:
         first:
           type: integer
           format: int64
-          description: Sequence of the first line
+          description: Sequence of the first new line
         last:
           type: integer
           format: int64
-          description: Sequence of the last line
+          description: Sequence of the last new line
         count:
           type: integer
           format: int64
+        stream:
+          $ref: '#/components/schemas/StreamName'
+        duplicate:
+          type: boolean
+          description: Whether all lines were known. Then `first` and `last` name the first line's entry
+        duplicates:
+          type: integer
+          format: int64
+          description: Known lines, which `count` leaves out
+        warning:
+          type: string
+          description: Says that `ce-` headers were not stored
       required:
       - origin
       - first
@@ -4059,12 +4558,124 @@ components:
           type: string
           description: Else the payload
           format: byte
+        stream:
+          $ref: '#/components/schemas/StreamName'
+        key:
+          $ref: '#/components/schemas/EntryText'
+        writer:
+          $ref: '#/components/schemas/EntryText'
+        id:
+          $ref: '#/components/schemas/EntryText'
+        source:
+          $ref: '#/components/schemas/EntryText'
+        sourceSequence:
+          type: integer
+          format: int64
+          description: Its number at `source`
+        conflict:
+          type: boolean
+          description: In the feed, if another entry has this identity and other content
       required:
       - origin
       - sequence
       - timestamp
       - mediaType
       - size
+    EntryText:
+      type: string
+      description: Unicode without control characters
+      minLength: 1
+      maxLength: 512
+    StreamName:
+      type: string
+      maxLength: 128
+      pattern: ^[A-Za-z0-9_-]+([.][A-Za-z0-9_-]+)*$
+      example: orders.berlin
+    StreamSummary:
+      type: object
+      required: [name, entries, bytes, firstWrite, lastWrite]
+      properties:
+        name:
+          $ref: '#/components/schemas/StreamName'
+        entries:
+          type: integer
+          format: int64
+        bytes:
+          type: integer
+          format: int64
+          description: Of the payloads
+        firstWrite:
+          $ref: '#/components/schemas/Time'
+        lastWrite:
+          $ref: '#/components/schemas/Time'
+    StreamPage:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          items:
+            $ref: '#/components/schemas/StreamSummary'
+        next:
+          $ref: '#/components/schemas/Next'
+    SourceProgress:
+      type: object
+      description: '`highWater` is the highest sequence without a gap before it, and `highest` the highest of all'
+      required: [source, highWater, gaps, highest, more]
+      properties:
+        source:
+          $ref: '#/components/schemas/EntryText'
+        highWater:
+          $ref: '#/components/schemas/Exact'
+        gaps:
+          type: array
+          items:
+            $ref: '#/components/schemas/SequenceGap'
+        highest:
+          $ref: '#/components/schemas/Exact'
+        more:
+          type: boolean
+          description: Whether there are more gaps than the 1,000 listed
+    SequenceGap:
+      type: object
+      description: Both ends are inclusive
+      required: [from, to]
+      properties:
+        from:
+          $ref: '#/components/schemas/Exact'
+        to:
+          $ref: '#/components/schemas/Exact'
+    CloudEvent:
+      type: object
+      # Without `properties`: generated clients would drop the extensions.
+      description: The JSON format of CloudEvents 1.0. `specversion`, `id`, `source` and `type` are required
+      additionalProperties: true
+      example: {specversion: '1.0', id: order-7, source: /shop, type: order.placed, partitionkey: customer-42, data: {total: 12}}
+    CloudEventBatch:
+      type: array
+      items:
+        $ref: '#/components/schemas/CloudEvent'
+    CloudEventResult:
+      oneOf:
+      - $ref: '#/components/schemas/Appended'
+      - $ref: '#/components/schemas/AppendedEvents'
+    AppendedEvents:
+      type: object
+      required: [items, count, duplicates]
+      properties:
+        items:
+          type: array
+          description: The entry of each event, in their order
+          items:
+            $ref: '#/components/schemas/Appended'
+        count:
+          type: integer
+          format: int64
+          description: New events
+        duplicates:
+          type: integer
+          format: int64
+          description: Known events
     EntryPage:
       type: object
       properties:
@@ -4125,6 +4736,7 @@ components:
       additionalProperties: false
     Counter:
       type: object
+      description: 'An exception to `required`: a caller who may write the name but not read it gets only `name`'
       properties:
         name:
           type: string
@@ -4214,6 +4826,23 @@ components:
         ifNoneMatch:
           type: string
           description: For `put` and `delete`, a stamp or `*`
+        stream:
+          type: string
+          description: For `append`; `default` if absent
+        entryKey:
+          type: string
+          description: For `append`, as the header Parley-Key but not encoded
+        id:
+          type: string
+          description: Likewise for Parley-Id
+        source:
+          type: string
+          description: Likewise for Parley-Source
+        sourceSequence:
+          type: integer
+          format: int64
+          description: Likewise for Parley-Source-Sequence
+          minimum: 1
       required: [op]
     BatchAnswers:
       type: object
@@ -4233,6 +4862,7 @@ components:
       required: [items]
     Maximum:
       type: object
+      description: 'An exception to `required`: a caller who may write the name but not read it gets only `name`'
       properties:
         name:
           type: string
@@ -4940,6 +5570,22 @@ components:
               type: integer
               format: int64
               description: The counter `activity`
+            streams:
+              type: integer
+              format: int64
+              description: Streams that have entries
+            accepted:
+              type: integer
+              format: int64
+              description: Entries that this node has appended since its start
+            duplicates:
+              type: integer
+              format: int64
+              description: Appends that it has recognised as duplicates
+            conflicts:
+              type: integer
+              format: int64
+              description: Appends that it has refused because their identity had other content
           required:
           - entries
           - contributingNodes
@@ -5018,7 +5664,7 @@ components:
           schema:
             $ref: '#/components/schemas/Problem'
     Forbidden:
-      description: '`forbidden`: no role of the caller allows this call. The answer names the required role. `tls-required`: the connection
+      description: '`forbidden`: the roles or rights of the caller do not allow this call. The response names what is missing. `tls-required`: the connection
         is neither encrypted nor of this machine or a proxy.'
       content:
         application/problem+json:
@@ -5069,7 +5715,7 @@ components:
           schema:
             $ref: '#/components/schemas/Problem'
     Conflict:
-      description: '`merge-conflict`: the Idempotency-Key was used for another request, a sum would leave its range,
+      description: '`merge-conflict`: the Idempotency-Key was used for another request, an identity is known with other content, a sum would leave its range,
         Parley keeps this counter or register itself, or a different checkpoint or state already has this name.
         `stale-state`: the checkpoint is not open any more, or not complete yet, or the logical time is behind that
         of the node''s last complete one.'
@@ -5130,6 +5776,19 @@ components:
         application/json:
           schema:
             $ref: '#/components/schemas/AppendResult'
+      headers:
+        Parley-Cursor:
+          $ref: '#/components/headers/Parley-Cursor'
+        Parley-Served-By:
+          $ref: '#/components/headers/Parley-Served-By'
+        Parley-Nodes:
+          $ref: '#/components/headers/Parley-Nodes'
+    PendingCloudEventResult:
+      description: Written, but on fewer nodes than `Parley-Nodes` asked for before the timeout. It keeps replicating
+      content:
+        application/json:
+          schema:
+            $ref: '#/components/schemas/CloudEventResult'
       headers:
         Parley-Cursor:
           $ref: '#/components/headers/Parley-Cursor'
@@ -5307,6 +5966,65 @@ components:
       description: 'Default: the scope that the user already has, and `node` for a new one'
       schema:
         $ref: '#/components/schemas/UserScope'
+    streamName:
+      name: stream
+      in: path
+      required: true
+      schema:
+        $ref: '#/components/schemas/StreamName'
+    streams:
+      name: stream
+      in: query
+      description: Only streams that match one of these patterns. `*` is one token between dots, and a final `**` all remaining ones
+      schema:
+        type: array
+        items:
+          type: string
+    key:
+      name: key
+      in: query
+      description: Only entries with this key
+      schema:
+        $ref: '#/components/schemas/EntryText'
+    # Not `date-time`: Python's generated client writes its offset without the colon.
+    from:
+      name: from
+      in: query
+      description: Only entries at or after this RFC 3339 time
+      schema:
+        type: string
+    to:
+      name: to
+      in: query
+      description: Only entries before this RFC 3339 time
+      schema:
+        type: string
+    entryKey:
+      name: Parley-Key
+      in: header
+      description: The entry's key. Percent-encoded UTF-8, up to 512 characters
+      schema:
+        type: string
+    entryId:
+      name: Parley-Id
+      in: header
+      description: 'Makes a repeat in this stream a duplicate, at any node. Encoded as Parley-Key. Lines get this id with `#1`, `#2` and so on'
+      schema:
+        type: string
+    source:
+      name: Parley-Source
+      in: header
+      description: The producer, with Parley-Source-Sequence or Parley-Id. Encoded as Parley-Key
+      schema:
+        type: string
+    sourceSequence:
+      name: Parley-Source-Sequence
+      in: header
+      description: Makes a repeat from this source a duplicate, at any node. Lines are numbered from it. Not with Parley-Id
+      schema:
+        type: integer
+        format: int64
+        minimum: 1
   headers:
     Parley-Cursor:
       description: Covers what the body shows. Send it with a later request to read your own writes on any node
@@ -5320,3 +6038,11 @@ components:
       description: The nodes that have committed the write, if the request had this header
       schema:
         type: string
+    Parley-Next:
+      description: With a CloudEvents batch, the page's `next`
+      schema:
+        type: string
+    Parley-More:
+      description: With a CloudEvents batch, the page's `more`
+      schema:
+        type: boolean

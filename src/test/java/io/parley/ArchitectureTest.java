@@ -72,7 +72,7 @@ class ArchitectureTest {
       List.of(
           List.of("api.admin", "api.batch", "api.checkpoint"),
           List.of("api.log"),
-          List.of("api.data"),
+          List.of("api.cloudevents", "api.data"),
           List.of("api.guard", "api.response", "api.stream"),
           List.of("api.body", "api.session"),
           List.of("api.route", "api.server"),
@@ -85,6 +85,7 @@ class ArchitectureTest {
   private static final List<List<String>> PERSISTENCE_ROWS =
       List.of(
           List.of("persistence.schema"),
+          List.of("persistence.index"),
           List.of("persistence.cell"),
           List.of("persistence.admin", "persistence.chunk", "persistence.h2", "persistence.log"),
           List.of("persistence.transaction"));
