@@ -18,6 +18,7 @@ final class DigestHandler {
   private final ForkDetector forks;
   private final Outgoing outgoing;
   private final Turn turn;
+  private final Group group;
   private final Peers peers;
   private final PeerDigests digests;
   private final Faults faults;
@@ -40,6 +41,7 @@ final class DigestHandler {
     this.forks = forks;
     this.outgoing = outgoing;
     this.turn = turn;
+    this.group = group;
     this.peers = group.peers;
     this.digests = group.digests;
     this.faults = group.faults;
@@ -99,6 +101,7 @@ final class DigestHandler {
     forks.hasOfThisNode(from, theirs.get(batch.current()), batch);
     forks.compare(from, replica.digest(), message.digest());
     acks.onDigest(from, theirs);
+    group.reported(from, message.exchange(), theirs, replica.state().version());
     if (!joining.done()) {
       // Wait for the commit, so that any new incarnation has begun by then.
       turn.afterCommit(() -> joining.answered(from, message.exchange(), peers.members()));

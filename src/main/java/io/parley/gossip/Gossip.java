@@ -5,6 +5,7 @@ import io.parley.crdt.Origin;
 import io.parley.gossip.DigestMessage.Answer;
 import io.parley.gossip.DigestMessage.Want;
 import io.parley.replica.Compatibility;
+import io.parley.replica.LostWrites;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Restamping;
@@ -16,6 +17,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -47,7 +49,7 @@ public final class Gossip {
   private final Incoming incoming;
   private final Acknowledgements acks;
   private final SendPause sendPause = new SendPause();
-  private final Compatibility compatibility;
+  private final PeerVersions compatibility;
   private GossipSettings settings;
   private ClockReading now = ClockReading.NONE;
   private long round;
@@ -125,6 +127,11 @@ public final class Gossip {
     return acks;
   }
 
+  /** The writes that no peer has any more. Use the result between turns. */
+  public LostWrites lostWrites() {
+    return group.missing;
+  }
+
   /** Sets what handles the messages of {@link Repairs}; otherwise they are ignored. */
   public void onRepair(Consumer<RepairMessage> handler) {
     incoming.onRepair(handler);
@@ -140,7 +147,7 @@ public final class Gossip {
     if (!isSelf(node)) {
       faults.restarted(node);
       group.digests.forget(node);
-      acks.reset(node);
+      forgetReports(node);
       peers.up(Origin.requireNodeId(node), address, transport.versions(node).highest(), round);
       if (version(node).isEmpty()) {
         peers.unheard(node);
@@ -151,7 +158,7 @@ public final class Gossip {
   /** A node has left the transport. */
   public void peerDown(String node) {
     peers.down(node, round);
-    acks.reset(node);
+    forgetReports(node);
   }
 
   /** Restores an unregistered peer that was a member before this node started. */
@@ -174,14 +181,14 @@ public final class Gossip {
   public void register(String node) {
     checkPeer(node);
     peers.register(node, round);
-    acks.reset(node);
+    forgetReports(node);
   }
 
   /** Removes a peer for an administrator. Its messages are then refused. */
   public void remove(String node) {
     checkPeer(node);
     peers.remove(node, round);
-    acks.reset(node);
+    forgetReports(node);
   }
 
   /**
@@ -197,6 +204,11 @@ public final class Gossip {
   /** Whether there is room to register the given node. */
   public boolean hasRoom(String node) {
     return peers.hasRoom(node);
+  }
+
+  private void forgetReports(String node) {
+    acks.reset(node);
+    group.changed(node);
   }
 
   private boolean isSelf(String node) {
@@ -373,8 +385,20 @@ public final class Gossip {
       Want want = recovery.isFed(reading.elapsed()) ? Want.NOTHING : Want.ALL;
       members.forEach(
           node -> outgoing.digest(node, joining.exchange(), reading, want, Answer.ALWAYS));
-    } else if (!quiet) {
+      return;
+    }
+    // A new member may hold writes before its first message arrives.
+    Set<String> holders = new TreeSet<>(peers.expected());
+    peers.members().stream().filter(node -> version(node).isPresent()).forEach(holders::add);
+    group.stability.round(holders, state().version());
+    if (!quiet) {
       exchange(wish);
+      group.missing.round(
+          holders,
+          state().version(),
+          random,
+          (node, exchange) ->
+              outgoing.digest(node, exchange, reading, Want.NOTHING, Answer.ALWAYS));
     }
   }
 
@@ -431,7 +455,9 @@ public final class Gossip {
         forks(),
         contradicted(),
         clock(),
-        compatibility.maxOrigins());
+        compatibility.maxOrigins(),
+        group.stability.stable(),
+        compatibility.highest());
   }
 
   /** The statistics so far. */

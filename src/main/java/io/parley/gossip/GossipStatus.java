@@ -17,6 +17,9 @@ import java.util.Set;
  *     unless they all belong to one other node
  * @param clock how this node's clock compares with the others'
  * @param maxOrigins the bound on origins that applies now
+ * @param stable what every peer has, as of reports that this node has caught up with. Empty while a
+ *     peer is not a member, because it may have lost its database
+ * @param protocol the highest version whose kinds of writes the peers allow
  */
 public record GossipStatus(
     boolean writable,
@@ -26,7 +29,32 @@ public record GossipStatus(
     Map<String, List<Fork>> forks,
     Set<Origin> contradicted,
     ClockStatus clock,
-    int maxOrigins) {
+    int maxOrigins,
+    VersionVector stable,
+    int protocol) {
+  /** A status in which nothing is stable, and all nodes speak the newest protocol. */
+  public GossipStatus(
+      boolean writable,
+      GossipStatistics statistics,
+      List<Peer> peers,
+      List<Incompatible> incompatible,
+      Map<String, List<Fork>> forks,
+      Set<Origin> contradicted,
+      ClockStatus clock,
+      int maxOrigins) {
+    this(
+        writable,
+        statistics,
+        peers,
+        incompatible,
+        forks,
+        contradicted,
+        clock,
+        maxOrigins,
+        VersionVector.EMPTY,
+        ProtocolVersions.ALL.highest());
+  }
+
   /** Copies the collections. */
   public GossipStatus {
     peers = List.copyOf(peers);

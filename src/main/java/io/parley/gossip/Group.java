@@ -1,5 +1,6 @@
 package io.parley.gossip;
 
+import io.parley.crdt.VersionVector;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -11,6 +12,8 @@ final class Group {
   final Peers peers = new Peers(this::forget);
   final Faults faults = new Faults();
   final PeerDigests digests = new PeerDigests();
+  final Stability stability = new Stability();
+  final MissingWrites missing = new MissingWrites(peers, faults);
   final Clocks clocks;
   final TimestampLimit timestamps;
   final Trust trust;
@@ -32,8 +35,25 @@ final class Group {
     return peers.live(settings.get(), round);
   }
 
+  /** Takes the versions of a peer's digest, after it was checked for forks. */
+  void reported(String node, long exchange, VersionVector versions, VersionVector here) {
+    missing.reported(node, exchange, versions, here);
+    if (peers.isMember(node) && faults.apart(node).isEmpty()) {
+      stability.reported(node, versions, here);
+    } else {
+      stability.forget(node);
+    }
+  }
+
+  /** A peer has joined, left, or was registered or removed, so its reports no longer count. */
+  void changed(String node) {
+    stability.forget(node);
+    missing.peersChanged();
+  }
+
   /** Forgets a peer that lost its place. */
   private void forget(String node) {
+    changed(node);
     faults.forget(node);
     clocks.forget(node);
     trust.forget(node);

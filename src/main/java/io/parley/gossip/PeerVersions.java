@@ -22,4 +22,13 @@ record PeerVersions(Replica replica, Transport transport, Peers peers) implement
         ? Limits.MAX_ORIGINS
         : Compatibility.super.maxOrigins();
   }
+
+  /** The highest version that no node is {@link #without}. */
+  int highest() {
+    int version = transport.versions().highest();
+    while (version > 0 && without(version).isPresent()) {
+      version--;
+    }
+    return version;
+  }
 }

@@ -13,6 +13,7 @@ import io.parley.replica.CounterCell;
 import io.parley.replica.Counters;
 import io.parley.replica.Entry;
 import io.parley.replica.Feed;
+import io.parley.replica.LostWrites;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
@@ -99,6 +100,11 @@ public final class LocalNode {
   /** What it knows of its peers. */
   public GossipStatus status() {
     return gossip.status();
+  }
+
+  /** The writes that no peer has any more, for {@link Feed}. */
+  public LostWrites lostWrites() {
+    return gossip.lostWrites();
   }
 
   boolean isWritable() {

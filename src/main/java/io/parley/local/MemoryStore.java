@@ -8,6 +8,8 @@ import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.LogIndex;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.Restamping;
@@ -25,6 +27,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +48,7 @@ public final class MemoryStore implements Store {
   private final Map<Origin, TreeMap<Long, Cell>> cells = new HashMap<>();
   private final Map<Origin, TreeMap<Long, Entry>> entries = new HashMap<>();
   private final Map<CellKey, TreeMap<Stamp, NamedCell>> named = new HashMap<>();
+  private final MemoryIndex index = new MemoryIndex(this);
   private Optional<Origin> current = Optional.empty();
   private Consumer<Changes> beforeCommit = changes -> {};
   private IntConsumer probes = bytes -> {};
@@ -90,8 +94,14 @@ public final class MemoryStore implements Store {
     cells.forEach((origin, of) -> copy.cells.put(origin, new TreeMap<>(of)));
     entries.forEach((origin, of) -> copy.entries.put(origin, new TreeMap<>(of)));
     named.forEach((place, of) -> copy.named.put(place, new TreeMap<>(of)));
+    copy.index.copyFrom(index);
     copy.current = current;
     return copy;
+  }
+
+  /** The index of its log. */
+  public LogIndex index() {
+    return index;
   }
 
   /** The names that have a cell of this kind, in ascending order. */
@@ -137,21 +147,31 @@ public final class MemoryStore implements Store {
     cells.getOrDefault(origin, new TreeMap<>()).values().stream()
         .filter(NamedCell.class::isInstance)
         .forEach(cell -> all.put(cell.version(), (NamedCell) cell));
-    return chunk(all, after, upTo, max, bytes);
+    return chunk(all, cell -> true, after, upTo, max, bytes);
   }
 
   @Override
   public List<Cell> cells(Origin origin, long after, long upTo, int max, long bytes) {
-    return chunk(cells.get(origin), after, upTo, max, bytes);
+    return chunk(cells.get(origin), cell -> true, after, upTo, max, bytes);
   }
 
   @Override
   public List<Entry> entries(Origin origin, long after, long upTo, int max, long bytes) {
-    return chunk(entries.get(origin), after, upTo, max, bytes);
+    return chunk(entries.get(origin), entry -> true, after, upTo, max, bytes);
+  }
+
+  List<Entry> entries(
+      EntryFilter filter, Origin origin, long after, long upTo, int max, long bytes) {
+    return chunk(entries.get(origin), filter::matches, after, upTo, max, bytes);
   }
 
   private <C extends Cell> List<C> chunk(
-      @Nullable SortedMap<Long, C> of, long after, long upTo, int max, long bytes) {
+      @Nullable SortedMap<Long, C> of,
+      Predicate<C> wanted,
+      long after,
+      long upTo,
+      int max,
+      long bytes) {
     read();
     List<C> chunk = new ArrayList<>();
     if (of == null || after >= upTo) {
@@ -162,8 +182,10 @@ public final class MemoryStore implements Store {
       if (cell.version() > upTo || chunk.size() >= max || weight >= bytes) {
         break;
       }
-      chunk.add(cell);
-      weight += cell.weight();
+      if (wanted.test(cell)) {
+        chunk.add(cell);
+        weight += cell.weight();
+      }
     }
     return chunk;
   }
@@ -210,6 +232,7 @@ public final class MemoryStore implements Store {
       take((NamedCell) Objects.requireNonNull(of.get(cell.version())));
       put(cell);
     }
+    index.recount(entries.values().stream().flatMap(log -> log.values().stream()));
     origins.put(origin, restamping.state());
     commits++;
   }
@@ -229,6 +252,7 @@ public final class MemoryStore implements Store {
       throw new IllegalStateException("entry out of turn: " + entry + " at " + log.size());
     }
     log.put(entry.version(), entry);
+    index.add(entry);
   }
 
   /**
@@ -263,7 +287,7 @@ public final class MemoryStore implements Store {
     }
   }
 
-  private void read() {
+  void read() {
     if (failReads) {
       throw new StoreException("the store cannot be read", null);
     }

@@ -1,11 +1,8 @@
 package io.parley.replica;
 
-import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 
 /**
  * A consumer's next entries: each exactly once, in an order that respects causality, at whatever
@@ -17,16 +14,26 @@ import java.util.Map;
  *
  * @param next the cursor after the last of {@code entries}
  * @param more whether this node has more after {@code next} now
+ * @param behind whether the page ends before an entry with an identity, because this node lacks
+ *     writes that the cursor covers. One of them could be a copy of it
+ * @param conflicts see {@link #isConflict}
  */
-public record Feed(List<Entry> entries, VersionVector next, boolean more) {
+public record Feed(
+    List<Entry> entries, VersionVector next, boolean more, boolean behind, Set<Stamp> conflicts) {
 
-  /** Copies the list. */
+  /** Copies the collections. */
   public Feed {
     entries = List.copyOf(entries);
+    conflicts = Set.copyOf(conflicts);
+  }
+
+  /** A page that is not behind and has no conflicts. */
+  public Feed(List<Entry> entries, VersionVector next, boolean more) {
+    this(entries, next, more, false, Set.of());
   }
 
   /**
-   * Reads a page. Safe for any thread.
+   * Reads a page with every stored copy of an identity. Safe for any thread.
    *
    * @param state a committed state; what was committed after it is not seen
    * @param after the cursor; origins that are unknown here stay in it as they are
@@ -35,30 +42,34 @@ public record Feed(List<Entry> entries, VersionVector next, boolean more) {
    */
   public static Feed read(
       Store store, ReplicaState state, VersionVector after, int max, long bytes) {
-    Map<Origin, Long> ahead = state.version().above(after);
-    int origins = Math.max(1, ahead.size());
-    CellMerge<Entry> merge =
-        new CellMerge<>(
-            store::entries,
-            Math.min(max + 1, 256),
-            Math.max(CellMerge.MIN_READ_BYTES, bytes / origins));
-    Map<Origin, Long> next = new HashMap<>();
-    ahead.forEach(
-        (origin, version) ->
-            merge.add(
-                origin, after.get(origin), version, store.earliest(origin, after.get(origin))));
-    List<Entry> entries = new ArrayList<>();
-    long weight = 0;
-    while (merge.peek() != null && entries.size() < max && weight < bytes) {
-      Entry entry = merge.take();
-      entries.add(entry);
-      weight += entry.weight();
-      next.put(entry.origin(), entry.version());
-    }
-    if (merge.peek() == null) {
-      return new Feed(entries, after.merge(state.version()), false);
-    }
-    merge.drained().forEach(origin -> next.put(origin, state.version(origin)));
-    return new Feed(entries, after.merge(VersionVector.of(next)), true);
+    return new FeedReader(store, state, after, max, bytes).read(store::entries, null);
+  }
+
+  /**
+   * Reads a page of the entries that a filter selects, with each identity once (I15). The cursor
+   * moves past all others, so it is only valid with the same filter. Among many duplicates a page
+   * may be empty although there is {@link #more}.
+   *
+   * @param lost the writes that are not worth waiting for
+   */
+  public static Feed read(
+      Store store,
+      LogIndex index,
+      ReplicaState state,
+      VersionVector after,
+      EntryFilter filter,
+      LostWrites lost,
+      int max,
+      long bytes) {
+    return new FeedReader(store, state, after, max, bytes)
+        .read(
+            (origin, from, upTo, count, weight) ->
+                index.entries(filter, origin, from, upTo, count, weight),
+            new FeedDuplicates(index, state, after, filter, lost));
+  }
+
+  /** Whether another selected entry has the identity of this one, with other content. */
+  public boolean isConflict(Entry entry) {
+    return conflicts.contains(entry.stamp());
   }
 }

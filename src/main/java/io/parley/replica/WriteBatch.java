@@ -50,6 +50,7 @@ public final class WriteBatch {
   private final RandomGenerator random;
   private final long now;
   private final Compatibility compatibility;
+  private final IdentityCache identities = new IdentityCache();
   private WriteSet writeSet;
   private Origin current;
   private boolean wrote;
@@ -121,6 +122,16 @@ public final class WriteBatch {
     random.nextBytes(salt);
     Entry entry = understood.at(stamp(), log.size(), salt);
     return stage(entry, log.append(entry.leaf()));
+  }
+
+  /** The stored identities that were looked up for this batch. */
+  IdentityCache identities() {
+    return identities;
+  }
+
+  /** This batch's entries with an identity, local or remote. */
+  List<Entry> staged(Hash identity) {
+    return writeSet.staged(identity);
   }
 
   /**
@@ -299,7 +310,7 @@ public final class WriteBatch {
   }
 
   private <C extends NamedCell> C stage(C cell) {
-    int since = cell.kind().since();
+    int since = cell.since();
     if (since > 0) {
       compatibility
           .without(since)

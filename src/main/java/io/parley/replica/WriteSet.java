@@ -2,6 +2,7 @@ package io.parley.replica;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.OriginMap;
+import io.parley.merkle.Hash;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -25,6 +26,11 @@ final class WriteSet {
   private final Map<CellKey, List<NamedCell>> putByKey = new HashMap<>();
   private final Map<Stamp, NamedCell> removed = new LinkedHashMap<>();
   private final Map<Class<?>, Map<String, Attachment>> attachments = new LinkedHashMap<>();
+
+  /** The first {@link #indexed} entries. Filled on demand, so neither copies nor merges pay. */
+  private final Map<Hash, List<Entry>> byIdentity = new HashMap<>();
+
+  private int indexed;
   private long replacedBytes;
   private CheckpointCells checkpoints;
   private Usage usage;
@@ -93,6 +99,18 @@ final class WriteSet {
   <C extends NamedCell> Stream<C> staged(CellKind<C> kind, String name) {
     return putByKey.getOrDefault(new CellKey(kind, name), List.of()).stream()
         .map(kind.type()::cast);
+  }
+
+  /** The entries with an identity that are new in this batch. */
+  List<Entry> staged(Hash identity) {
+    while (indexed < entries.size()) {
+      Entry entry = entries.get(indexed++);
+      Hash its = entry.header().identity();
+      if (its != null) {
+        byIdentity.computeIfAbsent(its, unused -> new ArrayList<>(1)).add(entry);
+      }
+    }
+    return byIdentity.getOrDefault(identity, List.of());
   }
 
   CheckpointCells checkpoints() {

@@ -5,6 +5,7 @@ import io.parley.local.LocalNetwork;
 import io.parley.local.LocalNode;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Writes;
+import io.parley.replica.LostWrites;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.WriteBatch;
 import java.util.concurrent.CompletableFuture;
@@ -40,5 +41,10 @@ record DirectWrites(LocalNode node, LocalNetwork network) implements Writes {
     // The test's next write must be the later one, even on the other side of a split.
     network.advanceTo(batch.nextTimestamp() + 1);
     return result;
+  }
+
+  @Override
+  public LostWrites lostWrites() {
+    return node.lostWrites();
   }
 }

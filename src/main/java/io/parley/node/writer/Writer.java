@@ -8,6 +8,7 @@ import io.parley.gossip.GossipStatus;
 import io.parley.gossip.Message;
 import io.parley.node.config.WriterSettings;
 import io.parley.node.error.ReplicationException;
+import io.parley.replica.LostWrites;
 import io.parley.replica.ReplicaState;
 import java.time.Duration;
 import java.util.List;
@@ -60,6 +61,7 @@ public final class Writer implements Writes {
   private final WriteQueue queue;
   private final ControlQueue controls;
   private final SerialTask task;
+  private final SharedLostWrites lostWrites = new SharedLostWrites();
   private final AtomicBoolean roundDue = new AtomicBoolean();
   private final AtomicBoolean mail = new AtomicBoolean();
   private final AtomicBoolean retryDue = new AtomicBoolean();
@@ -114,6 +116,11 @@ public final class Writer implements Writes {
   @Override
   public GossipStatus status() {
     return status;
+  }
+
+  @Override
+  public LostWrites lostWrites() {
+    return lostWrites;
   }
 
   /**
@@ -238,6 +245,7 @@ public final class Writer implements Writes {
     if (roundDue.getAndSet(false)) {
       ClockReading reading = clock.read();
       gossip.round(reading);
+      lostWrites.update(gossip.lostWrites(), gossip.state().version());
       clock.goBy(reading, gossip.time());
       status = gossip.status();
     }

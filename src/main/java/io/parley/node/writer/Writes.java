@@ -1,6 +1,7 @@
 package io.parley.node.writer;
 
 import io.parley.gossip.GossipStatus;
+import io.parley.replica.LostWrites;
 import io.parley.replica.ReplicaState;
 import java.util.concurrent.CompletableFuture;
 
@@ -17,4 +18,9 @@ public interface Writes {
 
   /** See {@link Writer#write}. */
   <T> CompletableFuture<T> write(Operation<T> operation, int bytes);
+
+  /** The writes that no peer has any more. */
+  default LostWrites lostWrites() {
+    return LostWrites.NONE;
+  }
 }

@@ -1,0 +1,144 @@
+package io.parley.local;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.merkle.Hash;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.Identity;
+import io.parley.replica.LogIndex;
+import io.parley.replica.LogIndex.Location;
+import io.parley.replica.LogIndex.SequenceRange;
+import io.parley.replica.LogIndex.StreamSummary;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The index of a {@link MemoryStore}. Filtered reads scan the log. */
+final class MemoryIndex implements LogIndex {
+  private final MemoryStore store;
+  private final Map<Hash, List<Location>> identities = new LinkedHashMap<>();
+  private final SortedMap<String, StreamSummary> streams = new TreeMap<>();
+  private final Map<String, SortedSet<Long>> sources = new HashMap<>();
+
+  MemoryIndex(MemoryStore store) {
+    this.store = store;
+  }
+
+  void copyFrom(MemoryIndex other) {
+    identities.putAll(other.identities);
+    streams.putAll(other.streams);
+    other.sources.forEach((source, numbers) -> sources.put(source, new TreeSet<>(numbers)));
+  }
+
+  void add(Entry entry) {
+    count(entry);
+    Hash hash = entry.header().identity();
+    if (hash != null) {
+      identities.merge(
+          hash,
+          List.of(new Location(entry.origin(), entry.sequence(), entry.version())),
+          (known, added) -> Stream.concat(known.stream(), added.stream()).toList());
+    }
+    Identity identity = entry.attributes().identity();
+    if (identity != null && identity.sequence() > 0) {
+      sources
+          .computeIfAbsent(identity.source(), source -> new TreeSet<>())
+          .add(identity.sequence());
+    }
+  }
+
+  /** Computes the streams' totals again, after timestamps have changed. */
+  void recount(Stream<Entry> all) {
+    streams.clear();
+    all.forEach(this::count);
+  }
+
+  private void count(Entry entry) {
+    streams.merge(
+        entry.stream(),
+        new StreamSummary(1, entry.header().size(), entry.timestamp(), entry.timestamp()),
+        (a, b) ->
+            new StreamSummary(
+                a.entries() + b.entries(),
+                a.bytes() + b.bytes(),
+                Math.min(a.first(), b.first()),
+                Math.max(a.last(), b.last())));
+  }
+
+  @Override
+  public List<Entry> entries(
+      EntryFilter filter, Origin origin, long after, long upTo, int max, long bytes) {
+    return store.entries(filter, origin, after, upTo, max, bytes);
+  }
+
+  @Override
+  public Map<Hash, List<Location>> locate(Set<Hash> wanted) {
+    store.read();
+    return wanted.stream()
+        .filter(identities::containsKey)
+        .collect(Collectors.toMap(hash -> hash, hash -> identities.getOrDefault(hash, List.of())));
+  }
+
+  @Override
+  public Entry entry(Location location) {
+    return store
+        .entries(location.origin(), location.version() - 1, location.version(), 1, 1)
+        .get(0);
+  }
+
+  @Override
+  public SortedMap<String, StreamSummary> streams() {
+    return Collections.unmodifiableSortedMap(streams);
+  }
+
+  @Override
+  public List<SequenceRange> sequences(String source, int max) {
+    store.read();
+    List<SequenceRange> ranges = new ArrayList<>();
+    for (long number : sources.getOrDefault(source, Collections.emptySortedSet())) {
+      int last = ranges.size() - 1;
+      if (last >= 0 && ranges.get(last).last() == number - 1) {
+        ranges.set(last, new SequenceRange(ranges.get(last).first(), number));
+      } else if (ranges.size() < max) {
+        ranges.add(new SequenceRange(number, number));
+      } else {
+        break;
+      }
+    }
+    return ranges;
+  }
+
+  @Override
+  public boolean expire(VersionVector stable, long before, int max) {
+    List<Hash> due =
+        identities.entrySet().stream()
+            .filter(
+                one ->
+                    one.getValue().size() == 1
+                        && isDue(entry(one.getValue().get(0)), stable, before))
+            .limit(max)
+            .map(Map.Entry::getKey)
+            .toList();
+    due.forEach(identities::remove);
+    return due.size() == max;
+  }
+
+  private static boolean isDue(Entry entry, VersionVector stable, long before) {
+    Identity identity = entry.attributes().identity();
+    return identity != null
+        && identity.id() != null
+        && entry.timestamp() < before
+        && entry.version() <= stable.get(entry.origin());
+  }
+}

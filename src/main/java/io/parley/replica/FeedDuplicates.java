@@ -1,0 +1,102 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.merkle.Hash;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Decides which entries of one page a consumer already has (I15). The cursor decides, not the order
+ * of the log: during a split, the consumer may have taken the copy that sorts last.
+ */
+final class FeedDuplicates {
+  enum Verdict {
+    NEW,
+    /** New, and another entry has its identity with other content. */
+    CONFLICT,
+    DUPLICATE,
+    /** The cursor may cover a copy that has not arrived here. */
+    UNKNOWN
+  }
+
+  private final LogIndex index;
+  private final ReplicaState state;
+  private final VersionVector after;
+  private final EntryFilter filter;
+  private final LostWrites lost;
+  private final IdentityCache identities = new IdentityCache();
+  private boolean caughtUp;
+
+  FeedDuplicates(
+      LogIndex index,
+      ReplicaState state,
+      VersionVector after,
+      EntryFilter filter,
+      LostWrites lost) {
+    this.index = index;
+    this.state = state;
+    this.after = after;
+    this.filter = filter;
+    this.lost = lost;
+  }
+
+  /** Announces entries that may be checked, so that one query finds the copies of all. */
+  void expect(List<Entry> entries) {
+    for (Entry entry : entries) {
+      Hash identity = entry.header().identity();
+      if (identity != null) {
+        identities.expect(identity);
+      }
+    }
+  }
+
+  /**
+   * @param passed how far this page has moved the cursor
+   */
+  Verdict check(Entry entry, Map<Origin, Long> passed) {
+    Hash identity = entry.header().identity();
+    if (identity == null) {
+      return Verdict.NEW;
+    }
+    caughtUp = caughtUp || hasAllOfCursor();
+    if (!caughtUp) {
+      return Verdict.UNKNOWN;
+    }
+    Verdict verdict = Verdict.NEW;
+    for (LogIndex.Location location : identities.locate(index, identity)) {
+      Origin origin = location.origin();
+      boolean itself = origin.equals(entry.origin()) && location.version() == entry.version();
+      // The index shows a commit before the state does.
+      if (itself || location.version() > state.version(origin)) {
+        continue;
+      }
+      Entry copy = index.entry(location);
+      if (!filter.matches(copy)) {
+        continue;
+      }
+      if (!sameContent(entry, copy)) {
+        verdict = Verdict.CONFLICT;
+      } else if (copy.version() <= passed.getOrDefault(origin, after.get(origin))) {
+        return Verdict.DUPLICATE;
+      }
+    }
+    return verdict;
+  }
+
+  private boolean hasAllOfCursor() {
+    boolean all = true;
+    // Asks about every origin, so that they are searched for together.
+    for (Map.Entry<Origin, Long> missing : after.above(state.version()).entrySet()) {
+      all &= lost.isLost(missing.getKey(), state.version(missing.getKey()), missing.getValue());
+    }
+    return all;
+  }
+
+  private static boolean sameContent(Entry entry, Entry copy) {
+    return entry.hasBody()
+        ? new NewEntry(entry.stream(), entry.mediaType(), entry.payload(), entry.attributes())
+            .hasContentOf(copy)
+        : entry.stream().equals(copy.stream());
+  }
+}
