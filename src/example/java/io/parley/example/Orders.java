@@ -1,24 +1,29 @@
 package io.parley.example;
 
+import io.parley.client.AppendOptions;
 import io.parley.client.Codec;
 import io.parley.client.Counter;
-import io.parley.client.EventLog;
+import io.parley.client.Parley;
 import io.parley.client.Register;
 import io.parley.client.Stored;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
+import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import java.util.stream.Collectors;
 
 /** The orders of a shop that runs on several servers. */
 @Path("orders")
 @RequestScoped
 public class Orders {
-  @Inject private EventLog log;
+  @Inject private Parley parley;
 
   @Inject
   @Named("shop.orders")
@@ -30,9 +35,19 @@ public class Orders {
 
   /** Takes an order, in JSON; how many there are now. */
   @POST
-  public String take(String order) {
-    log.append(order, Codec.json());
+  public String take(@QueryParam("customer") @DefaultValue("guest") String customer, String order) {
+    parley.stream("orders").append(order, Codec.json(), AppendOptions.DEFAULT.withKey(customer));
     return orders.add(1).toString();
+  }
+
+  /** A customer's last ten orders, newest first. */
+  @GET
+  @Path("customers/{customer}")
+  @Produces("application/json")
+  public String of(@PathParam("customer") String customer) {
+    return parley.stream("orders").ofKey(customer).latest(10).entries().stream()
+        .map(entry -> entry.as(Codec.json()))
+        .collect(Collectors.joining(",", "[", "]"));
   }
 
   /** The dashboard: what all servers have taken, and what they offer. */

@@ -1,19 +1,46 @@
 package io.parley.client;
 
 import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies an entry.
+ * Identifies an entry. Two are equal if they name the same entry, whatever {@link #duplicate} is.
  *
  * @param origin the node and its incarnation
  * @param sequence its number there, from 0
  * @param timestamp when it was written, in the order of the log
+ * @param duplicate whether the node already knew the id or source sequence that the application
+ *     gave, and so returned the first entry
  */
-public record Appended(String origin, long sequence, Instant timestamp) {
-  static Appended of(JsonObject entry) {
+public record Appended(String origin, long sequence, Instant timestamp, boolean duplicate) {
+  /** Not a duplicate. */
+  public Appended(String origin, long sequence, Instant timestamp) {
+    this(origin, sequence, timestamp, false);
+  }
+
+  /**
+   * @param ownIdentity whether the application gave the identity. Otherwise a duplicate is only the
+   *     client's retry
+   */
+  static Appended of(JsonObject entry, boolean ownIdentity) {
     return new Appended(
         entry.text("origin"),
         Long.parseLong(entry.json("sequence")),
-        Instant.parse(entry.text("timestamp")));
+        Instant.parse(entry.text("timestamp")),
+        ownIdentity && entry.isTrue("duplicate"));
+  }
+
+  @Override
+  public final boolean equals(@Nullable Object other) {
+    return other instanceof Appended that
+        && Objects.equals(origin, that.origin)
+        && sequence == that.sequence
+        && Objects.equals(timestamp, that.timestamp);
+  }
+
+  @Override
+  public final int hashCode() {
+    return Objects.hash(origin, sequence, timestamp);
   }
 }

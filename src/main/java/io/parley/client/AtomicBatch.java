@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects writes that one node commits together or not at all. Nothing is sent before {@link
@@ -20,9 +21,27 @@ public final class AtomicBatch {
     REGISTER
   }
 
-  private record Write(Kind kind, String name, String line) {}
+  /**
+   * @param line empty for an append, which gets a new id in each commit
+   */
+  private record Part(Kind kind, String name, String line, @Nullable Append append) {
+    boolean needsStreams() {
+      return append != null && append.needsStreams();
+    }
 
-  private final List<Write> writes = new ArrayList<>();
+    boolean hasIdentity() {
+      return append != null && append.hasIdentity();
+    }
+
+    String json(boolean identified) {
+      if (append == null) {
+        return line;
+      }
+      return (identified ? append.identified(Append.newId()) : append).json();
+    }
+  }
+
+  private final List<Part> writes = new ArrayList<>();
   private Nodes nodes;
 
   AtomicBatch(Nodes nodes) {
@@ -38,9 +57,29 @@ public final class AtomicBatch {
     return this;
   }
 
-  /** Appends an entry to the log. */
+  /** Appends an entry to the stream {@code default}. */
   public <T> AtomicBatch append(T value, Codec<? super T> codec) {
-    return with(Kind.ENTRY, "", EventLog.appending(value, codec, AppendOptions.DEFAULT));
+    return append(new EventLog(nodes), value, codec);
+  }
+
+  /** Appends an entry to a {@link Parley#stream}. */
+  public <T> AtomicBatch append(EventLog stream, T value, Codec<? super T> codec) {
+    return append(stream, value, codec, AppendOptions.DEFAULT);
+  }
+
+  /**
+   * Appends with a key or an identity; other options are refused. A duplicate is skipped, but the
+   * batch's other writes still take effect.
+   */
+  public <T> AtomicBatch append(
+      EventLog stream, T value, Codec<? super T> codec, AppendOptions options) {
+    // A copy, because the caller may reuse its array before the commit.
+    byte[] bytes = codec.encode(value).clone();
+    Append append =
+        new Append(
+            stream.stream(), codec.mediaType(), bytes, options.requireOnlyAttributes("a batch"));
+    writes.add(new Part(Kind.ENTRY, "", "", append));
+    return this;
   }
 
   /** As {@link Counter#add}. Adding 0 writes nothing, and has no result. */
@@ -74,7 +113,7 @@ public final class AtomicBatch {
   }
 
   private AtomicBatch with(Kind kind, String name, String line) {
-    writes.add(new Write(kind, name, line));
+    writes.add(new Part(kind, name, line, null));
     return this;
   }
 
@@ -89,28 +128,44 @@ public final class AtomicBatch {
 
   /** As {@link #commit}, without waiting. */
   public CompletableFuture<BatchResult> commitAsync() {
-    List<Write> sent = List.copyOf(writes);
+    List<Part> sent = List.copyOf(writes);
     if (sent.isEmpty()) {
       return CompletableFuture.completedFuture(result(sent, List.of()));
     }
-    String lines = sent.stream().map(Write::line).collect(Collectors.joining("\n"));
-    return nodes
-        .write(lines, Line.Repetition.ATOMIC)
-        .thenApply(items -> result(sent, Json.items(items)));
+    return nodes.write(write(sent)).thenApply(items -> result(sent, Json.items(items)));
   }
 
-  private static BatchResult result(List<Write> sent, List<String> items) {
+  private static Write write(List<Part> parts) {
+    boolean needsStreams = parts.stream().anyMatch(Part::needsStreams);
+    String lines =
+        parts.stream().map(part -> part.json(needsStreams)).collect(Collectors.joining("\n"));
+    if (parts.stream().anyMatch(part -> part.kind() != Kind.ENTRY)) {
+      // Another node would skip the appends, but repeat the other writes.
+      return Write.forOneNode(lines, Line.Repetition.ATOMIC, needsStreams);
+    }
+    return needsStreams
+        ? Write.identified(lines, Line.Repetition.ATOMIC)
+        : Write.plainAppends(lines, Line.Repetition.ATOMIC);
+  }
+
+  private static BatchResult result(List<Part> sent, List<String> items) {
     List<Appended> entries = new ArrayList<>();
     Map<String, BigInteger> counters = new HashMap<>();
     Map<String, Long> maxima = new HashMap<>();
     Map<String, String> stamps = new HashMap<>();
     for (int i = 0; i < sent.size(); i++) {
-      Write write = sent.get(i);
+      Part write = sent.get(i);
       String body = Json.members(items.get(i)).json("body");
       switch (write.kind()) {
-        case ENTRY -> entries.add(Appended.of(Json.members(body)));
-        case COUNTER -> counters.put(write.name(), Counter.value(body));
-        case MAXIMUM -> maxima.put(write.name(), Maximum.parse(body));
+        case ENTRY -> entries.add(Appended.of(Json.members(body), write.hasIdentity()));
+        case COUNTER ->
+            Json.members(body)
+                .find("value")
+                .ifPresent(value -> counters.put(write.name(), new BigInteger(value)));
+        case MAXIMUM ->
+            Json.members(body)
+                .find("value")
+                .ifPresent(value -> maxima.put(write.name(), Long.parseLong(value)));
         case REGISTER -> stamps.put(write.name(), Register.stamp(body));
       }
     }

@@ -66,8 +66,8 @@ record Batch(List<Line> lines, Optional<String> key) {
 
   byte[] body() {
     ByteArrayOutputStream body =
-        new ByteArrayOutputStream(lines.stream().mapToInt(line -> line.json().length).sum());
-    lines.forEach(line -> body.writeBytes(line.json()));
+        new ByteArrayOutputStream(lines.stream().mapToInt(Line::size).sum());
+    lines.forEach(line -> line.writeTo(body));
     return body.toByteArray();
   }
 }

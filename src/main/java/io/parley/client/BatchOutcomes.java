@@ -3,7 +3,9 @@ package io.parley.client;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 record BatchOutcomes(Lane lane, Health health) {
   private static final int INVALID = 400;
-  private static final int LIMIT_REACHED = 507;
+  private static final int UNAVAILABLE = 503;
+
+  /** How nodes before protocol 10 refuse the fields of streams. */
+  private static final Pattern UNKNOWN_FIELD =
+      Pattern.compile(
+          "^line \\d+: field \"?(stream|entryKey|id|source|sourceSequence)\"?: unknown");
 
   void ended(
       Batch batch,
@@ -32,9 +39,28 @@ record BatchOutcomes(Lane lane, Health health) {
         return;
       }
       lane.route().hit();
-      answered(batch, answers, answer);
+      answered(batch, target, answers, answer);
     } else {
       refused(batch, target, answer);
+    }
+  }
+
+  /** Completes the writes that succeeded. The attempt at the other node decides the rest. */
+  static void endedAfterHedge(Batch batch, HttpResponse<byte[]> response) {
+    if (response.statusCode() != 200) {
+      return;
+    }
+    List<Answered> answers;
+    try {
+      answers = Answered.all(response, batch);
+    } catch (RuntimeException malformed) {
+      return;
+    }
+    for (int i = 0; i < answers.size(); i++) {
+      if (answers.get(i).refusal() == null) {
+        batch.lines().get(i).said(answers.get(i).body(), null);
+        batch.lines().get(i).done();
+      }
     }
   }
 
@@ -62,6 +88,11 @@ record BatchOutcomes(Lane lane, Health health) {
         health.fail();
       }
       notTaken(batch, refusal);
+    } else if (lines.stream().allMatch(line -> hasOlderPeer(target, line, refusal))) {
+      lines.forEach(line -> line.awaitUpgrade(refusal));
+    } else if (UNKNOWN_FIELD.matcher(refusal.detail()).find()
+        && lines.stream().noneMatch(Line::isPinned)) {
+      refusedByOlderNode(lines, target, refusal);
     } else if (Calls.isPassing(refusal)) {
       health.fail();
       passing(batch, refusal);
@@ -78,6 +109,28 @@ record BatchOutcomes(Lane lane, Health health) {
     }
   }
 
+  /** Such a refusal does not mark the node as down, because it takes all other writes. */
+  private static boolean hasOlderPeer(Route.Target target, Line line, RefusedException refusal) {
+    return !target.hasStreams()
+        && line.needsStreams()
+        && !line.isPinned()
+        && refusal.status() == UNAVAILABLE
+        && !Calls.isDoubtful(refusal);
+  }
+
+  private void refusedByOlderNode(List<Line> lines, Route.Target target, RefusedException refusal) {
+    lane.route().withoutStreams(target);
+    RefusedException why =
+        new RefusedException(
+            refusal.status(),
+            refusal.type(),
+            "Streams, keys and identities need protocol 10; upgrade this node",
+            target.address());
+    List<Line> plain = lines.stream().filter(line -> !line.needsStreams()).toList();
+    lines.stream().filter(Line::needsStreams).forEach(line -> line.awaitUpgrade(why));
+    notTaken(new Batch(plain, Optional.empty()), refusal);
+  }
+
   /** Whether an older node got the batch, as happens behind a balancer during an upgrade. */
   private static boolean refusesKey(Batch batch, HttpResponse<byte[]> answer) {
     return batch.hasKeyedUpdates()
@@ -89,18 +142,23 @@ record BatchOutcomes(Lane lane, Health health) {
   /** A keyed batch is one commit, which may replace only so many bytes. */
   private static boolean maySucceedInPart(Batch batch, RefusedException refusal) {
     return Calls.isOfOneLine(refusal)
-        || (batch.hasKeyedUpdates() && refusal.status() == LIMIT_REACHED);
+        || (batch.hasKeyedUpdates() && refusal.status() == Calls.LIMIT_REACHED);
   }
 
-  private void answered(Batch batch, List<Answered> answers, HttpResponse<byte[]> response) {
+  private void answered(
+      Batch batch, Route.Target target, List<Answered> answers, HttpResponse<byte[]> response) {
+    boolean failing = false;
     for (int i = 0; i < answers.size(); i++) {
-      if (answers.get(i).refusal() == null) {
+      Line line = batch.lines().get(i);
+      RefusedException refusal = answers.get(i).refusal();
+      if (refusal == null) {
         // Record all results first, so that a slow callback cannot time out the others.
-        Line line = batch.lines().get(i);
         line.said(answers.get(i).body(), NotReplicatedException.of(response).orElse(null));
+      } else {
+        failing |= Calls.isPassing(refusal) && !hasOlderPeer(target, line, refusal);
       }
     }
-    if (answers.stream().anyMatch(one -> one.refusal() != null && Calls.isPassing(one.refusal()))) {
+    if (failing) {
       health.fail();
     } else {
       health.well();
@@ -116,7 +174,9 @@ record BatchOutcomes(Lane lane, Health health) {
         // The node repeats the results of a key, so this is the result of every attempt.
         line.clearDoubt();
       }
-      if (Calls.isPassing(refusal)) {
+      if (hasOlderPeer(target, line, refusal)) {
+        line.awaitUpgrade(refusal);
+      } else if (Calls.isPassing(refusal)) {
         passing(Batch.of(line), refusal);
       } else {
         line.refused(refusal);
@@ -140,6 +200,7 @@ record BatchOutcomes(Lane lane, Health health) {
       lane.repeat(batch);
     } else {
       lane.keep(again);
+      lane.handOverIfDown();
     }
   }
 

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What an {@link AtomicBatch} has written, as the responding node saw it.
+ * What an {@link AtomicBatch} has written, as the responding node saw it. Values that the user may
+ * not read are left out.
  *
  * @param entries the ids of the appended entries, in order
  * @param counters the new value of each changed counter, by name

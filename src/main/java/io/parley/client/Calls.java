@@ -30,6 +30,10 @@ final class Calls {
   static final String BEHIND = "urn:parley:problem:behind";
   static final String UNKNOWN_NAME = "urn:parley:problem:unknown-name";
 
+  static final int FORBIDDEN = 403;
+  static final int CONFLICT = 409;
+  static final int LIMIT_REACHED = 507;
+
   private static final String WRONG_NODE = "urn:parley:problem:wrong-node";
   private static final String PARLEY_PROBLEM = "urn:parley:problem:";
   private static final String PROBLEM = "application/problem+json";

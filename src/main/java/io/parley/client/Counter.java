@@ -77,6 +77,6 @@ public final class Counter {
   }
 
   static BigInteger value(String counter) {
-    return new BigInteger(Json.members(counter).text("value"));
+    return new BigInteger(Json.members(counter).value());
   }
 }

@@ -1,20 +1,57 @@
 package io.parley.client;
 
+import java.net.URLDecoder;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * An entry of the log.
  *
- * @param id identifies the entry
+ * @param id its place in the log
  * @param mediaType the media type of the bytes
  * @param bytes as written, except that line breaks between JSON values become spaces; not copied
+ * @param stream the name of its stream
+ * @param key see {@link AppendOptions#withKey}
+ * @param writer the user who appended it; empty if a node of protocol 9 or older was in the cluster
+ * @param identity the application's, or the one that the client gave it
+ * @param conflict whether another entry has this identity with other content; only the feed tells
  */
 @SuppressWarnings("ArrayRecordComponent")
-public record Entry(Appended id, String mediaType, byte[] bytes) {
+public record Entry(
+    Appended id,
+    String mediaType,
+    byte[] bytes,
+    String stream,
+    Optional<String> key,
+    Optional<String> writer,
+    Optional<EntryIdentity> identity,
+    boolean conflict) {
+  /** An entry of the stream {@code default}, without key, writer or identity. */
+  public Entry(Appended id, String mediaType, byte[] bytes) {
+    this(
+        id,
+        mediaType,
+        bytes,
+        Append.DEFAULT_STREAM,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        false);
+  }
+
   static Entry of(String json) {
     JsonObject entry = Json.members(json);
-    return new Entry(Appended.of(entry), entry.text("mediaType"), entry.payload());
+    return new Entry(
+        Appended.of(entry, false),
+        entry.text("mediaType"),
+        entry.payload(),
+        entry.find("stream").orElse(Append.DEFAULT_STREAM),
+        entry.find("key"),
+        entry.find("writer"),
+        EntryIdentity.of(entry.find("id"), entry.find("source"), entry.find("sourceSequence")),
+        entry.isTrue("conflict"));
   }
 
   static Entry of(String origin, long sequence, HttpResponse<byte[]> response) {
@@ -23,7 +60,23 @@ public record Entry(Appended id, String mediaType, byte[] bytes) {
     return new Entry(
         new Appended(origin, sequence, written),
         response.headers().firstValue("Content-Type").orElseThrow(),
-        response.body());
+        response.body(),
+        header(response, "Parley-Stream").orElse(Append.DEFAULT_STREAM),
+        header(response, "Parley-Key"),
+        header(response, "Parley-Writer"),
+        EntryIdentity.of(
+            header(response, "Parley-Id"),
+            header(response, "Parley-Source"),
+            header(response, "Parley-Source-Sequence")),
+        false);
+  }
+
+  private static Optional<String> header(HttpResponse<byte[]> response, String name) {
+    // The decoder is for forms, in which a plus means a space.
+    return response
+        .headers()
+        .firstValue(name)
+        .map(value -> URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8));
   }
 
   /** Its value. */

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,6 +44,31 @@ final class JsonObject {
   /** A string's characters. */
   String text(String name) {
     return Json.text(json(name));
+  }
+
+  /** A string's characters or a number's digits, if the member is present. */
+  Optional<String> find(String name) {
+    return Optional.ofNullable(values.get(name))
+        .map(value -> value.startsWith("\"") ? Json.text(value) : value);
+  }
+
+  /** A whole number, which may be in a string. */
+  long number(String name) {
+    return Long.parseLong(json(name).replace("\"", ""));
+  }
+
+  boolean isTrue(String name) {
+    return "true".equals(values.get(name));
+  }
+
+  /** The value of a counter or maximum. A node hides it from a user who may only write. */
+  String value() {
+    if (!has("value") && has("name")) {
+      throw new IllegalStateException(
+          "The write to %s took effect, but this user may not read the result. Use a batch, which omits it"
+              .formatted(text("name")));
+    }
+    return text("value");
   }
 
   /**

@@ -11,13 +11,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends writes to one node. Writes that arrive during open requests wait for the next request. If
- * the node fails, writes that it cannot have taken go to other nodes. Writes that it may have taken
- * wait here, because only this node knows their outcome. Thread-safe.
+ * the node fails, appends with an identity and writes that it cannot have taken go to other nodes.
+ * Other writes that it may have taken wait here, because only this node knows their outcome.
+ * Thread-safe.
  */
 final class Lane {
   /** The node itself gives up on its database after 30 s, and says so. */
@@ -32,7 +32,7 @@ final class Lane {
   private final Route route;
   private final ReplicationLevel level;
   private final Calls calls;
-  private final Consumer<Line> elsewhere;
+  private final Lanes lanes;
   private final Health health;
   private final AtomicBoolean identifying = new AtomicBoolean();
   private final SendQueue queue = new SendQueue();
@@ -52,38 +52,32 @@ final class Lane {
   private int lingersSince = -1;
 
   /** Open requests by number. */
-  private final Map<Long, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
+  private final Map<Long, OpenRequest> underWay = new ConcurrentHashMap<>();
 
-  /**
-   * @param elsewhere takes writes that this node has not taken
-   * @param onRecovery called when the node answers again
-   */
-  Lane(
-      Route route,
-      Calls calls,
-      ReplicationLevel level,
-      Consumer<Line> elsewhere,
-      Runnable onRecovery) {
+  Lane(Route route, Calls calls, Lanes lanes) {
     this.route = route;
-    this.level = level;
+    this.level = lanes.level();
     this.calls = calls;
-    this.elsewhere = elsewhere;
+    this.lanes = lanes;
     this.health =
         new Health(
             route,
             level.needsPeers(),
-            this::handOver,
+            () -> {
+              handOver();
+              hedge();
+            },
             () -> {
               giveUpLater(List.copyOf(underWay.values()));
               sendNext();
-              onRecovery.run();
+              lanes.unpark();
             });
   }
 
   /** Cancels requests from before a failure after a grace period. They may never be answered. */
-  private static void giveUpLater(List<CompletableFuture<?>> requests) {
+  private static void giveUpLater(List<OpenRequest> requests) {
     CompletableFuture.delayedExecutor(GRACE.toMillis(), TimeUnit.MILLISECONDS)
-        .execute(() -> requests.forEach(request -> request.cancel(true)));
+        .execute(() -> requests.forEach(OpenRequest::cancel));
   }
 
   URI node() {
@@ -130,7 +124,17 @@ final class Lane {
   }
 
   private void handOver() {
-    takeFree().forEach(elsewhere);
+    takeFree().forEach(lanes::dispatch);
+  }
+
+  /** Moves appends out of open requests while this node is down and another is up. */
+  private void hedge() {
+    if (!health.isUp() && underWay.values().stream().anyMatch(OpenRequest::mayHedge)) {
+      if (lanes.all().stream().anyMatch(Lane::isUp)) {
+        underWay.values().forEach(OpenRequest::hedgeIfOverdue);
+      }
+      var unused = calls.after(Nodes.PAUSE).thenRun(this::hedge);
+    }
   }
 
   private synchronized List<Line> takeFree() {
@@ -157,7 +161,7 @@ final class Lane {
     } else {
       health.fail();
       waiting.forEach(line -> line.notTaken(why));
-      waiting.forEach(elsewhere);
+      waiting.forEach(lanes::dispatch);
     }
   }
 
@@ -184,9 +188,7 @@ final class Lane {
       Route.Target target = Objects.requireNonNull(route.target());
       // On another thread, because the application's callbacks must not run under this lock.
       Batch batch =
-          queue
-              .next(target.hasKeys())
-              .sentTo(target, lost -> calls.threads().execute(lost::giveUp));
+          queue.next(target).sentTo(target, lost -> calls.threads().execute(lost::giveUp));
       if (!batch.isEmpty()) {
         begun++;
         linesUnderWay += batch.lines().size();
@@ -238,7 +240,8 @@ final class Lane {
     route.refresh();
     CompletableFuture<HttpResponse<byte[]>> request = calls.batch(target, batch, level, PATIENCE);
     long number = requests.incrementAndGet();
-    underWay.put(number, request);
+    OpenRequest open = new OpenRequest(batch, request);
+    underWay.put(number, open);
     var unused =
         request.whenComplete(
             (answer, failure) -> {
@@ -248,7 +251,11 @@ final class Lane {
               if (answer != null) {
                 calls.shown(answer);
               }
-              new BatchOutcomes(this, health).ended(batch, target, answer, failure);
+              if (open.release()) {
+                new BatchOutcomes(this, health).ended(batch, target, answer, failure);
+              } else if (answer != null) {
+                BatchOutcomes.endedAfterHedge(batch, answer);
+              }
               sendNext();
             });
   }

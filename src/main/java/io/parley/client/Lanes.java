@@ -1,6 +1,7 @@
 package io.parley.client;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -11,6 +12,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * is discovered. A write goes to the first lane that is up. Thread-safe.
  */
 final class Lanes {
+  private static final Duration UPGRADE_PAUSE = Duration.ofMillis(250);
+
   private final Calls calls;
   private final ReplicationLevel level;
   private final List<Lane> lanes = new CopyOnWriteArrayList<>();
@@ -41,7 +44,7 @@ final class Lanes {
 
   private void add(String node, List<URI> addresses, Runnable onProbed) {
     Route route = new Route(calls, node, addresses, onProbed);
-    lanes.add(new Lane(route, calls, level, this::dispatch, this::unpark));
+    lanes.add(new Lane(route, calls, this));
   }
 
   private void discover() {
@@ -87,6 +90,22 @@ final class Lanes {
     unpark();
   }
 
+  /** Dispatches a write after a pause, if possible to a node that takes streams. */
+  void retryWithStreams(Line line) {
+    var unused =
+        calls
+            .after(UPGRADE_PAUSE)
+            .thenRun(
+                () -> {
+                  for (Lane lane : lanes) {
+                    if (!lane.route().refusesStreams() && lane.offer(line)) {
+                      return;
+                    }
+                  }
+                  dispatch(line);
+                });
+  }
+
   private boolean offer(Line line) {
     for (Lane lane : lanes) {
       if (lane.offer(line)) {
@@ -96,7 +115,7 @@ final class Lanes {
     return false;
   }
 
-  private void unpark() {
+  void unpark() {
     while (!parked.isEmpty() && lanes.stream().anyMatch(Lane::isUp)) {
       Line line = parked.poll();
       if (line != null && !line.isDone() && !offer(line)) {

@@ -1,9 +1,11 @@
 package io.parley.client;
 
+import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,14 +19,15 @@ final class Line {
     UPDATE,
     /** By a key of its own. */
     OWN_KEY,
-    /** By the key of the request that it goes with. */
+    /** A plain append: by an id if the node takes one, otherwise by the key of its request. */
     SHARED_KEY,
-    /** All lines of an atomic batch: as {@link #UPDATE}, in a request of their own. */
+    /** By its identity, at any node. */
+    IDENTITY,
+    /** All lines of an atomic batch: in a request of their own, by its key or their identities. */
     ATOMIC
   }
 
-  private final byte[] json;
-  private final Repetition repetition;
+  private final Write write;
   private final long deadline;
   private final Lanes lanes;
   private final CompletableFuture<String> answer = new CompletableFuture<>();
@@ -33,6 +36,11 @@ final class Line {
   private volatile Route.@Nullable Target node;
 
   private volatile boolean doubtful;
+
+  /** Whether the latest attempt had an identity. */
+  private volatile boolean identified;
+
+  private final AtomicInteger hedges = new AtomicInteger();
 
   /** The most lines that a request with this line may have. */
   private volatile int company = Integer.MAX_VALUE;
@@ -45,26 +53,71 @@ final class Line {
   private volatile @Nullable NotReplicatedException belowLevel;
 
   /**
-   * @param json the write, including the line break
    * @param lanes the nodes that may get it
    */
-  Line(byte[] json, Repetition repetition, Duration timeout, Lanes lanes) {
+  Line(Write write, Duration timeout, Lanes lanes) {
     this.lanes = lanes;
     this.deadline = System.nanoTime() + timeout.toNanos();
-    this.json = json;
-    this.repetition = repetition;
+    this.write = write;
   }
 
   Repetition repetition() {
-    return repetition;
+    return write.repetition() == Repetition.SHARED_KEY && needsStreams()
+        ? Repetition.IDENTITY
+        : write.repetition();
+  }
+
+  /**
+   * Whether a cluster with older nodes cannot take it. An id that a node may have stored must stay.
+   */
+  boolean needsStreams() {
+    return write.needsStreams() || (identified && doubtful);
+  }
+
+  /**
+   * Whether it goes to this node with an identity. A retry has the form of the attempt in doubt.
+   */
+  boolean isIdentifiedAt(Route.Target target) {
+    return write.hasIdentity()
+        || (doubtful ? identified : write.optionalId() != null && target.hasStreams());
+  }
+
+  /** Whether it waits for one node, because no other would recognize it. */
+  boolean isPinned() {
+    return doubtful && !identified;
+  }
+
+  /**
+   * Whether another node may get it while its request is open. The limit keeps a slow link from
+   * filling with copies.
+   */
+  boolean mayHedge() {
+    return identified && !isDone() && hedges.get() < lanes.all().size() - 1;
+  }
+
+  /** Sends it to another node, although its request is still open. */
+  void hedge() {
+    doubtful = true;
+    hedges.incrementAndGet();
+    lanes.dispatch(this);
+  }
+
+  /** Retries later, because the node or one of its peers is too old for it. */
+  void awaitUpgrade(RefusedException why) {
+    notTaken(why);
+    lanes.retryWithStreams(this);
   }
 
   long nanosLeft() {
     return deadline - System.nanoTime();
   }
 
-  byte[] json() {
-    return json;
+  int size() {
+    return write.json().length;
+  }
+
+  void writeTo(ByteArrayOutputStream body) {
+    write.writeTo(body, identified);
   }
 
   /** The body of the answer; fails with a {@link ParleyException} at the timeout at the latest. */
@@ -110,7 +163,7 @@ final class Line {
   }
 
   int company() {
-    return repetition == Repetition.ATOMIC ? 1 : company;
+    return repetition() == Repetition.ATOMIC ? 1 : company;
   }
 
   /** Halves this line's batch size after one line made the whole batch fail. */
@@ -125,6 +178,7 @@ final class Line {
    */
   boolean sentTo(Route.Target target) {
     node = target;
+    identified = isIdentifiedAt(target);
     return !answer.isDone();
   }
 
@@ -134,7 +188,7 @@ final class Line {
    */
   boolean mayGoTo(Route.Target target) {
     Route.Target taker = node;
-    return !doubtful
+    return !isPinned()
         || taker == null
         || taker.name().equals(target.name())
         || taker.name().equals(Route.nodeOf(target.name()));
@@ -166,7 +220,7 @@ final class Line {
     answer.completeExceptionally(doubtful ? late() : why);
   }
 
-  /** Whether a node may have taken the write. If so, no other node may get it. */
+  /** Whether a node may have taken the write. */
   boolean isDoubtful() {
     return doubtful;
   }
@@ -183,12 +237,12 @@ final class Line {
    * Records that the node may have taken the write.
    *
    * @param keyed whether its request had a key
-   * @return whether it can be sent to that node again; if not, it has ended
+   * @return whether it can be sent again; if not, it has ended
    */
   boolean doubt(Throwable why, boolean keyed) {
     trouble = why;
     doubtful = true;
-    boolean again = keyed || repetition == Repetition.OWN_KEY;
+    boolean again = keyed || identified || repetition() == Repetition.OWN_KEY;
     if (!again) {
       giveUp();
     }

@@ -7,7 +7,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Reads all pages of a list of named items. */
-record Listing(Nodes nodes, String path, String prefix) {
+record Listing(Nodes nodes, String path) {
+  Listing(Nodes nodes, String path, String prefix) {
+    this(nodes, Nodes.withParameter(path, "prefix", prefix));
+  }
+
   /** The items by name, in the node's order. The function gets each item's JSON. */
   <T> CompletableFuture<Map<String, T>> read(Function<String, T> value) {
     return readFrom("", value, new LinkedHashMap<>());
@@ -16,7 +20,7 @@ record Listing(Nodes nodes, String path, String prefix) {
   private <T> CompletableFuture<Map<String, T>> readFrom(
       String position, Function<String, T> value, Map<String, T> items) {
     return nodes
-        .read(path + "?limit=1000&prefix=" + Nodes.segment(prefix) + position)
+        .read(Nodes.withParameter(path, "limit", "1000") + position)
         .thenApply(Calls::object)
         .thenCompose(
             page -> {

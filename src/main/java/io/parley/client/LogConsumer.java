@@ -1,20 +1,24 @@
 package io.parley.client;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives an application all entries of the log. Each entry comes after all entries that its writer
- * had seen. If a node is down, the consumer continues at another. Only one thread may call {@link
- * #run}.
+ * Gives an application the entries of a {@link LogView}. Each entry comes after all entries that
+ * its writer had seen. If a node is down or behind the cursor, the consumer continues at another.
+ * Only one thread may call {@link #run}.
  */
 public final class LogConsumer implements Runnable, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(LogConsumer.class.getName());
 
   private static final int PAGE = 500;
   private static final long PAUSE_MILLIS = 100;
+
+  /** How often a cursor is stored that has only passed skipped entries. */
+  private static final Duration STORE_INTERVAL = Duration.ofSeconds(5);
 
   /** The application's work. */
   @FunctionalInterface
@@ -23,14 +27,14 @@ public final class LogConsumer implements Runnable, AutoCloseable {
     void handle(List<Entry> entries);
   }
 
-  private final EventLog log;
+  private final LogView log;
   private final CursorStore cursors;
   private final Handler handler;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile @Nullable String reached;
   private volatile String start = "";
 
-  LogConsumer(EventLog log, CursorStore cursors, Handler handler) {
+  LogConsumer(LogView log, CursorStore cursors, Handler handler) {
     this.log = log;
     this.cursors = cursors;
     this.handler = handler;
@@ -80,6 +84,8 @@ public final class LogConsumer implements Runnable, AutoCloseable {
 
   private void consume() {
     String cursor = firstCursor();
+    String stored = cursor;
+    long nextStore = System.nanoTime();
     while (goesOn()) {
       reached = cursor;
       EventLog.Page page;
@@ -87,16 +93,22 @@ public final class LogConsumer implements Runnable, AutoCloseable {
         page = log.read(cursor, PAGE);
       } catch (UnavailableException e) {
         // No node answered within the timeout. Retry without limit.
+        LOG.log(System.Logger.Level.WARNING, "A consumer of the log waits: {0}", e.getMessage());
         continue;
       }
       if (!goesOn()) {
         return;
       }
-      if (!page.entries().isEmpty()) {
+      boolean skipped =
+          !page.next().equals(stored) && (page.more() || !log.filter.equals(LogFilter.ALL));
+      if (!page.entries().isEmpty() || (skipped && System.nanoTime() - nextStore >= 0)) {
+        nextStore = System.nanoTime() + STORE_INTERVAL.toNanos();
         try {
-          cursors.advance(page.next(), () -> handler.handle(page.entries()));
+          cursors.advance(page.next(), () -> handle(page.entries()));
+          stored = page.next();
         } catch (CursorStore.OvertakenException e) {
           cursor = cursors.load();
+          stored = cursor;
           continue;
         }
       }
@@ -105,6 +117,12 @@ public final class LogConsumer implements Runnable, AutoCloseable {
       if (!page.more() && isClosedSoon()) {
         return;
       }
+    }
+  }
+
+  private void handle(List<Entry> entries) {
+    if (!entries.isEmpty()) {
+      handler.handle(entries);
     }
   }
 

@@ -1,7 +1,9 @@
 package io.parley.client;
 
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 
 /** The maxima whose names begin with a prefix. */
 public final class Maxima {
@@ -21,5 +23,16 @@ public final class Maxima {
   /** As {@link #list}, without waiting. */
   public CompletableFuture<Map<String, Long>> listAsync() {
     return new Listing(nodes, "maxima", prefix).read(Maximum::parse);
+  }
+
+  /**
+   * As {@link Maximum#watch}, for each maximum that exists or is created. Reports name and value.
+   */
+  public Watch watch(BiConsumer<String, OptionalLong> listener) {
+    return nodes
+        .watches()
+        .add(
+            Selector.prefix(Selector.Kind.MAXIMUM, prefix),
+            (name, event) -> listener.accept(name, Maximum.shown(event)));
   }
 }

@@ -1,7 +1,9 @@
 package io.parley.client;
 
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** A number that only rises. Its value is the greatest that any node was given. */
 public final class Maximum {
@@ -49,7 +51,20 @@ public final class Maximum {
         .thenApply(found -> found.stream().map(Calls::json).mapToLong(Maximum::parse).findAny());
   }
 
+  /** As {@link Counter#watch}. A maximum that was never raised is reported as empty. */
+  public Watch watch(Consumer<OptionalLong> listener) {
+    return nodes
+        .watches()
+        .add(
+            Selector.name(Selector.Kind.MAXIMUM, name),
+            (unused, event) -> listener.accept(shown(event)));
+  }
+
+  static OptionalLong shown(Optional<JsonObject> event) {
+    return event.stream().mapToLong(now -> Long.parseLong(now.text("value"))).findAny();
+  }
+
   static long parse(String maximum) {
-    return Long.parseLong(Json.members(maximum).text("value"));
+    return Long.parseLong(Json.members(maximum).value());
   }
 }

@@ -131,17 +131,21 @@ final class Nodes {
 
   /** Writes a line; fails at once if the queue is full. */
   CompletableFuture<String> write(String json, Line.Repetition repetition) {
-    return write(json, repetition, timeout);
+    return write(Write.forOneNode(json, repetition, false));
+  }
+
+  CompletableFuture<String> write(Write write) {
+    return write(write, timeout);
   }
 
   /** Like {@link #write}, but each node gets only a part of the time to confirm it. */
-  CompletableFuture<String> writeAtLeastOnce(String json, Line.Repetition repetition) {
+  CompletableFuture<String> writeAtLeastOnce(Write write) {
     if (turns() == 1) {
-      return write(json, repetition);
+      return write(write);
     }
     long turn = Math.min(READ.toNanos(), timeout.toNanos() / turns());
     return new AtLeastOnce(
-            patience -> write(json, repetition, patience),
+            patience -> write(write, patience),
             this::avoid,
             turn,
             System.nanoTime() + timeout.toNanos())
@@ -161,10 +165,8 @@ final class Nodes {
             .make();
   }
 
-  private CompletableFuture<String> write(
-      String json, Line.Repetition repetition, Duration patience) {
-    byte[] bytes = (json + "\n").getBytes(StandardCharsets.UTF_8);
-    int size = Math.min(bytes.length + OVERHEAD, capacity);
+  private CompletableFuture<String> write(Write write, Duration patience) {
+    int size = Math.min(write.json().length + OVERHEAD, capacity);
     if (isClosed()) {
       return CompletableFuture.failedFuture(new UnavailableException("it was closed", null));
     }
@@ -173,7 +175,7 @@ final class Nodes {
           new UnavailableException(
               "more than " + capacity + " bytes wait to be written already", null));
     }
-    Line line = new Line(bytes, repetition, patience, lanes);
+    Line line = new Line(write, patience, lanes);
     CompletableFuture<String> answer = line.answer();
     var unused = answer.whenComplete((body, failure) -> room.release(size));
     lanes.dispatch(line);
@@ -183,6 +185,13 @@ final class Nodes {
   /** Encodes a name as a path segment or a parameter value. */
   static String segment(String name) {
     return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+  }
+
+  /** Adds a query parameter, unless its value is empty. */
+  static String withParameter(String path, String name, String value) {
+    return value.isEmpty()
+        ? path
+        : path + (path.contains("?") ? "&" : "?") + name + "=" + segment(value);
   }
 
   /** As {@link #read}; empty if there is nothing of this name. */
@@ -211,10 +220,7 @@ final class Nodes {
     if (cursor.length() > MAX_URL_CURSOR) {
       return read(path, cursor, false, choice(), 0, System.nanoTime() + timeout.toNanos());
     }
-    return read(
-        cursor.isEmpty()
-            ? path
-            : path + (path.contains("?") ? "&" : "?") + "after=" + segment(cursor));
+    return read(withParameter(path, "after", cursor));
   }
 
   /** Like {@link #read(String)}, but an answer that has begun may take the rest of the time. */

@@ -3,7 +3,6 @@ package io.parley.client;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -11,11 +10,12 @@ import javax.sql.DataSource;
 
 /**
  * Makes appends part of an application's transaction. Each append stays in a table of the
- * application's database until a node has taken it. It reaches the log once, even if processes are
- * killed. It creates the table {@code parley_outbox} if that is missing.
+ * application's database until a node has taken it. It reaches each consumer once, even if
+ * processes are killed. It creates the table {@code parley_outbox} if that is missing.
  *
  * <p>Any thread may call {@link #append}. One thread calls {@link #run}, and {@link #close} stops
- * it. Each server of the application may run its own outbox on the same table.
+ * it. Each server of the application may run its own outbox on the same table. A running outbox
+ * sends the rows of all streams.
  */
 public final class Outbox implements Runnable, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(Outbox.class.getName());
@@ -31,14 +31,16 @@ public final class Outbox implements Runnable, AutoCloseable {
 
   private final OutboxTable table;
   private final Nodes nodes;
+  private final String stream;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final AtomicBoolean warned = new AtomicBoolean();
   private volatile boolean strict;
   private volatile boolean hasTable;
 
-  Outbox(DataSource database, Nodes nodes) {
+  Outbox(DataSource database, Nodes nodes, String stream) {
     this.table = new OutboxTable(database);
     this.nodes = nodes;
+    this.stream = stream;
     try {
       prepareTable();
     } catch (SQLException e) {
@@ -69,8 +71,13 @@ public final class Outbox implements Runnable, AutoCloseable {
    * That must join the calling thread's transaction, as a JTA data source does.
    */
   public <T> void append(T value, Codec<? super T> codec) {
+    append(value, codec, AppendOptions.DEFAULT);
+  }
+
+  /** As {@link #append(Object, Codec)}, with a key or an identity. Other options are refused. */
+  public <T> void append(T value, Codec<? super T> codec, AppendOptions options) {
     try (Connection connection = table.database().getConnection()) {
-      append(connection, value, codec);
+      append(connection, value, codec, options);
     } catch (SQLException e) {
       throw failure(e);
     }
@@ -83,12 +90,17 @@ public final class Outbox implements Runnable, AutoCloseable {
    *     #strict} and the connection is in auto-commit mode
    */
   public <T> void append(Connection connection, T value, Codec<? super T> codec) {
-    OutboxTable.Row row =
-        new OutboxTable.Row(
-            UUID.randomUUID().toString(),
-            System.currentTimeMillis(),
-            codec.mediaType(),
-            codec.encode(value));
+    append(connection, value, codec, AppendOptions.DEFAULT);
+  }
+
+  /**
+   * As {@link #append(Connection, Object, Codec)}, with a key or an identity. Other options are
+   * refused.
+   */
+  public <T> void append(
+      Connection connection, T value, Codec<? super T> codec, AppendOptions options) {
+    OutboxRow row =
+        OutboxRow.of(Append.of(stream, value, codec, options.requireOnlyAttributes("an outbox")));
     try {
       OutboxTable.add(connection, row, this::onAutoCommit);
     } catch (SQLException e) {
@@ -112,8 +124,8 @@ public final class Outbox implements Runnable, AutoCloseable {
   /**
    * Sends committed rows, roughly in write order. Runs until the outbox or its {@link Parley} is
    * closed, or the thread is interrupted. Do not call it within a transaction. While a node is
-   * down, rows that it may have taken wait for it, and the rest go to the next node. A row that is
-   * too large for the nodes stays, with the reason in {@code refused}.
+   * down, its rows go to the next node, except those that it may have taken without an identity. A
+   * row that is too large for the nodes stays, with the reason in {@code refused}.
    */
   @Override
   public void run() {

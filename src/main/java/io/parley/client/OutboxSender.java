@@ -1,5 +1,8 @@
 package io.parley.client;
 
+import static io.parley.client.OutboxRow.IDENTIFIED;
+import static io.parley.client.OutboxRow.UNCLAIMED;
+
 import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -18,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Sends an outbox's rows to nodes during one run. A row names its node as {@code address#id},
  * because an address may lead to other nodes later, or from another machine. Older clients on the
  * same table write only the address, and ignore the id. Not thread-safe.
+ *
+ * <p>A row with an identity could go to any node. It is claimed all the same, so that several
+ * senders do not each store a copy, but it is released when its node fails.
  */
 final class OutboxSender {
   private static final System.Logger LOG = System.getLogger(Outbox.class.getName());
@@ -28,6 +34,9 @@ final class OutboxSender {
   /** No more rows are claimed for a node once this many wait for it. */
   private static final int MAX_OF_NODE = 5 * PAGE;
 
+  /** Postponed rows per round of retries. */
+  private static final int MAX_RESUMED = 50 * PAGE;
+
   /** How long to skip a node after it failed to take a row. */
   private static final Duration REST = Duration.ofSeconds(1);
 
@@ -36,6 +45,12 @@ final class OutboxSender {
 
   /** How long a stored row is retried for its level. After a day, a retry would append it again. */
   private static final Duration LEVEL_RETRIES = Duration.ofHours(12);
+
+  /**
+   * The claim of rows that rights or a limit keep out of their stream. It lets the rows of other
+   * streams pass.
+   */
+  private static final String POSTPONED = IDENTIFIED + "later";
 
   private final OutboxTable table;
   private final Nodes nodes;
@@ -55,6 +70,12 @@ final class OutboxSender {
 
   private final Map<String, String> refused = new HashMap<>();
 
+  /** The nodes of rows that are to be postponed, by row id. */
+  private final Map<String, String> postponed = new HashMap<>();
+
+  /** The ids of the postponed rows that the current round has yet to retry. */
+  private final List<String> resuming = new ArrayList<>();
+
   /** Whether no node was available for the waiting rows. */
   private boolean stuck;
 
@@ -64,7 +85,8 @@ final class OutboxSender {
   }
 
   /** How a row ended; without a failure, the node has taken it. */
-  private record Answer(String id, long written, @Nullable Throwable failure) {}
+  private record Answer(
+      String id, long written, String node, Nodes client, @Nullable Throwable failure) {}
 
   /**
    * Does what can be done now without waiting for an answer.
@@ -75,9 +97,32 @@ final class OutboxSender {
     boolean some = settle();
     some |= claim();
     for (String node : table.nodes()) {
-      some |= send(node);
+      if (node.equals(POSTPONED)) {
+        resume();
+      } else if (!node.equals(UNCLAIMED)) {
+        some |= send(node);
+      }
     }
     return some;
+  }
+
+  /**
+   * Retries the postponed rows in rounds. One page at a time, because they are older than the
+   * others and go first.
+   */
+  private void resume() throws SQLException {
+    if (isResting(POSTPONED) || table.ids(UNCLAIMED, Long.MAX_VALUE, PAGE).size() == PAGE) {
+      return;
+    }
+    if (resuming.isEmpty()) {
+      resuming.addAll(table.ids(POSTPONED, Long.MAX_VALUE, MAX_RESUMED));
+    }
+    List<String> page = resuming.subList(0, Math.min(PAGE, resuming.size()));
+    table.move(page, POSTPONED, UNCLAIMED);
+    page.clear();
+    if (resuming.isEmpty()) {
+      rest(POSTPONED, ABSENCE);
+    }
   }
 
   /** Whether nothing is under way. */
@@ -96,19 +141,16 @@ final class OutboxSender {
         LOG.log(System.Logger.Level.WARNING, "Append {0}: {1}", id, stored.getMessage());
         taken.add(id);
       } else if (answer.failure() instanceof RefusedException refusal
-          && Calls.isOfOneLine(refusal)) {
+          && (Calls.isOfOneLine(refusal) || refusal.status() == Calls.CONFLICT)) {
         refused.put(id, refusal.detail());
-      } else {
-        String node = underWay.remove(id);
-        if (!isResting(node)) {
-          LOG.log(
-              System.Logger.Level.WARNING,
-              "{0} has not acknowledged an append, and gets it again: {1}",
-              node,
-              answer.failure().getMessage());
-        }
-        rest(node, REST);
+      } else if (answer.client() == single.get(answer.node())) {
+        // Otherwise the row was released, and may be on its way to another node.
+        retry(id, answer.node(), answer.failure());
       }
+    }
+    for (String id : List.copyOf(postponed.keySet())) {
+      table.move(List.of(id), Objects.requireNonNull(postponed.get(id)), POSTPONED);
+      postponed.remove(id);
     }
     boolean some = !taken.isEmpty() || !refused.isEmpty();
     if (!taken.isEmpty()) {
@@ -126,12 +168,32 @@ final class OutboxSender {
     return some;
   }
 
+  private void retry(String id, String node, Throwable failure) {
+    boolean postpone =
+        node.startsWith(IDENTIFIED)
+            && failure instanceof RefusedException refusal
+            && List.of(Calls.FORBIDDEN, Calls.LIMIT_REACHED).contains(refusal.status());
+    if (postpone ? postponed.isEmpty() : !isResting(node)) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "{0} has not acknowledged an append, and gets it again: {1}",
+          address(node),
+          failure.getMessage());
+    }
+    underWay.remove(id);
+    if (postpone) {
+      postponed.put(id, node);
+    } else {
+      rest(node, REST);
+    }
+  }
+
   private void rest(String node, Duration time) {
-    resting.put(node, System.nanoTime() + time.toNanos());
+    resting.put(address(node), System.nanoTime() + time.toNanos());
   }
 
   private boolean isResting(String node) {
-    Long until = resting.get(node);
+    Long until = resting.get(address(node));
     return until != null && System.nanoTime() - until < 0;
   }
 
@@ -141,29 +203,49 @@ final class OutboxSender {
    */
   private boolean claim() throws SQLException {
     List<String> free = table.free(PAGE);
-    if (free.isEmpty()) {
+    List<String> identified =
+        isResting(UNCLAIMED) ? List.of() : table.ids(UNCLAIMED, Long.MAX_VALUE, PAGE);
+    if (free.isEmpty() && identified.isEmpty()) {
       return false;
     }
+    boolean awaitsUpgrade = false;
     for (Lane lane : nodes.lanes()) {
       Route route = lane.route();
       if (isResting(name(route))) {
         continue;
       }
-      boolean ready = route.probe().exceptionally(failure -> false).join();
-      String node = name(route);
+      boolean ready = isReady(route);
+      boolean hasStreams = !route.refusesStreams();
+      String node = (hasStreams ? IDENTIFIED : "") + name(route);
       if (!ready) {
         rest(node, ABSENCE);
+      } else if (!hasStreams && free.isEmpty()) {
+        awaitsUpgrade = true;
       } else if (table.claimed(node) < MAX_OF_NODE) {
         table.claim(free, node);
+        if (hasStreams) {
+          table.move(identified, UNCLAIMED, node);
+        }
         stuck = false;
         return true;
       }
     }
+    if (awaitsUpgrade) {
+      rest(UNCLAIMED, REST);
+    }
     if (!stuck) {
       stuck = true;
-      LOG.log(System.Logger.Level.WARNING, "Appends wait: no node takes them now");
+      LOG.log(
+          System.Logger.Level.WARNING,
+          awaitsUpgrade
+              ? "Appends with a stream, key or identity wait until all nodes speak protocol 10"
+              : "Appends wait: no node takes them now");
     }
     return false;
+  }
+
+  private static boolean isReady(Route route) {
+    return route.probe().exceptionally(failure -> false).join();
   }
 
   private static String name(Route route) {
@@ -172,7 +254,12 @@ final class OutboxSender {
         : route.address().resolve("#" + route.node()).toString();
   }
 
-  private Nodes client(String node) {
+  private static String address(String claim) {
+    return claim.startsWith(IDENTIFIED) ? claim.substring(IDENTIFIED.length()) : claim;
+  }
+
+  private Nodes client(String claim) {
+    String node = address(claim);
     String id = Objects.requireNonNullElse(URI.create(node).getFragment(), "");
     return nodes.only(id, URI.create(node.split("#", 2)[0]));
   }
@@ -200,36 +287,60 @@ final class OutboxSender {
     }
   }
 
+  /** Lets other nodes take the identified rows of a node that has failed. */
+  private void release(String node, Nodes client) throws SQLException {
+    table.move(table.ids(node, Long.MAX_VALUE, 0), node, UNCLAIMED);
+    underWay.values().removeIf(node::equals);
+    single.remove(node);
+    client.close();
+    rest(node, ABSENCE);
+  }
+
   private boolean send(String node) throws SQLException {
+    Nodes client = single.computeIfAbsent(node, this::client);
+    Lane lane = client.lanes().get(0);
+    boolean identified = node.startsWith(IDENTIFIED);
+    if (lane.route().target() == null) {
+      search(node, lane);
+      if (identified && !lane.isUp()) {
+        // The sender that claimed them may be the only one that reaches the node, so it gets some
+        // time.
+        table.move(
+            table.ids(node, System.currentTimeMillis() - ABSENCE.toMillis(), PAGE),
+            node,
+            UNCLAIMED);
+        rest(node, REST);
+      }
+      return false;
+    }
+    if (identified && (lane.route().refusesStreams() || (!lane.isUp() && !isReady(lane.route())))) {
+      release(node, client);
+      return true;
+    }
     if (isResting(node)) {
       return false;
     }
-    Nodes client = single.computeIfAbsent(node, this::client);
-    Lane lane = client.lanes().get(0);
-    if (lane.route().target() == null) {
-      search(node, lane);
-      return false;
-    }
-    if (!node.contains("#") && !lane.route().node().isEmpty()) {
+    if (!identified && !node.contains("#") && !lane.route().node().isEmpty()) {
       // An older client's claim. All senders must agree on its node before one sends.
       table.reclaim(node, name(lane.route()));
       single.remove(node);
       client.close();
       return true;
     }
-    List<OutboxTable.Row> rows = table.of(node, Set.copyOf(underWay.keySet()), PAGE);
-    for (OutboxTable.Row row : rows) {
+    List<OutboxRow> rows = table.of(node, Set.copyOf(underWay.keySet()), PAGE);
+    for (OutboxRow row : rows) {
       underWay.put(row.id(), node);
-      Codec<byte[]> codec = Codec.of(row.mediaType(), bytes -> bytes, bytes -> bytes);
       var unused =
-          new EventLog(client)
-              .appendAsync(row.payload(), codec, row.id())
+          client
+              .write(row.write(node))
               .whenComplete(
                   (appended, failure) ->
                       answers.add(
                           new Answer(
                               row.id(),
                               row.written(),
+                              node,
+                              client,
                               failure == null ? null : Calls.cause(failure))));
     }
     return !rows.isEmpty();

@@ -18,14 +18,11 @@ record OutboxTable(DataSource database) {
 
   private static final int MAX_REASON = 1000;
 
-  /** An append that only one node may get. */
-  record Row(String id, long written, String mediaType, byte[] payload) {}
-
   /** Inserts a row. If it would be committed at once, {@code onAutoCommit} runs first. */
-  static void add(Connection connection, Row row, Runnable onAutoCommit) throws SQLException {
+  static void add(Connection connection, OutboxRow row, Runnable onAutoCommit) throws SQLException {
     try (PreparedStatement insert =
         connection.prepareStatement(
-            "INSERT INTO parley_outbox (id, written, media_type, payload) VALUES (?, ?, ?, ?)")) {
+            "INSERT INTO parley_outbox (id, written, media_type, payload, node) VALUES (?, ?, ?, ?, ?)")) {
       // Only now, because some pools join the transaction with the first statement.
       if (connection.getAutoCommit()) {
         onAutoCommit.run();
@@ -34,6 +31,7 @@ record OutboxTable(DataSource database) {
       insert.setLong(2, row.written());
       insert.setString(3, row.mediaType());
       insert.setBytes(4, row.payload());
+      insert.setString(5, row.isBatchLine() ? OutboxRow.UNCLAIMED : null);
       insert.executeUpdate();
     }
   }
@@ -41,6 +39,19 @@ record OutboxTable(DataSource database) {
   /** The ids of the oldest unclaimed rows. */
   List<String> free(int max) throws SQLException {
     return texts("SELECT id FROM parley_outbox WHERE node IS NULL ORDER BY node, written", max);
+  }
+
+  /** The ids of the oldest rows with this claim that were written before a time. */
+  List<String> ids(String node, long before, int max) throws SQLException {
+    try (Connection connection = database.getConnection();
+        PreparedStatement select =
+            connection.prepareStatement(
+                "SELECT id FROM parley_outbox WHERE node = ? AND written < ? AND refused IS NULL ORDER BY node, written")) {
+      select.setString(1, node);
+      select.setLong(2, before);
+      select.setMaxRows(max);
+      return texts(select);
+    }
   }
 
   /** The nodes that rows are claimed for. */
@@ -61,19 +72,16 @@ record OutboxTable(DataSource database) {
   }
 
   /** A node's oldest rows, except those in {@code without}. */
-  List<Row> of(String node, Set<String> without, int max) throws SQLException {
+  List<OutboxRow> of(String node, Set<String> without, int max) throws SQLException {
+    List<String> ids = ids(node, Long.MAX_VALUE, without.size() + max);
     try (Connection connection = database.getConnection();
-        PreparedStatement select =
-            connection.prepareStatement(
-                "SELECT id FROM parley_outbox WHERE node = ? AND refused IS NULL ORDER BY written");
         PreparedStatement one =
             connection.prepareStatement(
                 "SELECT media_type, payload, written FROM parley_outbox WHERE id = ?")) {
-      select.setString(1, node);
-      select.setMaxRows(without.size() + max);
-      List<Row> rows = new ArrayList<>();
+
+      List<OutboxRow> rows = new ArrayList<>();
       int bytes = 0;
-      for (String id : texts(select)) {
+      for (String id : ids) {
         if (without.contains(id)) {
           continue;
         }
@@ -82,7 +90,7 @@ record OutboxTable(DataSource database) {
           // Another sender may have removed it.
           if (row.next()) {
             byte[] payload = row.getBytes(2);
-            rows.add(new Row(id, row.getLong(3), row.getString(1), payload));
+            rows.add(new OutboxRow(id, row.getLong(3), row.getString(1), payload));
             bytes += payload.length;
           }
         }
@@ -96,12 +104,17 @@ record OutboxTable(DataSource database) {
 
   /** Claims rows for a node, unless another sender has claimed them meanwhile. */
   void claim(Collection<String> ids, String node) throws SQLException {
-    change("UPDATE parley_outbox SET node = ? WHERE id = ? AND node IS NULL", node, ids);
+    change("UPDATE parley_outbox SET node = ? WHERE id = ? AND node IS NULL", ids, node);
+  }
+
+  /** Replaces the claim of those of these rows that still have it. */
+  void move(Collection<String> ids, String before, String after) throws SQLException {
+    change("UPDATE parley_outbox SET node = ? WHERE node = ? AND id = ?", ids, after, before);
   }
 
   /** Replaces a claim in all rows that still have it. */
   void reclaim(String before, String after) throws SQLException {
-    change("UPDATE parley_outbox SET node = ? WHERE node = ?", after, List.of(before));
+    change("UPDATE parley_outbox SET node = ? WHERE node = ?", List.of(before), after);
   }
 
   /** Marks a row as refused. */
@@ -109,20 +122,24 @@ record OutboxTable(DataSource database) {
     // Some databases reject some characters, and the reason may quote the payload.
     String plain = reason.replaceAll("[^ -~]", "?");
     String kept = plain.substring(0, Math.min(plain.length(), MAX_REASON));
-    change("UPDATE parley_outbox SET refused = ? WHERE id = ?", kept, List.of(id));
+    change("UPDATE parley_outbox SET refused = ? WHERE id = ?", List.of(id), kept);
   }
 
   void remove(Collection<String> ids) throws SQLException {
-    change("DELETE FROM parley_outbox WHERE id = ?", "", ids);
+    change("DELETE FROM parley_outbox WHERE id = ?", ids);
   }
 
-  private void change(String statement, String value, Collection<String> ids) throws SQLException {
+  private void change(String statement, Collection<String> ids, String... values)
+      throws SQLException {
+    if (ids.isEmpty()) {
+      return;
+    }
     try (Connection connection = database.getConnection();
         PreparedStatement change = connection.prepareStatement(statement)) {
       // Use a fixed order, because another sender may lock the same rows.
       for (String id : new TreeSet<>(ids)) {
         int index = 1;
-        if (!value.isEmpty()) {
+        for (String value : values) {
           change.setString(index++, value);
         }
         change.setString(index, id);

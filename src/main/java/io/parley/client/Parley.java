@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
  * Parley parley = Parley.at(URI.create("https://n1:8443"), URI.create("https://n2:8443"))
  *     .login("shop", password)
  *     .connect();
- * parley.log().append(order, Codec.json(Order.class));
+ * parley.stream("orders").append(order, Codec.json(Order.class));
  * parley.counter("visits").add(1);
  * }</pre>
  *
@@ -26,9 +26,10 @@ import java.util.concurrent.CompletableFuture;
  *   <li>{@link NotReplicatedException}: the write is stored, but at too few nodes so far.
  * </ul>
  *
- * <p>The client retries a write until its node responds. It takes effect only once, because it
- * names that node and carries a key that the node remembers for a day. Writes without a key are
- * retried only if the node certainly did not take them.
+ * <p>An append carries an identity, so it fails over at once and reaches each consumer once. Any
+ * other write is retried until its node responds. It takes effect only once, because it names that
+ * node and carries a key that the node remembers for a day. Writes without a key are retried only
+ * if the node certainly did not take them.
  */
 public final class Parley implements AutoCloseable {
   private final Nodes nodes;
@@ -46,9 +47,47 @@ public final class Parley implements AutoCloseable {
     return new Connection(nearest, List.of(others));
   }
 
-  /** The log that all nodes share. */
+  /** The log that all nodes share: it reads all streams, and appends to {@code default}. */
   public EventLog log() {
     return new EventLog(nodes);
+  }
+
+  /** One stream of the log, such as {@code orders.berlin}. Its first append creates it. */
+  public EventLog stream(String name) {
+    return new EventLog(nodes, name);
+  }
+
+  /**
+   * The entries of the streams that match any pattern; of all streams if there is none. {@code *}
+   * matches one token between dots, and a final {@code **} one or more.
+   */
+  public LogView streams(String... patterns) {
+    return new LogView(nodes, LogFilter.of(patterns));
+  }
+
+  /** The streams that match as in {@link #streams}, ordered by name. */
+  public List<StreamSummary> listStreams(String... patterns) {
+    return Outcome.of(listStreamsAsync(patterns));
+  }
+
+  /** As {@link #listStreams}, without waiting. */
+  public CompletableFuture<List<StreamSummary>> listStreamsAsync(String... patterns) {
+    return new Listing(nodes, LogFilter.of(patterns).addTo("streams"))
+        .read(StreamSummary::of)
+        .thenApply(byName -> List.copyOf(byName.values()));
+  }
+
+  /** Where a producer that uses {@link AppendOptions#withSource} can resume. */
+  public SourceStatus source(String source) {
+    return Outcome.of(sourceAsync(source));
+  }
+
+  /** As {@link #source}, without waiting. */
+  public CompletableFuture<SourceStatus> sourceAsync(String source) {
+    return nodes
+        .read("sources/" + Nodes.segment(Arguments.attribute("source", source)))
+        .thenApply(Calls::object)
+        .thenApply(SourceStatus::of);
   }
 
   /** A counter. Its first change creates it. */

@@ -15,10 +15,15 @@ record Read(@Nullable HttpResponse<byte[]> answer, @Nullable Throwable failure) 
     return answer == null ? null : Calls.refusal(answer).orElse(null);
   }
 
-  /** Whether the node has less than the application has seen. */
+  /**
+   * Whether the node has less than the application has seen. The feed has the same problem type for
+   * its own cursor, which is no reason to give up the session.
+   */
   boolean isBehind() {
     RefusedException refusal = refusal();
-    return refusal != null && refusal.type().equals(Calls.BEHIND);
+    return refusal != null
+        && refusal.type().equals(Calls.BEHIND)
+        && !refusal.detail().startsWith("after:");
   }
 
   boolean isSuccess() {

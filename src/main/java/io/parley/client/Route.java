@@ -28,8 +28,10 @@ final class Route {
    *
    * @param name the origin that alone may take it; the id of a node too old to check that
    * @param hasKeys whether the node takes idempotency keys for counters and registers
+   * @param hasStreams whether it takes streams, entry keys and identities, which needs all its
+   *     peers upgraded
    */
-  record Target(URI address, String name, boolean hasKeys) {}
+  record Target(URI address, String name, boolean hasKeys, boolean hasStreams) {}
 
   private final Calls calls;
   private final Directory directory;
@@ -155,7 +157,7 @@ final class Route {
             ? Json.items(status.json("features")).stream().map(Json::text).toList()
             : List.of();
     String name = features.contains("target") ? status.text("origin") : found;
-    target = new Target(address, name, features.contains("keys"));
+    target = new Target(address, name, features.contains("keys"), features.contains("streams"));
     misses = 0;
     return true;
   }
@@ -174,7 +176,7 @@ final class Route {
     String origin = servedBy(response).orElse(tried.name());
     directory.found(nodeOf(origin), tried.address());
     if (nodeOf(origin).equals(node)) {
-      target = new Target(tried.address(), origin, tried.hasKeys());
+      target = new Target(tried.address(), origin, tried.hasKeys(), tried.hasStreams());
     } else if (!hasMissed) {
       // The address is shared, and the node may have one of its own.
       hasMissed = true;
@@ -185,7 +187,18 @@ final class Route {
 
   /** Sends keys only with appends until the next probe, because an older node has responded. */
   synchronized void withoutKeys(Target tried) {
-    target = new Target(tried.address(), tried.name(), false);
+    target = new Target(tried.address(), tried.name(), false, false);
+  }
+
+  /** Adds no ids to appends until the next probe, because an older node has responded. */
+  synchronized void withoutStreams(Target tried) {
+    target = new Target(tried.address(), tried.name(), tried.hasKeys(), false);
+  }
+
+  /** Whether the node is known to refuse streams, entry keys and identities. */
+  boolean refusesStreams() {
+    Target now = target;
+    return now != null && !now.hasStreams();
   }
 
   /** The origin that has responded; older nodes do not name it. */

@@ -6,17 +6,22 @@ record Selector(Kind kind, String text, boolean isPrefix) {
 
   /** What can be watched. */
   enum Kind {
-    COUNTER("counter", "value"),
-    REGISTER("register", "stamp");
+    COUNTER("counter", "counters", "value"),
+    MAXIMUM("maximum", "maxima", "value"),
+    REGISTER("register", "registers", "stamp");
 
     /** The parameter that selects a name, and the member that has it in events. */
     final String member;
 
+    /** The parameter that selects a prefix. */
+    final String plural;
+
     /** The member that differs after each change. */
     final String identity;
 
-    Kind(String member, String identity) {
+    Kind(String member, String plural, String identity) {
       this.member = member;
+      this.plural = plural;
       this.identity = identity;
     }
   }
@@ -31,15 +36,7 @@ record Selector(Kind kind, String text, boolean isPrefix) {
 
   /** Checks the text here, because a node's refusal would end all other watches too. */
   void requireValid() {
-    if ((text.isEmpty() && !isPrefix)
-        || text.codePointCount(0, text.length()) > MAX_NAME
-        || text.codePoints()
-            .anyMatch(
-                c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE)) {
-      throw new IllegalArgumentException(
-          "%s: got \"%s\", want %d to %d characters, none of them for control"
-              .formatted(isPrefix ? "prefix" : "name", text, isPrefix ? 0 : 1, MAX_NAME));
-    }
+    Arguments.text(isPrefix ? "prefix" : "name", text, isPrefix ? 0 : 1, MAX_NAME);
   }
 
   boolean covers(Selector other) {
@@ -47,6 +44,6 @@ record Selector(Kind kind, String text, boolean isPrefix) {
   }
 
   String parameter() {
-    return kind.member + (isPrefix ? "s=" : "=") + Nodes.segment(text);
+    return (isPrefix ? kind.plural : kind.member) + "=" + Nodes.segment(text);
   }
 }

@@ -20,7 +20,8 @@ final class SendQueue {
   private final Deque<Line> appends = new ArrayDeque<>();
   private final Deque<Line> updates = new ArrayDeque<>();
   private final Deque<Line> ownKeys = new ArrayDeque<>();
-  private final List<Deque<Line>> kinds = List.of(appends, updates, ownKeys);
+  private final Deque<Line> identified = new ArrayDeque<>();
+  private final List<Deque<Line>> kinds = List.of(appends, updates, ownKeys, identified);
 
   /** Batches that the node may have taken. They are retried unchanged. */
   private final Deque<Batch> again = new ArrayDeque<>();
@@ -49,6 +50,7 @@ final class SendQueue {
       case SHARED_KEY -> appends;
       case UPDATE, ATOMIC -> updates;
       case OWN_KEY -> ownKeys;
+      case IDENTITY -> identified;
     };
   }
 
@@ -60,7 +62,7 @@ final class SendQueue {
 
   /** How many writes wait, not counting batches to retry. */
   int size() {
-    return appends.size() + updates.size() + ownKeys.size();
+    return appends.size() + updates.size() + ownKeys.size() + identified.size();
   }
 
   /** Whether a batch waits for a retry. */
@@ -75,7 +77,7 @@ final class SendQueue {
   }
 
   /** Removes the next batch. The queue must not be empty. */
-  Batch next(boolean keyForUpdates) {
+  Batch next(Route.Target target) {
     if (!again.isEmpty()) {
       return again.remove();
     }
@@ -85,7 +87,9 @@ final class SendQueue {
     List<Line> lines = take(kinds.get(turn));
     Line.Repetition kind = lines.get(0).repetition();
     boolean keyed =
-        kind == Line.Repetition.SHARED_KEY || (kind != Line.Repetition.OWN_KEY && keyForUpdates);
+        !lines.get(0).isIdentifiedAt(target)
+            && kind != Line.Repetition.OWN_KEY
+            && (kind == Line.Repetition.SHARED_KEY || target.hasKeys());
     return new Batch(lines, keyed ? Optional.of(newKey()) : Optional.empty());
   }
 
@@ -103,18 +107,18 @@ final class SendQueue {
     do {
       Line line = waiting.remove();
       lines.add(line);
-      bytes += line.json().length;
+      bytes += line.size();
       max = Math.min(max, line.company());
     } while (!waiting.isEmpty()
         && lines.size() < Math.min(max, waiting.element().company())
-        && bytes + waiting.element().json().length <= MAX_BYTES);
+        && bytes + waiting.element().size() <= MAX_BYTES);
     return lines;
   }
 
-  /** Removes the writes that the node cannot have taken. */
+  /** Removes the writes that may go to another node. */
   List<Line> takeFree() {
     List<Line> free = new ArrayList<>();
-    kinds.forEach(kind -> kind.removeIf(line -> !line.isDoubtful() && free.add(line)));
+    kinds.forEach(kind -> kind.removeIf(line -> !line.isPinned() && free.add(line)));
     return free;
   }
 }

@@ -29,7 +29,8 @@ record SingleCall(Calls calls, Request request, String key, Lanes nodes, long en
   private CompletableFuture<HttpResponse<byte[]>> to(List<Lane> lanes, boolean behind) {
     Lane lane = lanes.get(0);
     Route.Target target =
-        Objects.requireNonNullElse(lane.route().target(), new Route.Target(lane.node(), "", false));
+        Objects.requireNonNullElse(
+            lane.route().target(), new Route.Target(lane.node(), "", false, false));
     return send(lane, target)
         .thenCompose(
             read -> {
@@ -77,7 +78,7 @@ record SingleCall(Calls calls, Request request, String key, Lanes nodes, long en
     }
     return calls
         .after(Nodes.PAUSE)
-        .thenCompose(later -> send(lane, new Route.Target(lane.node(), target.name(), true)))
+        .thenCompose(later -> send(lane, new Route.Target(lane.node(), target.name(), true, false)))
         .thenCompose(read -> read.isSuccess() ? outcome(read) : retry(lane, target, read));
   }
 

@@ -58,6 +58,11 @@ final class Watches {
   /** The previous stream, which stays open until {@link #stream} has begun. */
   private @Nullable EventLines before;
 
+  /**
+   * A node refuses a whole stream for one name that the user may not read, but it filters prefixes.
+   */
+  private boolean onlyPrefixes;
+
   private boolean due;
   private volatile boolean closed;
   private int failures;
@@ -152,7 +157,11 @@ final class Watches {
       if (watches.isEmpty()) {
         return;
       }
-      query = StreamQuery.of(watches.keySet());
+      query =
+          StreamQuery.of(
+              watches.keySet().stream()
+                  .map(one -> onlyPrefixes ? Selector.prefix(one.kind(), one.text()) : one)
+                  .toList());
       long number = ++streams;
       lines = new EventLines(() -> begun(number), (type, event) -> tell(number, type, event));
       if (before == null) {
@@ -237,6 +246,10 @@ final class Watches {
         return;
       }
       stream = null;
+      onlyPrefixes |=
+          answer != null
+              && answer.statusCode() == Calls.FORBIDDEN
+              && Calls.refusal(answer).isPresent();
       pause = SHORTEST_PAUSE << Math.min(failures++, DOUBLINGS);
     }
     if (answer != null && answer.statusCode() != 200) {

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.parley.access.Logged;
 import io.parley.client.UnreliableNode.Fault;
+import io.parley.released.ReleasedClient;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -151,6 +153,107 @@ class OutboxTest {
       outbox.append("b", Codec.text());
       assertEquals(2, rows());
       assertEquals(1, logged.lines().stream().filter(text -> text.contains("auto-commit")).count());
+    }
+  }
+
+  @Test
+  void rowsLeaveAFrozenNodeWithTheirIds() throws Exception {
+    try (UnreliableNode first = new UnreliableNode(1, 0).named("n1").withStreams(true);
+        UnreliableNode second = new UnreliableNode(2, 0).named("n2").withStreams(true);
+        Parley parley = connect(first.uri(), second.uri())) {
+      first.reachLevels(false);
+      parley.log().outbox(database.source()).append("a", Codec.text());
+      parley.stream("orders").outbox(database.source()).append("b", Codec.text());
+      send(parley.log().withLevel(ReplicationLevel.MAJORITY));
+      eventually("the first node has both", first::entries, entries -> entries.size() == 2);
+      first.freeze();
+      awaitSent();
+      assertEquals(2, Set.copyOf(second.stored("id")).size());
+      assertEquals(Set.copyOf(first.stored("id")), Set.copyOf(second.stored("id")));
+      assertEquals(Set.of("", "orders"), Set.copyOf(second.stored("stream")));
+    }
+  }
+
+  @Test
+  void sendersWithDifferentNearestNodesStoreOneCopy() throws Exception {
+    try (Balancer cluster = new Balancer(false, true);
+        Parley one = connect(cluster.node(0).withStreams(true).uri());
+        Parley other = connect(cluster.node(1).withStreams(true).uri())) {
+      List<String> entries = IntStream.range(100, 600).mapToObj(i -> "entry " + i).toList();
+      Outbox outbox = one.stream("orders").outbox(database.source());
+      entries.forEach(entry -> outbox.append(entry, Codec.text()));
+      send(one.log());
+      send(other.log());
+      awaitSent();
+      assertEquals(entries, cluster.entries());
+    }
+  }
+
+  @Test
+  void aRowInFlightAtTheUpgradeKeepsItsKeyAndOneOfAStreamWaitsForIt() throws Exception {
+    try (UnreliableNode node = new UnreliableNode(1, 0);
+        Parley parley = connect(node.uri())) {
+      parley.log().outbox(database.source()).append("a", Codec.text());
+      update("id = 'row', node = '" + node.uri() + "'");
+      parley.log().appendAsync("a", Codec.text(), "row").join();
+      node.named("n1").withStreams(true);
+      try (Parley upgraded = connect(node.uri())) {
+        send(upgraded.log());
+        awaitSent();
+        assertEquals(List.of("a"), node.entries());
+
+        node.withStreams(false);
+        upgraded.stream("orders").outbox(database.source()).append("c", Codec.text());
+        upgraded.log().outbox(database.source()).append("b", Codec.text());
+        eventually("the plain row passes", this::rows, rows -> rows == 1);
+        node.withStreams(true);
+        awaitSent();
+        assertEquals(List.of("", "", "orders"), node.stored("stream"));
+      }
+    }
+  }
+
+  @Test
+  void theReleasedClientOnTheSameTableLeavesRowsOfStreamsAlone() throws Exception {
+    try (UnreliableNode node = new UnreliableNode(1, 0).named("n1").withStreams(true);
+        Parley parley = connect(node.uri());
+        ReleasedClient released = new ReleasedClient(node.uri(), "test", "test")) {
+      Outbox orders = parley.stream("orders").outbox(database.source());
+      orders.append("claimed", Codec.text());
+      update("written = 0, node = 'identified:" + node.uri() + "#n0'");
+      orders.append("unclaimed", Codec.text());
+      Thread old = new Thread(released.outbox(database.source()));
+      old.start();
+      for (int i = 0; i < 4; i++) {
+        parley.log().outbox(database.source()).append("plain", Codec.text());
+        eventually("the plain row is sent", this::rows, rows -> rows == 2);
+      }
+      old.interrupt();
+      old.join();
+      send(parley.log());
+      awaitSent();
+      assertEquals(List.of("", "", "", "", "orders", "orders"), node.stored("stream"));
+    }
+  }
+
+  @Test
+  void aForbiddenStreamHoldsUpNoOtherAndLosesNothing() throws Exception {
+    try (UnreliableNode node = new UnreliableNode(1, 0).named("n1").withStreams(true)) {
+      node.forbid("secret");
+      try (Parley parley = connect(node.uri())) {
+        Outbox secret = parley.stream("secret").outbox(database.source());
+        IntStream.range(0, 1300).forEach(i -> secret.append("s" + i, Codec.text()));
+        parley.stream("orders").outbox(database.source()).append("a", Codec.text());
+        send(parley.log());
+        eventually("the allowed row passes", node::entries, List.of("a")::equals);
+      }
+      senders.get(0).join();
+      node.forbid("");
+      try (Parley parley = connect(node.uri())) {
+        send(parley.log());
+        awaitSent();
+        assertEquals(1301, node.entries().size());
+      }
     }
   }
 }

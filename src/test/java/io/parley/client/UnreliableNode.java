@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +81,10 @@ public final class UnreliableNode implements AutoCloseable {
   private volatile int refusal;
   private volatile @Nullable String events;
   private Fault next = Fault.NONE;
+  private volatile boolean streams;
+  private volatile String forbidden = "";
+  private final List<JsonObject> stored = new CopyOnWriteArrayList<>();
+  private final Queue<String> pages = new ConcurrentLinkedQueue<>();
 
   /**
    * @param faults the percentage of requests that fail
@@ -102,6 +108,27 @@ public final class UnreliableNode implements AutoCloseable {
     id = node;
     current = true;
     return this;
+  }
+
+  /** Whether all peers of this named node speak protocol 10. */
+  UnreliableNode withStreams(boolean upgraded) {
+    streams = upgraded;
+    return this;
+  }
+
+  /** Refuses appends to this stream, and watches of this counter. */
+  void forbid(String name) {
+    forbidden = name;
+  }
+
+  /** Queues responses of the feed. Without one, the node is behind. */
+  void feed(String... responses) {
+    pages.addAll(List.of(responses));
+  }
+
+  /** A field of each stored write; empty where it is missing. */
+  List<String> stored(String field) {
+    return stored.stream().map(write -> write.find(field).orElse("")).toList();
   }
 
   void downgrade() {
@@ -246,7 +273,21 @@ public final class UnreliableNode implements AutoCloseable {
         return;
       }
     }
+    if (current && exchange.getRequestURI().getPath().endsWith("/feed")) {
+      String page = pages.poll();
+      if (page == null) {
+        send(exchange, 503, PROBLEM, problem("behind", "after: not here yet"));
+      } else {
+        send(exchange, 200, "application/json", page);
+      }
+      return;
+    }
     if (exchange.getRequestURI().getPath().endsWith("/watch")) {
+      if (List.of(exchange.getRequestURI().getQuery().split("&"))
+          .contains("counter=" + forbidden)) {
+        send(exchange, 403, PROBLEM, problem("forbidden"));
+        return;
+      }
       String event = "data: {\"counter\":\"entries\",\"value\":\"%d\"}\n\n";
       send(
           exchange,
@@ -276,7 +317,10 @@ public final class UnreliableNode implements AutoCloseable {
         .formatted(
             id,
             origin(),
-            current ? ",\"features\":[\"keys\",\"target\"],\"nodes\":[" + members + "]" : "");
+            current
+                ? ",\"features\":[\"keys\",\"target\"%s],\"nodes\":[%s]"
+                    .formatted(streams ? ",\"streams\"" : "", members)
+                : "");
   }
 
   private int success(HttpExchange exchange) {
@@ -293,6 +337,14 @@ public final class UnreliableNode implements AutoCloseable {
     List<String> lines = body.lines().toList();
     if (lines.stream().anyMatch(line -> line.contains("poison"))) {
       send(exchange, 400, PROBLEM, problem("invalid-request"));
+      return;
+    }
+    if (!current && lines.stream().anyMatch(UnreliableNode::needsStreams)) {
+      send(
+          exchange,
+          400,
+          PROBLEM,
+          problem("invalid-request", "line 1: field \"id\": unknown, want only [op]"));
       return;
     }
     String key = exchange.getRequestHeaders().getFirst("Idempotency-Key");
@@ -356,12 +408,24 @@ public final class UnreliableNode implements AutoCloseable {
         continue;
       }
       JsonObject write = Json.members(line);
+      if (!streams && needsStreams(line)) {
+        items.add("{\"status\":503,\"body\":" + problem("replication", "n9 is older") + "}");
+        continue;
+      }
+      if (write.find("stream").equals(Optional.of(forbidden))) {
+        items.add("{\"status\":403,\"body\":" + problem("forbidden") + "}");
+        continue;
+      }
+      int before = entries.size();
       long sequence =
           keys.computeIfAbsent(
-              shared != null
-                  ? shared + items.size()
-                  : write.has("key") ? write.text("key") : "none " + entries.size(),
+              write.has("id")
+                  ? "id " + write.text("id")
+                  : shared != null
+                      ? shared + items.size()
+                      : write.has("key") ? write.text("key") : "none " + entries.size(),
               key -> {
+                stored.add(write);
                 entries.add(
                     write.has("mediaType")
                         ? new String(write.payload(), UTF_8)
@@ -370,17 +434,25 @@ public final class UnreliableNode implements AutoCloseable {
               });
       items.add(
           """
-          {"status":201,"body":{"origin":"n1~0000000000000001","sequence":%d,\
+          {"status":201,"body":{"origin":"n1~0000000000000001","sequence":%d,"duplicate":%b,\
           "timestamp":"2026-01-01T00:00:00.000000Z","name":"x","stamp":"s","value":"7"}}\
           """
-              .formatted(sequence));
+              .formatted(sequence, sequence < before));
     }
     return "{\"items\":[" + String.join(",", items) + "]}";
   }
 
+  private static boolean needsStreams(String line) {
+    return Stream.of("stream", "entryKey", "id", "source").anyMatch(Json.members(line)::has);
+  }
+
   private static String problem(String type) {
-    return "{\"type\":\"urn:parley:problem:%s\",\"title\":\"t\",\"detail\":\"why\"}"
-        .formatted(type);
+    return problem(type, "why");
+  }
+
+  private static String problem(String type, String detail) {
+    return "{\"type\":\"urn:parley:problem:%s\",\"title\":\"t\",\"detail\":%s}"
+        .formatted(type, Json.quoted(detail));
   }
 
   private static void send(HttpExchange exchange, int status, String type, String body)

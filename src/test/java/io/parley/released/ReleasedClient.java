@@ -9,6 +9,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import javax.sql.DataSource;
 
 /** The released client jar, loaded apart from today's classes and called by reflection. */
 public final class ReleasedClient implements AutoCloseable {
@@ -27,6 +28,10 @@ public final class ReleasedClient implements AutoCloseable {
   public void append(String text) throws ClassNotFoundException {
     call(
         call(parley, "log"), "append", text, call(jar.loadClass("io.parley.client.Codec"), "text"));
+  }
+
+  public Runnable outbox(DataSource database) {
+    return (Runnable) call(call(parley, "log"), "outbox", database);
   }
 
   public void increment(String counter) {

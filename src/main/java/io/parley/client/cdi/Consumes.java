@@ -6,8 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a bean method that gets all entries of the log. Each entry comes after all entries that its
- * writer had seen. The method takes a {@code List<Entry>} and runs in a server transaction.
+ * Marks a bean method that gets the entries of the log, or of some streams. Each entry comes after
+ * all entries that its writer had seen. The method takes a {@code List<Entry>} and runs in a server
+ * transaction.
  *
  * <p>The same transaction stores its position in the table {@code parley_cursor} (see {@link
  * io.parley.client.DatabaseCursors}). So each entry takes effect once, however many servers run the
@@ -18,6 +19,12 @@ import java.lang.annotation.Target;
 public @interface Consumes {
   /** The consumer group. A group handles each entry once. */
   String group();
+
+  /**
+   * Names or {@linkplain io.parley.client.Parley#streams patterns} of streams; all by default. A
+   * group that gains a stream does not get the entries before its cursor.
+   */
+  String[] streams() default {};
 
   /** The JNDI name of the database that the method writes to. */
   String dataSource() default "java:comp/DefaultDataSource";

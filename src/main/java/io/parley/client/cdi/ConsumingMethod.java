@@ -55,7 +55,7 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
     UserTransaction transaction = InitialContext.doLookup("java:comp/UserTransaction");
     consumer =
         parley
-            .log()
+            .streams(how.streams())
             .consumer(new DatabaseCursors(how.group(), database, transaction), this::handle);
   }
 

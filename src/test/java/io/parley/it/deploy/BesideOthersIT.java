@@ -104,6 +104,7 @@ class BesideOthersIT {
       assertEquals("1", call("POST", orders, "{\"apples\":3}"));
       assertEquals("2", call("POST", orders, "{\"apples\":4}"));
       assertEquals(4, server.client().entries().size());
+      assertEquals("[{\"apples\":4},{\"apples\":3}]", call("GET", orders + "/customers/guest", ""));
       assertEquals("2 orders; on offer: apples", call("GET", orders, ""));
       eventually(
           "the client writes without HTTP",

@@ -1,0 +1,76 @@
+package io.parley.client;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.UUID;
+
+/** An entry to append, and its line in a batch. */
+record Append(String stream, String mediaType, byte[] bytes, AppendOptions options) {
+  static final String DEFAULT_STREAM = "default";
+
+  static <T> Append of(String stream, T value, Codec<? super T> codec, AppendOptions options) {
+    return new Append(stream, codec.mediaType(), codec.encode(value), options);
+  }
+
+  static String newId() {
+    return UUID.randomUUID().toString();
+  }
+
+  boolean hasIdentity() {
+    return options.identity().isPresent();
+  }
+
+  /** Whether it has a field that a cluster with older nodes refuses. */
+  boolean needsStreams() {
+    return !stream.equals(DEFAULT_STREAM) || options.key().isPresent() || hasIdentity();
+  }
+
+  /** With this id, unless it has an identity. */
+  Append identified(String id) {
+    return hasIdentity() ? this : new Append(stream, mediaType, bytes, options.withId(id));
+  }
+
+  Write write() {
+    if (options.idempotencyKey().isPresent() && !hasIdentity()) {
+      // A random id would make the application's own retry a different request.
+      return Write.forOneNode(json(), Line.Repetition.OWN_KEY, needsStreams());
+    }
+    return needsStreams()
+        ? Write.identified(identified(newId()).json(), Line.Repetition.IDENTITY)
+        : Write.plainAppends(json(), Line.Repetition.SHARED_KEY);
+  }
+
+  String json() {
+    Optional<EntryIdentity> identity = options.identity();
+    return "{\"op\":\"append\","
+        + payload()
+        + ",\"mediaType\":"
+        + Json.quoted(mediaType)
+        + member("key", options.idempotencyKey())
+        + member("stream", Optional.of(stream).filter(name -> !name.equals(DEFAULT_STREAM)))
+        + member("entryKey", options.key())
+        + member("id", identity.flatMap(EntryIdentity::id))
+        + member("source", identity.flatMap(EntryIdentity::source))
+        + identity
+            .filter(it -> it.sequence() > 0)
+            .map(it -> ",\"sourceSequence\":" + it.sequence())
+            .orElse("")
+        + "}";
+  }
+
+  private static String member(String name, Optional<String> value) {
+    return value.map(text -> ",\"" + name + "\":" + Json.quoted(text)).orElse("");
+  }
+
+  /** Encodes the payload as text if possible, because text is shorter than Base64. */
+  private String payload() {
+    String text = new String(bytes, StandardCharsets.UTF_8);
+    // The node writes text in the charset that the media type names.
+    return JsonObject.charset(mediaType).equals(StandardCharsets.UTF_8.name())
+            && Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)
+        ? "\"text\":" + Json.quoted(text)
+        : "\"base64\":\"" + Base64.getEncoder().encodeToString(bytes) + "\"";
+  }
+}

@@ -1,0 +1,50 @@
+package io.parley.client;
+
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** Checks input whose refusal by a node would come too late, or would hit other calls too. */
+final class Arguments {
+  private static final int MAX_STREAM = 128;
+  private static final int MAX_ATTRIBUTE = 512;
+  private static final Pattern NAME = Pattern.compile("([\\w-]+\\.)*[\\w-]+");
+  private static final Pattern PATTERN = Pattern.compile("(([\\w-]+|\\*)\\.)*([\\w-]+|\\*\\*?)");
+
+  private Arguments() {}
+
+  static String stream(String name) {
+    return matching(name, NAME, "");
+  }
+
+  static String pattern(String pattern) {
+    return matching(pattern, PATTERN, "; * for one token, or a final ** for the rest");
+  }
+
+  private static String matching(String text, Pattern form, String hint) {
+    if (text.length() > MAX_STREAM || !form.matcher(text).matches()) {
+      throw new IllegalArgumentException(
+          "stream: got \"%s\", want up to %d characters: tokens of A-Z a-z 0-9 _ - between dots%s"
+              .formatted(text, MAX_STREAM, hint));
+    }
+    return text;
+  }
+
+  /** A key, an id or a source. */
+  static String attribute(String field, String text) {
+    return text(field, text, 1, MAX_ATTRIBUTE);
+  }
+
+  static String text(String field, String text, int min, int max) {
+    int length = Objects.requireNonNull(text, field).codePointCount(0, text.length());
+    if (length < min
+        || length > max
+        || text.codePoints()
+            .anyMatch(
+                c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE)) {
+      throw new IllegalArgumentException(
+          "%s: got \"%s\", want %d to %d characters, none of them for control"
+              .formatted(field, text, min, max));
+    }
+    return text;
+  }
+}

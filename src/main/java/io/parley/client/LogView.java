@@ -1,0 +1,161 @@
+package io.parley.client;
+
+import io.parley.client.EventLog.Page;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Reads the entries of some streams, optionally of one key or period. The nodes do the filtering.
+ * Immutable.
+ */
+public class LogView {
+  private static final int MAX_PAGE = 1000;
+
+  final Nodes nodes;
+  final LogFilter filter;
+
+  LogView(Nodes nodes, LogFilter filter) {
+    this.nodes = nodes;
+    this.filter = filter;
+  }
+
+  /** Only the entries with this key. */
+  public LogView ofKey(String key) {
+    return new LogView(
+        nodes,
+        new LogFilter(
+            filter.patterns(), Arguments.attribute("key", key), filter.from(), filter.to()));
+  }
+
+  /** Only the entries written at or after this time. */
+  public LogView from(Instant time) {
+    return new LogView(
+        nodes,
+        new LogFilter(
+            filter.patterns(), filter.key(), Objects.requireNonNull(time, "from"), filter.to()));
+  }
+
+  /** Only the entries written before this time. */
+  public LogView to(Instant time) {
+    return new LogView(
+        nodes,
+        new LogFilter(
+            filter.patterns(), filter.key(), filter.from(), Objects.requireNonNull(time, "to")));
+  }
+
+  /**
+   * Lists a page in timestamp order, for browsing. Unlike {@link #read}, it shows each stored copy
+   * of a duplicate, and paging misses entries that arrive late.
+   *
+   * @param cursor {@link Page#next} of the list's previous page, which is empty after the last;
+   *     empty for the first page
+   * @param max entries, 1 to 1,000
+   */
+  public Page list(String cursor, int max) {
+    return Outcome.of(listAsync(cursor, max));
+  }
+
+  /** As {@link #list}, without waiting. */
+  public CompletableFuture<Page> listAsync(String cursor, int max) {
+    return listed("log/entries?limit=" + limit(max), cursor);
+  }
+
+  /** As {@link #list}, newest first. */
+  public Page listBackwards(String cursor, int max) {
+    return Outcome.of(listBackwardsAsync(cursor, max));
+  }
+
+  /** As {@link #listBackwards}, without waiting. */
+  public CompletableFuture<Page> listBackwardsAsync(String cursor, int max) {
+    return listed("log/entries?order=desc&limit=" + limit(max), cursor);
+  }
+
+  private CompletableFuture<Page> listed(String path, String cursor) {
+    return nodes
+        .read(Nodes.withParameter(filter.addTo(path), "after", cursor))
+        .thenApply(Calls::object)
+        .thenApply(page -> new Page(entries(page), page.find("next").orElse(""), page.has("next")));
+  }
+
+  /**
+   * Reads a page of one node's feed. Each entry comes once, after all entries that its writer had
+   * seen. A page may be empty although there is {@link Page#more}.
+   *
+   * @param cursor {@link Page#next} of the page before, from any node; empty: the beginning
+   * @param max entries, 1 to 1,000
+   */
+  public Page read(String cursor, int max) {
+    return Outcome.of(readAsync(cursor, max));
+  }
+
+  /** As {@link #read}, without waiting. */
+  public CompletableFuture<Page> readAsync(String cursor, int max) {
+    return nodes
+        .readAfter(filter.addTo("log/feed?limit=" + limit(max)), cursor)
+        .thenApply(Calls::object)
+        .thenApply(LogView::page);
+  }
+
+  private static int limit(int max) {
+    if (max < 1 || max > MAX_PAGE) {
+      throw new IllegalArgumentException("max: got " + max + ", want 1 to " + MAX_PAGE);
+    }
+    return max;
+  }
+
+  /** The latest 1 to 1,000 entries, newest first, and the cursor at the end of the log. */
+  public Page latest(int max) {
+    return Outcome.of(latestAsync(max));
+  }
+
+  /** As {@link #latest}, without waiting. */
+  public CompletableFuture<Page> latestAsync(int max) {
+    return nodes
+        .read(filter.addTo("log/latest?limit=" + limit(max)))
+        .thenApply(Calls::object)
+        .thenApply(page -> new Page(entries(page), page.text("feed"), false));
+  }
+
+  /** The cursor after all entries that the responding node has now. */
+  public String end() {
+    return Outcome.of(endAsync());
+  }
+
+  /** As {@link #end}, without waiting. */
+  public CompletableFuture<String> endAsync() {
+    return latestAsync(1).thenApply(Page::next);
+  }
+
+  /** How far a consumer with this cursor is behind. An empty cursor is the beginning. */
+  public Lag lag(String cursor) {
+    return Outcome.of(lagAsync(cursor));
+  }
+
+  /** As {@link #lag}, without waiting. */
+  public CompletableFuture<Lag> lagAsync(String cursor) {
+    return nodes
+        .readAfter(filter.addTo("log/lag"), cursor)
+        .thenApply(Calls::object)
+        .thenApply(Lag::of);
+  }
+
+  private static List<Entry> entries(JsonObject page) {
+    return Json.items(page.json("items")).stream().map(Entry::of).toList();
+  }
+
+  private static Page page(JsonObject page) {
+    return new Page(entries(page), page.text("next"), Boolean.parseBoolean(page.json("more")));
+  }
+
+  /** Whether the application has closed its {@link Parley}. */
+  boolean isClosed() {
+    return nodes.isClosed();
+  }
+
+  /** A consumer of these entries. Run it in an application thread. */
+  public LogConsumer consumer(CursorStore cursors, LogConsumer.Handler handler) {
+    return new LogConsumer(this, cursors, handler);
+  }
+}

@@ -1,0 +1,47 @@
+package io.parley.client;
+
+import java.nio.charset.StandardCharsets;
+
+/**
+ * A row of the outbox. An append with a stream, key or identity is stored as its line of a batch,
+ * so existing tables need no new columns.
+ */
+record OutboxRow(String id, long written, String mediaType, byte[] payload) {
+  /**
+   * Begins the {@code node} of a row that is only ever sent with an identity. Older clients on the
+   * same table would send it without, but cannot use such an address.
+   */
+  static final String IDENTIFIED = "identified:";
+
+  /** The {@code node} of such a row while no node is chosen. */
+  static final String UNCLAIMED = IDENTIFIED + "any";
+
+  private static final String BATCH_LINE = "application/vnd.parley.outbox+json";
+
+  static OutboxRow of(Append append) {
+    String id = Append.newId();
+    long now = System.currentTimeMillis();
+    // A payload of the reserved type is wrapped too, or it would be taken for a line.
+    return append.needsStreams() || append.mediaType().equals(BATCH_LINE)
+        ? new OutboxRow(
+            id, now, BATCH_LINE, append.identified(id).json().getBytes(StandardCharsets.UTF_8))
+        : new OutboxRow(id, now, append.mediaType(), append.bytes());
+  }
+
+  boolean isBatchLine() {
+    return mediaType.equals(BATCH_LINE);
+  }
+
+  /** The write for this claim. The row's id is its identity, or else its idempotency key. */
+  Write write(String node) {
+    if (isBatchLine()) {
+      return Write.identified(
+          new String(payload, StandardCharsets.UTF_8), Line.Repetition.IDENTITY);
+    }
+    AppendOptions options =
+        node.startsWith(IDENTIFIED)
+            ? AppendOptions.DEFAULT.withId(id)
+            : AppendOptions.DEFAULT.withIdempotencyKey(id);
+    return new Append(Append.DEFAULT_STREAM, mediaType, payload, options).write();
+  }
+}

@@ -1,0 +1,190 @@
+package io.parley.client;
+
+import static io.parley.client.AppendOptions.DEFAULT;
+import static io.parley.client.ParleyTest.connect;
+import static io.parley.client.testing.ClientContract.TEXT;
+import static io.parley.client.testing.ClientContract.next;
+import static io.parley.it.support.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.client.UnreliableNode.Fault;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which calls move to another node, and what older nodes get. */
+class FailoverTest {
+  private final UnreliableNode first;
+  private final UnreliableNode second;
+  private final Parley parley;
+
+  FailoverTest() throws IOException {
+    first = new UnreliableNode(1, 0).named("n1").withStreams(true);
+    second = new UnreliableNode(2, 0).named("n2").withStreams(true);
+    parley = connect(first.uri(), second.uri());
+  }
+
+  @AfterEach
+  void close() {
+    parley.close();
+    first.close();
+    second.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anAppendLeavesAFrozenNodeWithTheSameIds(boolean atomic) {
+    parley.counter("contact").add(1);
+    first.freeze();
+    if (atomic) {
+      parley.batch().append("a", TEXT).append("b", TEXT).commit();
+    } else {
+      parley.log().append("a", TEXT);
+    }
+    assertEquals(atomic ? List.of("a", "b") : List.of("a"), second.entries());
+    assertFalse(second.stored("id").contains(""));
+    first.thaw();
+    eventually(
+        "the copies have the same ids",
+        () -> first.stored("id"),
+        ids -> ids.containsAll(second.stored("id")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void eachAppendKeepsOneIdThroughAllFaults(long seed) throws IOException {
+    try (UnreliableNode one = new UnreliableNode(seed, 40).named("n1").withStreams(true);
+        UnreliableNode other = new UnreliableNode(-seed, 40).named("n2").withStreams(true);
+        Parley client = connect(one.uri(), other.uri())) {
+      for (int from = 0; from < 200; from += 20) {
+        IntStream.range(from, from + 20)
+            .mapToObj(
+                i -> (i % 2 == 0 ? client.log() : client.stream("odd")).appendAsync("e" + i, TEXT))
+            .toList()
+            .forEach(result -> assertFalse(result.join().duplicate()));
+      }
+      for (String field : List.of("id", "text")) {
+        assertEquals(
+            200,
+            Stream.of(one, other).flatMap(node -> node.stored(field).stream()).distinct().count(),
+            field);
+      }
+    }
+  }
+
+  @Test
+  void aNodeThatLostItsDatabaseGetsTheSameIdAgain() {
+    second.close();
+    first.failNext(Fault.WIPED_AFTER);
+    parley.log().append("a", TEXT);
+    assertEquals(List.of("a", "a"), first.entries());
+    assertEquals(1, Set.copyOf(first.stored("id")).size());
+  }
+
+  @Test
+  void aBatchWithACounterWaitsForItsNode() {
+    first.failNext(Fault.LOST_AFTER);
+    parley.batch().append(parley.stream("orders"), "a", TEXT).add(parley.counter("b"), 1).commit();
+    assertEquals(List.of("a", "b"), first.entries());
+    assertEquals(List.of(), second.entries());
+  }
+
+  @Test
+  void anAppendWithAnIdempotencyKeyWaitsForItsNode() {
+    first.failNext(Fault.LOST_AFTER);
+    parley.stream("orders").append("a", TEXT, DEFAULT.withIdempotencyKey("k"));
+    assertEquals(List.of(""), first.stored("id"));
+    assertEquals(List.of(), second.entries());
+  }
+
+  @Test
+  void anAppendInDoubtGainsNoIdFromAnUpgrade() {
+    first.withStreams(false);
+    parley.log().append("a", TEXT);
+    first.withStreams(true).failNext(Fault.LOST_AFTER);
+    parley.log().append("b", TEXT);
+    parley.log().append("c", TEXT);
+    assertEquals(
+        List.of(true, true, false), first.stored("id").stream().map(String::isEmpty).toList());
+    assertEquals(List.of(), second.entries());
+  }
+
+  @Test
+  void anAppendInDoubtKeepsItsIdAtAnOlderNode() {
+    second.downgrade();
+    first.failNext(Fault.LOST_AFTER);
+    parley.log().append("a", TEXT);
+    assertEquals(List.of("a"), first.entries());
+    assertEquals(List.of(), second.entries());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void plainAppendsGoOnWhileOthersWaitForAnUpgrade(boolean onlyThePeerIsOld) {
+    second.close();
+    parley.log().append("before", TEXT);
+    if (onlyThePeerIsOld) {
+      first.withStreams(false);
+    } else {
+      first.downgrade();
+    }
+    parley.log().append("plain", TEXT);
+    int asked = first.asked();
+    List<CompletableFuture<Appended>> waiting =
+        List.of(
+            parley.stream("orders").appendAsync("a", TEXT),
+            parley.log().appendAsync("b", TEXT, DEFAULT.withKey("k")),
+            parley.log().appendAsync("c", TEXT, DEFAULT.withId("i")));
+    eventually("they are retried", first::asked, now -> now > asked + 3);
+    parley.log().append("meanwhile", TEXT);
+    assertEquals(List.of("before", "plain", "meanwhile"), first.entries());
+
+    first.withStreams(true).named("n1");
+    waiting.forEach(CompletableFuture::join);
+    assertTrue(first.stored("stream").contains("orders"));
+    assertTrue(first.stored("entryKey").contains("k"));
+    assertTrue(first.stored("id").contains("i"));
+  }
+
+  @Test
+  void aConsumerPassesALaggingNodeAndStoresTheCursorOfAnEmptyPage() throws Exception {
+    CursorStore cursors = CursorStore.inMemory();
+    BlockingQueue<List<Entry>> handled = new LinkedBlockingQueue<>();
+    second.feed("{\"items\":[],\"next\":\"skipped\",\"more\":true}");
+    Thread thread = new Thread(parley.streams("orders.*").consumer(cursors, handled::add));
+    thread.start();
+    eventually("the cursor moves", cursors::load, "skipped"::equals);
+    int asked = second.asked();
+    eventually("both are behind", second::asked, now -> now > asked + 2);
+    first.feed(
+        """
+      {"items":[{"origin":"n1~1","sequence":0,"timestamp":"2026-01-01T00:00:00Z",
+      "mediaType":"text/plain","text":"a"}],"next":"end","more":false}""");
+    assertEquals(List.of("a"), next(handled).stream().map(entry -> entry.as(TEXT)).toList());
+    parley.close();
+    first.feed("{\"items\":[],\"next\":\"end\",\"more\":false}");
+    thread.join();
+    assertEquals("end", cursors.load());
+  }
+
+  @Test
+  void aForbiddenNameEndsNoOtherWatch() throws InterruptedException {
+    first.forbid("secret");
+    second.forbid("secret");
+    BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
+    parley.counter("secret").watch(seen::add);
+    parley.counter("entries").watch(value -> seen.add("entries"));
+    assertEquals("entries", next(seen));
+  }
+}
