@@ -124,11 +124,11 @@ groups:
           summary: "The database of {{ $labels.instance }} has lost commits or is set up unsafely. GET /status says which."
 
       - alert: ParleyFullSoon
-        expr: parley_used_bytes > 0.8 * parley_max_bytes or parley_used_names > 0.8 * parley_max_names
+        expr: parley_used_bytes > 0.8 * parley_max_bytes or parley_used_names > 0.8 * parley_max_names or parley_log_streams > 0.8 * parley_max_log_streams
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has used 80 % of parley.max-bytes or parley.max-names. Beyond it new writes get 507."
+          summary: "{{ $labels.instance }} has used 80 % of parley.max-bytes, parley.max-names or parley.max-log-streams. Beyond it new writes get 507."
 
       # By node_exporter. The log of entries only grows.
       - alert: ParleyDisk

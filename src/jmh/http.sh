@@ -41,6 +41,34 @@ END
   notes+=("$mode, requests of 100 lines, 8 connections: $lines; $each µs of the nodes' processor time for each line")
 }
 
+# Appends with a stream, one of 10,000 keys and a unique id, between two runs of plain ones.
+measure_identities() {
+  cat "$scratch/append.lua" - > "$scratch/identities.lua" << 'END'
+local run = os.time()
+local i = 0
+local template
+request = function()
+  if i == 0 then
+    math.randomseed(run)
+    wrk.headers["Parley-Key"] = "customer-@KEY"
+    wrk.headers["Parley-Id"] = "@ID"
+    template = wrk.format()
+  end
+  i = i + 1
+  return (template:gsub("@(%u+)", { KEY = math.random(10000), ID = run .. "-" .. i }))
+end
+END
+  local stream=$node/api/v1/streams/orders.berlin/entries c first rate second ratio
+  measure 64 $((3 * seconds)) "$scratch/identities.lua" "$stream" > /dev/null
+  for c in 1 64; do
+    first=$(measure "$c" "$seconds" "$scratch/append.lua" "$append")
+    rate=$(measure "$c" "$seconds" "$scratch/identities.lua" "$stream")
+    second=$(measure "$c" "$seconds" "$scratch/append.lua" "$append")
+    ratio=$(awk "BEGIN { printf \"%.2f\", 2 * ${rate%%/*} / (${first%%/*} + ${second%%/*}) }")
+    notes+=("$mode, with stream, key and id, $c connections: $rate; $ratio of plain appends (${first%%;*} before, ${second%%;*} after)")
+  done
+}
+
 for mode in "${modes[@]}"; do
   echo "Starting three nodes: $mode" >&2
   safe=false
@@ -60,6 +88,7 @@ for mode in "${modes[@]}"; do
   for c in "${connections[@]}"; do ours[$mode $c]=$(measure "$c" "$seconds" "$scratch/append.lua" "$append"); done
   notes+=("$mode, appends a second while warming, for each $seconds s: ${rates[*]%%/*}")
   notes+=("$mode, seconds that the compilers had used by then: ${compiling[*]}")
+  measure_identities
   [[ $mode != h2-default ]] || measure_lines
   stop_all
   rm -rf "$cluster"

@@ -5,9 +5,10 @@ import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Paths;
 import io.parley.api.http.RequestBody;
 import io.parley.api.http.ServletResponses;
-import io.parley.api.log.LogResource;
+import io.parley.api.log.StreamResource;
 import io.parley.api.problem.Problems;
 import io.parley.api.route.RequestContext;
+import io.parley.replica.Entry;
 import jakarta.inject.Inject;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -16,6 +17,9 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Calls the resources of the most frequent requests directly: appends and batches. The way through
@@ -27,23 +31,28 @@ public class DirectCalls extends HttpFilter {
   private static final long serialVersionUID = 1;
   private static final List<String> PRODUCED = List.of(MediaTypes.JSON);
 
-  @Inject private transient LogResource log;
+  /** {@code web.xml} lists the same paths. */
+  private static final Pattern DIRECT =
+      Pattern.compile(
+          Paths.BASE + "/(?:(?<batch>batch)|(?:log|streams/(?<stream>[\\w.-]+))/entries)");
+
+  @Inject private transient StreamResource streams;
   @Inject private transient BatchResource batches;
 
   @Override
   protected void doFilter(
       HttpServletRequest request, HttpServletResponse response, FilterChain chain)
       throws IOException, ServletException {
-    boolean append = is(request, "POST", Paths.BASE + "/log/entries");
-    boolean batch = is(request, "POST", Paths.BASE + "/batch");
-    if (!append && !batch) {
+    Matcher call = DIRECT.matcher(plainPost(request));
+    if (!call.matches()) {
       chain.doFilter(request, response);
       return;
     }
     try {
       RequestContext.of(request).accept().require(PRODUCED);
-      if (append) {
-        log.append(request.getInputStream(), request);
+      if (call.group("batch") == null) {
+        String stream = Objects.requireNonNullElse(call.group("stream"), Entry.DEFAULT_STREAM);
+        streams.append(stream, request.getInputStream(), request);
       } else {
         batches.write("false", request.getInputStream(), request);
       }
@@ -53,9 +62,14 @@ public class DirectCalls extends HttpFilter {
     }
   }
 
-  private static boolean is(HttpServletRequest request, String method, String path) {
-    return request.getMethod().equals(method)
-        && request.getQueryString() == null
-        && request.getRequestURI().equals(request.getContextPath() + path);
+  /** The path of a POST without a query, within the application; empty for other requests. */
+  private static String plainPost(HttpServletRequest request) {
+    String uri = request.getRequestURI();
+    String context = request.getContextPath();
+    return request.getMethod().equals("POST")
+            && request.getQueryString() == null
+            && uri.startsWith(context)
+        ? uri.substring(context.length())
+        : "";
   }
 }

@@ -7,26 +7,31 @@ import io.parley.node.state.CounterService;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.RegisterService;
 import io.parley.node.state.StorageLimits;
+import io.parley.node.state.StreamService;
 import io.parley.node.writer.Writes;
 import io.parley.persistence.StoredKeys;
+import io.parley.replica.LogIndex;
 import io.parley.replica.Store;
 
 /** The services that a batch may write through, on a server or in the in-memory cluster. */
 public record DataServices(
     Settings settings,
     EventLog log,
+    StreamService streams,
     CellService cells,
     CounterService counters,
     RegisterService registers,
     BatchService batches) {
 
   /** Creates the services over one writer and its store. */
-  public static DataServices of(Settings settings, Writes writer, Store store, StoredKeys keys) {
+  public static DataServices of(
+      Settings settings, Writes writer, Store store, LogIndex index, StoredKeys keys) {
     StorageLimits limits = StorageLimits.of(settings);
     CellService cells = new CellService(writer, store, limits);
     return new DataServices(
         settings,
-        new EventLog(writer, store, keys, limits),
+        new EventLog(writer, store, index, keys, limits),
+        new StreamService(index),
         cells,
         new CounterService(writer, cells),
         new RegisterService(store, limits),

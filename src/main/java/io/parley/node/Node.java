@@ -14,6 +14,7 @@ import io.parley.node.state.EventLog;
 import io.parley.node.writer.ReplicationWaits;
 import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
+import io.parley.replica.Entry;
 import io.parley.replica.ReplicaState;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
@@ -150,6 +151,11 @@ public class Node implements NodeStatus {
   public boolean joined() {
     RunningNode node = running;
     return node != null && node.writer.status().writable();
+  }
+
+  @Override
+  public boolean acceptsStreams() {
+    return running().writer.status().protocol() >= Entry.STREAMS_SINCE;
   }
 
   @Override

@@ -5,12 +5,43 @@ import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.monitor.NodeMonitor;
+import io.parley.node.state.AppendCounts;
 import io.parley.node.writer.Writer;
 import io.parley.replica.Usage;
+import java.util.function.Supplier;
 
 /** The gauges that are read from a running node on each request for metrics. */
 final class NodeGauges {
   private NodeGauges() {}
+
+  static void registerLog(Metrics metrics, DataServices data) {
+    Supplier<AppendCounts> counts = data.log()::counts;
+    metrics.count(
+        "parley.appends.accepted",
+        "Entries that were appended here",
+        counts,
+        AppendCounts::accepted);
+    metrics.count(
+        "parley.appends.duplicates",
+        "Entries that were skipped because their identity was known",
+        counts,
+        AppendCounts::duplicates);
+    metrics.count(
+        "parley.appends.conflicts",
+        "Appends that were refused because their identity was known with other content",
+        counts,
+        AppendCounts::conflicts);
+    metrics.gauge(
+        "parley.log.streams",
+        "Streams with entries",
+        data::streams,
+        streams -> streams.all().size());
+    metrics.gauge(
+        "parley.max.log.streams",
+        "How many streams this node lets callers make (parley.max-log-streams)",
+        data::settings,
+        all -> all.get(LimitSettings.MAX_LOG_STREAMS));
+  }
 
   static void register(
       Metrics metrics,

@@ -18,6 +18,9 @@ public interface NodeStatus {
   /** Whether the node has joined and nothing is wrong with it. */
   boolean ready();
 
+  /** Whether every peer understands entries with a stream, key or identity. */
+  boolean acceptsStreams();
+
   /** The state as of the last commit. */
   ReplicaState state();
 

@@ -12,6 +12,7 @@ import io.parley.node.admin.AuditTrail;
 import io.parley.node.admin.ClusterUsers;
 import io.parley.node.admin.PeerRegistry;
 import io.parley.node.checkpoint.NodeCheckpoints;
+import io.parley.node.config.LimitSettings;
 import io.parley.node.config.MemberCredentials;
 import io.parley.node.config.MemberSettings;
 import io.parley.node.config.ProtocolSettings;
@@ -51,6 +52,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -65,13 +67,16 @@ final class RunningNode implements AutoCloseable {
   /** The writer may be in a transaction. */
   private static final Duration STOP_DEADLINE = Transactions.TIMEOUT.plusSeconds(5);
 
-  /** How often expired idempotency keys are deleted. */
+  /** How often expired idempotency keys and ids are deleted. */
   private static final long FORGET_EVERY_BEATS = 60;
 
   private static final long STORE_PEERS_EVERY_BEATS = 5;
 
   private static final long RELOAD_USERS_EVERY_BEATS = 5;
   private static final int FORGET_AT_ONCE = 1000;
+
+  /** Each step writes H2's file, so steps are large. */
+  private static final int EXPIRE_IDS_AT_ONCE = 5000;
 
   final Settings settings;
   final NodeClock clock;
@@ -198,7 +203,7 @@ final class RunningNode implements AutoCloseable {
             database::warnings,
             integrity::damage);
     this.verifier = new Verifier(store, writer, executor, integrity::verified);
-    this.data = DataServices.of(settings, writer, store, store.answers());
+    this.data = DataServices.of(settings, writer, store, store.index(), store.answers());
     this.checkpoints =
         new NodeCheckpoints(
             settings,
@@ -232,6 +237,7 @@ final class RunningNode implements AutoCloseable {
     transport.subscribe(
         new Membership(writer, peers, monitor::beat), writer::mail, checkpoints::mail);
     NodeGauges.register(metrics, settings, writer, transport, checkpoints, monitor);
+    NodeGauges.registerLog(metrics, data);
     // Nothing to write yet. This preloads classes, because Payara loads none during undeployment.
     audit.flush();
     transport.start();
@@ -264,6 +270,7 @@ final class RunningNode implements AutoCloseable {
     @Override
     public void committed(Changes changes, ReplicaState state, int writes, long commitNanos) {
       clusterUsers.committed(changes);
+      data.log().counts().committed(changes);
       metrics.committed(writes, commitNanos);
       // Some writes share a cell, and some requests have many writes.
       monitor.history().committed(Math.max(writes, changes.own()), commitNanos);
@@ -298,6 +305,16 @@ final class RunningNode implements AutoCloseable {
     }
   }
 
+  /** Forgets old ids that every peer has, in steps like {@link #forget}. */
+  private void expireIds() {
+    long retention = TimeUnit.MICROSECONDS.convert(settings.get(LimitSettings.IDENTITY_RETENTION));
+    if (store
+        .index()
+        .expire(writer.status().stable(), clock.surelyPassed() - retention, EXPIRE_IDS_AT_ONCE)) {
+      writer.tell(gossip -> expireIds());
+    }
+  }
+
   /** The beat that does not depend on the rounds' interval. */
   void beat() {
     transport.revive();
@@ -309,6 +326,7 @@ final class RunningNode implements AutoCloseable {
     if (beat % FORGET_EVERY_BEATS == 0) {
       long before = clock.surelyPassed() - EventLog.REMEMBERED.toNanos() / 1000;
       writer.tell(gossip -> forget(before));
+      writer.tell(gossip -> expireIds());
     }
     if (beat % RELOAD_USERS_EVERY_BEATS == 0) {
       reloadingUsers.ask();

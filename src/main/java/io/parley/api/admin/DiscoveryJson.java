@@ -16,9 +16,13 @@ public final class DiscoveryJson {
     Map<String, String> addresses = node.httpAddresses();
     JsonArrayBuilder nodes = Json.array();
     addresses.forEach((id, address) -> nodes.add(with(address, Json.object().add("node", id))));
+    JsonArrayBuilder features = Json.array().add("keys").add("target").add("watch-markers");
+    if (node.acceptsStreams()) {
+      features.add("streams");
+    }
     return with(addresses.getOrDefault(node.state().current().node(), ""), Json.object())
         .add("nodes", nodes)
-        .add("features", Json.array().add("keys").add("target").add("watch-markers"));
+        .add("features", features);
   }
 
   private static JsonObjectBuilder with(String address, JsonObjectBuilder json) {

@@ -1,14 +1,22 @@
 package io.parley.api.admin;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.parley.access.Rights;
+import io.parley.api.route.RequestContext;
+import io.parley.node.DataServices;
 import io.parley.node.Service;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 
 /** All metrics, for Prometheus. */
 @Path("metrics")
@@ -17,15 +25,42 @@ public class MetricsResource {
   /** The text format that every version of Prometheus reads. */
   private static final String TEXT_FORMAT = "text/plain;version=0.0.4;charset=utf-8";
 
+  private static final String SCRAPE_FORMAT = "text/plain; version=0.0.4";
+
+  /** Callers make streams, so only the largest get time series of their own. */
+  private static final int MAX_STREAMS = 100;
+
+  @Inject private Service<DataServices> data;
   @Inject private Service<PrometheusMeterRegistry> nodeMetrics;
 
   /** One scrape. */
   @GET
   @Produces(TEXT_FORMAT)
-  public Response scrape() {
-    return Response.ok(
-            nodeMetrics.get().scrape("text/plain; version=0.0.4").getBytes(StandardCharsets.UTF_8),
-            TEXT_FORMAT)
-        .build();
+  public Response scrape(@Context HttpServletRequest request) {
+    String text =
+        nodeMetrics.get().scrape(SCRAPE_FORMAT)
+            + streams(RequestContext.of(request).caller().rights());
+    return Response.ok(text.getBytes(StandardCharsets.UTF_8), TEXT_FORMAT).build();
+  }
+
+  /** These gauges depend on the caller, so they are not in the node's registry. */
+  private String streams(Rights rights) {
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    data.get().streams().all().entrySet().stream()
+        .filter(stream -> rights.mayReadStream(stream.getKey()))
+        .sorted(Comparator.comparingLong(stream -> -stream.getValue().bytes()))
+        .limit(MAX_STREAMS)
+        .forEach(
+            stream -> {
+              Gauge.builder("parley.stream.entries", stream.getValue()::entries)
+                  .description("Entries of a stream")
+                  .tag("stream", stream.getKey())
+                  .register(registry);
+              Gauge.builder("parley.stream.bytes", stream.getValue()::bytes)
+                  .description("Payload bytes of a stream")
+                  .tag("stream", stream.getKey())
+                  .register(registry);
+            });
+    return registry.scrape(SCRAPE_FORMAT);
   }
 }

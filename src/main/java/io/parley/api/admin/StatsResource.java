@@ -3,11 +3,13 @@ package io.parley.api.admin;
 import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.Responses;
 import io.parley.api.text.Json;
+import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.admin.Administration;
 import io.parley.node.admin.GossipView;
 import io.parley.node.checkpoint.NodeCheckpoints;
+import io.parley.node.state.AppendCounts;
 import io.parley.node.state.CounterService;
 import io.parley.persistence.CheckpointTotals;
 import io.parley.replica.Counters;
@@ -30,6 +32,7 @@ import java.math.BigInteger;
 public class StatsResource {
 
   @Inject private NodeStatus node;
+  @Inject private Service<DataServices> data;
   @Inject private Service<CounterService> counters;
   @Inject private Service<NodeCheckpoints> nodeCheckpoints;
   @Inject private Service<Administration> administration;
@@ -58,8 +61,13 @@ public class StatsResource {
 
   private JsonObjectBuilder log() {
     ReplicaState state = node.state();
+    AppendCounts appends = data.get().log().counts();
     return Json.object()
         .add("entries", state.entries())
+        .add("streams", data.get().streams().all().size())
+        .add("accepted", appends.accepted())
+        .add("duplicates", appends.duplicates())
+        .add("conflicts", appends.conflicts())
         .add("contributingNodes", state.contributingNodes())
         .add("events", value(Counters.EVENTS))
         .add("activity", value(Counters.ACTIVITY));

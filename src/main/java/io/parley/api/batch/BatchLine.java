@@ -1,21 +1,30 @@
 package io.parley.api.batch;
 
+import io.parley.access.Caller;
+import io.parley.access.ForbiddenException;
+import io.parley.access.Rights;
 import io.parley.api.data.DataType;
 import io.parley.api.data.DataTypes;
 import io.parley.api.data.ValueFields;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.Names;
-import io.parley.api.log.EntryJson;
+import io.parley.api.log.AppendFields;
+import io.parley.api.log.Appends;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrite;
 import io.parley.api.session.IdempotencyKey;
 import io.parley.api.text.Json;
+import io.parley.crdt.InvalidInputException;
 import io.parley.node.DataServices;
 import io.parley.node.error.ParleyException;
+import io.parley.node.state.Appended;
+import io.parley.node.state.EventLog;
 import io.parley.node.state.Part;
 import io.parley.node.state.Value;
 import io.parley.node.writer.Write;
+import io.parley.replica.Entry;
+import io.parley.replica.NewEntry;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -29,13 +38,13 @@ import org.jspecify.annotations.Nullable;
  * One line of a batch: a write and its response. The response is the same as for a single write,
  * except that counters show only name and value, because the rest may be long.
  *
- * @param payload present for an append without a key of its own
+ * @param plain present for a plain append that the caller may make, without a key of its own
  */
 record BatchLine<T>(
     Part<T> part,
-    Response.Status status,
+    Function<T, Response.Status> status,
     Function<T, JsonObjectBuilder> json,
-    Optional<Value> payload) {
+    Optional<NewEntry> plain) {
   /** The memory that a queued refusal and its response take. */
   private static final int REFUSAL_BYTES = 1000;
 
@@ -43,6 +52,13 @@ record BatchLine<T>(
   private static final String APPEND = "append";
   private static final String NAME = "name";
   private static final String KEY = "key";
+  private static final String STREAM = "stream";
+
+  private static final List<String> APPEND_FIELDS =
+      Stream.concat(
+              Stream.of(OP, "json", "text", "base64", "mediaType", KEY, STREAM),
+              AppendFields.LINE_FIELDS.stream())
+          .toList();
   private static final List<DataType.BatchOp> DATA_OPS =
       DataTypes.ALL.stream().flatMap(type -> type.batchOps().stream()).toList();
   private static final List<String> OPS =
@@ -51,38 +67,60 @@ record BatchLine<T>(
   /**
    * Reads one line, which is JSON; throws a {@link RequestException} if it is not a valid write.
    */
-  static BatchLine<?> read(byte[] line, DataServices data) {
+  static BatchLine<?> read(byte[] line, DataServices data, Caller caller) {
     JsonFields fields = JsonFields.ofLine(line, "json");
     String op = fields.text(OP, "one of " + OPS).orElse("");
     if (op.equals(APPEND)) {
-      return append(fields, data);
+      return append(fields, data, caller);
     }
     for (DataType.BatchOp known : DATA_OPS) {
       if (known.name().equals(op)) {
-        return named(known, fields, data);
+        return named(known, fields, data, caller.rights());
       }
     }
     throw RequestException.invalid("op: got \"%s\", want one of %s".formatted(op, OPS));
   }
 
-  private static BatchLine<?> append(JsonFields fields, DataServices data) {
-    fields.requireOnly(List.of(OP, "json", "text", "base64", "mediaType", KEY));
-    Value value = ValueFields.read(fields, data.settings());
+  private static BatchLine<?> append(JsonFields fields, DataServices data, Caller caller) {
+    fields.requireOnly(APPEND_FIELDS);
+    NewEntry entry = entry(fields, data, caller);
+    String stream = entry.stream();
     String key = key(fields);
+    Part<List<Appended>> part =
+        part(
+            () -> {
+              caller.rights().requireAppend(stream);
+              return data.log().appending(List.of(entry), key);
+            });
+    boolean plain = key == null && EventLog.isPlain(entry) && caller.rights().mayAppend(stream);
     return new BatchLine<>(
-        part(() -> data.log().appending(List.of(value), key)),
-        Response.Status.CREATED,
-        EntryJson::one,
-        key == null ? Optional.of(value) : Optional.empty());
+        part,
+        done -> Appends.status(done.get(0)),
+        done -> Appends.one(stream, done.get(0)),
+        plain ? Optional.of(entry) : Optional.empty());
   }
 
-  private static BatchLine<?> named(DataType.BatchOp op, JsonFields fields, DataServices data) {
+  private static NewEntry entry(JsonFields fields, DataServices data, Caller caller) {
+    Value value = ValueFields.read(fields, data.settings());
+    try {
+      return new NewEntry(
+          fields.text(STREAM, "a name in a string").orElse(Entry.DEFAULT_STREAM),
+          value.mediaType(),
+          value.bytes(),
+          AppendFields.ofLine(fields, Appends.writer(caller)));
+    } catch (InvalidInputException e) {
+      throw RequestException.invalid(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static BatchLine<?> named(
+      DataType.BatchOp op, JsonFields fields, DataServices data, Rights rights) {
     fields.requireOnly(
         Stream.of(List.of(OP, NAME), op.fields(), List.of(KEY)).flatMap(List::stream).toList());
-    Supplier<DataWrite<?>> write = op.parser().parse(data, name(fields), fields);
+    Supplier<DataWrite<?>> write = op.parse(data, name(fields), fields, rights);
     String key = key(fields);
     Part<Supplier<JsonObjectBuilder>> part = part(() -> write.get().under(key, data));
-    return new BatchLine<>(part, Response.Status.OK, Supplier::get, Optional.empty());
+    return new BatchLine<>(part, done -> Response.Status.OK, Supplier::get, Optional.empty());
   }
 
   private static @Nullable String key(JsonFields fields) {
@@ -94,7 +132,7 @@ record BatchLine<T>(
     Write<T> ready;
     try {
       ready = write.get();
-    } catch (ParleyException e) {
+    } catch (ParleyException | ForbiddenException e) {
       ready =
           new Write<>(
               batch -> {
@@ -120,7 +158,7 @@ record BatchLine<T>(
         .orElseGet(
             () ->
                 Json.object()
-                    .add("status", status.getStatusCode())
+                    .add("status", status.apply(part.result()).getStatusCode())
                     .add("body", json.apply(part.result())));
   }
 }

@@ -1,11 +1,13 @@
 package io.parley.api.batch;
 
+import io.parley.access.Caller;
+import io.parley.access.RightsFormat;
 import io.parley.api.body.BatchBudget;
 import io.parley.api.http.Lines;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
-import io.parley.api.log.EntryJson;
+import io.parley.api.log.Appends;
 import io.parley.api.problem.LocatedException;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
@@ -23,7 +25,8 @@ import io.parley.node.config.Settings;
 import io.parley.node.state.Appended;
 import io.parley.node.state.Part;
 import io.parley.node.state.PartRefusedException;
-import io.parley.node.state.Value;
+import io.parley.replica.Entry;
+import io.parley.replica.NewEntry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
@@ -85,20 +88,33 @@ public class BatchResource {
     List<Lines.Line> source =
         array ? Lines.ofArray(bytes, maxLines) : split(data.settings(), bytes);
     responses.when(
-        write(data, bytes, source, key, all, request.getRequestURI()),
+        write(
+            data,
+            RequestContext.of(request).caller(),
+            bytes,
+            source,
+            key,
+            all,
+            request.getRequestURI()),
         request,
         answer -> Responses.json(answer.get()));
   }
 
   /** Writes a batch. The result builds the answer, so that the caller's thread does that work. */
   public static CompletionStage<Supplier<JsonObjectBuilder>> write(
-      DataServices data, byte[] body, @Nullable String key, boolean atomic, String instance) {
+      DataServices data,
+      Caller caller,
+      byte[] body,
+      @Nullable String key,
+      boolean atomic,
+      String instance) {
 
-    return write(data, body, split(data.settings(), body), key, atomic, instance);
+    return write(data, caller, body, split(data.settings(), body), key, atomic, instance);
   }
 
   private static CompletionStage<Supplier<JsonObjectBuilder>> write(
       DataServices data,
+      Caller caller,
       byte[] body,
       List<Lines.Line> source,
       @Nullable String key,
@@ -107,7 +123,7 @@ public class BatchResource {
     // Only the numbers are kept, so that the lines' bytes are freed while the batch waits.
     String unit = source.get(0).unit();
     int[] numbers = source.stream().mapToInt(Lines.Line::number).toArray();
-    return commit(data, body, parse(source, data), key, atomic, instance)
+    return commit(data, caller, body, parse(source, data, caller), key, atomic, instance)
         .exceptionally(
             failure -> {
               Throwable cause =
@@ -121,23 +137,28 @@ public class BatchResource {
 
   private static CompletionStage<Supplier<JsonObjectBuilder>> commit(
       DataServices data,
+      Caller caller,
       byte[] body,
       List<BatchLine<?>> lines,
       @Nullable String key,
       boolean atomic,
       String instance) {
-    if (key != null && lines.stream().allMatch(line -> line.payload().isPresent())) {
+    if (key != null && lines.stream().allMatch(line -> line.plain().isPresent())) {
       // One range of entries is far smaller to remember than a response for each line.
-      List<Value> payloads = lines.stream().map(line -> line.payload().orElseThrow()).toList();
-      return data.log().append(payloads, key).thenApply(appended -> () -> answer(appended));
+      List<NewEntry> entries = lines.stream().map(line -> line.plain().orElseThrow()).toList();
+      return data.log().append(entries, key).thenApply(appended -> () -> answer(appended));
     }
     List<Part<?>> parts = new ArrayList<>();
     lines.forEach(line -> parts.add(line.part()));
     if (key != null) {
+      // Other rights make another request, so that no response is replayed to a caller who may not
+      // see it.
+      List<?> request =
+          caller.rights().isRestricted()
+              ? List.of("batch", atomic, body, RightsFormat.text(caller.rights()))
+              : List.of("batch", atomic, body);
       return new DataWrite<>(
-              data.batches().inOneCommit(parts, atomic),
-              done -> answer(lines, instance),
-              List.of("batch", atomic, body))
+              data.batches().inOneCommit(parts, atomic), done -> answer(lines, instance), request)
           .commit(key, data);
     }
     return (atomic ? data.batches().writeAll(parts) : data.batches().write(parts))
@@ -150,11 +171,12 @@ public class BatchResource {
   }
 
   /** Parses all lines first, so nothing is written if one is invalid. */
-  private static List<BatchLine<?>> parse(List<Lines.Line> source, DataServices data) {
+  private static List<BatchLine<?>> parse(
+      List<Lines.Line> source, DataServices data, Caller caller) {
     List<BatchLine<?>> lines = new ArrayList<>();
     for (Lines.Line line : source) {
       try {
-        lines.add(BatchLine.read(line.json(), data));
+        lines.add(BatchLine.read(line.json(), data, caller));
       } catch (RequestException e) {
         throw new RequestException(e.kind(), line.place() + ": " + e.getMessage());
       }
@@ -162,16 +184,14 @@ public class BatchResource {
     return lines;
   }
 
-  private static JsonObjectBuilder answer(Appended appended) {
+  private static JsonObjectBuilder answer(List<Appended> appended) {
     JsonArrayBuilder items = Json.array();
-    appended
-        .each()
-        .forEach(
-            one ->
-                items.add(
-                    Json.object()
-                        .add("status", Response.Status.CREATED.getStatusCode())
-                        .add("body", EntryJson.one(one))));
+    appended.forEach(
+        one ->
+            items.add(
+                Json.object()
+                    .add("status", Response.Status.CREATED.getStatusCode())
+                    .add("body", Appends.one(Entry.DEFAULT_STREAM, one))));
     return Json.object().add("items", items);
   }
 

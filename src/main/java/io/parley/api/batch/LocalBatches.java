@@ -1,6 +1,7 @@
 package io.parley.api.batch;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.parley.access.Caller;
 import io.parley.api.body.BatchBudget;
 import io.parley.api.guard.AccessControl;
 import io.parley.api.http.MediaTypes;
@@ -77,15 +78,18 @@ public class LocalBatches {
     byte[] body = text.getBytes(StandardCharsets.UTF_8);
     RequestContext context = new RequestContext("POST", CONTEXT_PATH, INSTANCE);
     try {
-      return admits(context, call, authorization, body) ? respond(call, body) : Map.of();
+      return admits(context, call, authorization, body)
+          ? respond(context.caller(), call, body)
+          : Map.of();
     } finally {
       context.end();
     }
   }
 
-  private Map<String, String> respond(Map<?, ?> call, byte[] body) {
+  private Map<String, String> respond(Caller caller, Map<?, ?> call, byte[] body) {
     try {
       return write(
+          caller,
           body,
           call.get("key") instanceof String key ? IdempotencyKey.require(key) : null,
           ReplicationLevel.of(
@@ -116,11 +120,11 @@ public class LocalBatches {
   }
 
   private Map<String, String> write(
-      byte[] body, @Nullable String key, Optional<ReplicationLevel> level) {
+      Caller caller, byte[] body, @Nullable String key, Optional<ReplicationLevel> level) {
     metrics.get().counter("parley.local.batches").increment();
     try {
       JsonObjectBuilder answer =
-          BatchResource.write(data.get(), body, key, false, INSTANCE)
+          BatchResource.write(data.get(), caller, body, key, false, INSTANCE)
               .toCompletableFuture()
               .get(AsyncResponses.WAIT.toSeconds(), TimeUnit.SECONDS)
               .get();

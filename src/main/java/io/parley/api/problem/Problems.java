@@ -1,5 +1,6 @@
 package io.parley.api.problem;
 
+import io.parley.access.ForbiddenException;
 import io.parley.crdt.InvalidInputException;
 import io.parley.node.error.CheckpointVerificationFailedException;
 import io.parley.node.error.LimitReachedException;
@@ -69,6 +70,9 @@ public final class Problems {
     }
     if (cause instanceof WebApplicationException http) {
       return of(http.getResponse());
+    }
+    if (cause instanceof ForbiddenException) {
+      return Problem.of(ProblemKind.FORBIDDEN, String.valueOf(cause.getMessage()));
     }
     if (cause instanceof InvalidInputException) {
       return Problem.of(ProblemKind.INVALID_REQUEST, String.valueOf(cause.getMessage()));

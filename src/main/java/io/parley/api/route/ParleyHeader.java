@@ -10,11 +10,17 @@ import java.util.Set;
 /** The request headers that ask for a guarantee. A route refuses those that it cannot honour. */
 public enum ParleyHeader {
   CURSOR("Parley-Cursor", "on any route"),
+  ID("Parley-Id", ParleyHeader.ON_APPENDS),
+  KEY("Parley-Key", ParleyHeader.ON_APPENDS),
   NODES("Parley-Nodes", "only on writes of replicated data"),
   ROOT("Parley-Root", "only with a checkpoint's state"),
+  SOURCE("Parley-Source", ParleyHeader.ON_APPENDS),
+  SOURCE_SEQUENCE("Parley-Source-Sequence", ParleyHeader.ON_APPENDS),
   TARGET("Parley-Target", "on any route");
 
   private static final String PREFIX = "Parley-";
+  private static final String ON_APPENDS =
+      "only on a POST to /streams/{stream}/entries or /log/entries";
 
   private final String label;
   private final String where;

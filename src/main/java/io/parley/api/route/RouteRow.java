@@ -74,6 +74,15 @@ final class RouteRow {
     return indexed ? Optional.of(String.join("/", pattern)) : Optional.empty();
   }
 
+  /** It is never a wildcard. */
+  String firstSegment() {
+    return pattern.isEmpty() ? "" : pattern.get(0);
+  }
+
+  boolean addsTraits() {
+    return !spellings.isEmpty();
+  }
+
   boolean matches(List<String> path) {
     return (subtree || path.size() == pattern.size()) && matchesAt(pattern, path, 0);
   }

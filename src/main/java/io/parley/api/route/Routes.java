@@ -4,15 +4,21 @@ import static io.parley.access.Role.ADMIN;
 import static io.parley.access.Role.MONITOR;
 import static io.parley.access.Role.READER;
 import static io.parley.access.Role.WRITER;
+import static io.parley.api.route.ParleyHeader.ID;
+import static io.parley.api.route.ParleyHeader.KEY;
 import static io.parley.api.route.ParleyHeader.NODES;
 import static io.parley.api.route.ParleyHeader.ROOT;
+import static io.parley.api.route.ParleyHeader.SOURCE;
+import static io.parley.api.route.ParleyHeader.SOURCE_SEQUENCE;
 
 import io.parley.access.Role;
 import io.parley.api.http.Paths;
 import io.parley.api.route.Route.Trait;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The route table. The first matching row applies. Unlisted paths and methods need {@link
@@ -23,7 +29,7 @@ public final class Routes {
   private static final List<RouteRow> TABLE =
       List.of(
           path("", READER),
-          log("log/entries").indexed(),
+          appends("log/entries").indexed(),
           log("log/latest").indexed(),
           // A POST to these two takes a long cursor in its body.
           path("log/feed", READER).allow(READER, "POST").readOnly().indexed(),
@@ -32,6 +38,10 @@ public final class Routes {
           log("log/lag/**").readOnly(),
           log("log/events").with(Trait.EVENT_STREAM, "v1/log/events").indexed(),
           log("log/**"),
+          log("streams/*/events"),
+          // An invalid name may hold slashes. A writer gets the resource's 400 for it, not a 403.
+          appends("streams/**").indexed(),
+          path("sources/**", READER),
           dataType("counters/**", "POST"),
           dataType("registers/**", "PUT", "DELETE").with(Trait.CONDITIONAL, "v1/registers/*"),
           dataType("maxima/**", "POST"),
@@ -57,8 +67,15 @@ public final class Routes {
           path("events/**", READER).indexed(),
           path("users/**", ADMIN).indexed(),
           path("audit", ADMIN).indexed(),
-          path("metrics", MONITOR).indexed(),
-          path("/**", ADMIN));
+          path("metrics", MONITOR).indexed());
+
+  private static final RouteRow UNLISTED = path("/**", ADMIN);
+
+  private static final Map<String, List<RouteRow>> BY_FIRST_SEGMENT =
+      TABLE.stream().collect(Collectors.groupingBy(RouteRow::firstSegment));
+
+  private static final List<RouteRow> WITH_TRAITS =
+      TABLE.stream().filter(RouteRow::addsTraits).toList();
 
   /** For a path that is outside the API, is malformed, or has dot segments. */
   private static final RouteRow OUTSIDE = new RouteRow("/**");
@@ -71,6 +88,10 @@ public final class Routes {
 
   private static RouteRow log(String pattern) {
     return path(pattern, READER).allow(WRITER, "POST").accepts(NODES);
+  }
+
+  private static RouteRow appends(String pattern) {
+    return log(pattern).accepts(KEY, ID, SOURCE, SOURCE_SEQUENCE);
   }
 
   private static RouteRow dataType(String pattern, String... writes) {
@@ -86,15 +107,25 @@ public final class Routes {
   public static Route of(String method, String contextPath, String uri) {
     Set<Trait> traits = EnumSet.noneOf(Trait.class);
     List<String> sent = List.of(uri.split("/", -1));
-    TABLE.forEach(row -> row.addTraits(method, sent, traits));
+    WITH_TRAITS.forEach(row -> row.addTraits(method, sent, traits));
     String base = contextPath + Paths.BASE;
     if (!uri.equals(base) && !uri.startsWith(base + "/")) {
       return OUTSIDE.route(method, traits);
     }
     return Paths.segments(uri.substring(base.length()))
-        .flatMap(path -> TABLE.stream().filter(row -> row.matches(path)).findFirst())
+        .map(Routes::row)
         .orElse(OUTSIDE)
         .route(method, traits);
+  }
+
+  private static RouteRow row(List<String> path) {
+    for (RouteRow row :
+        BY_FIRST_SEGMENT.getOrDefault(path.isEmpty() ? "" : path.get(0), List.of())) {
+      if (row.matches(path)) {
+        return row;
+      }
+    }
+    return UNLISTED;
   }
 
   /** The paths that the API's index lists, relative to its base. */

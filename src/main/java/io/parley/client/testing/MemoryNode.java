@@ -30,7 +30,7 @@ final class MemoryNode implements NodeStatus {
     this.network = network;
     store.afterCommit(keys::committed);
     this.writer = new DirectWrites(network.join(id, store), network);
-    this.data = DataServices.of(DEFAULTS, writer, store, keys);
+    this.data = DataServices.of(DEFAULTS, writer, store, store.index(), keys);
   }
 
   MemoryStore store() {
@@ -56,6 +56,11 @@ final class MemoryNode implements NodeStatus {
 
   @Override
   public boolean ready() {
+    return true;
+  }
+
+  @Override
+  public boolean acceptsStreams() {
     return true;
   }
 

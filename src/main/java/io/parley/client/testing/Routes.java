@@ -1,5 +1,7 @@
 package io.parley.client.testing;
 
+import io.parley.access.Caller;
+import io.parley.access.Role;
 import io.parley.api.admin.DiscoveryJson;
 import io.parley.api.admin.ReplicaResource;
 import io.parley.api.batch.BatchResource;
@@ -13,10 +15,14 @@ import io.parley.crdt.Origin;
 import io.parley.node.config.LimitSettings;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 
 /** The routes that the client calls. A new one needs a line here, and a test in the contract. */
 final class Routes {
+  /** The in-memory cluster has no users, so its entries have no writer. */
+  private static final Caller CALLER = new Caller("", Set.of(Role.ADMIN), () -> true);
+
   private final Map<String, BiFunction<MemoryNode, Call, Reply>> routes = new LinkedHashMap<>();
 
   Routes() {
@@ -59,6 +65,7 @@ final class Routes {
     return Reply.json(
         BatchResource.write(
                 node.data(),
+                CALLER,
                 call.bodyWithin(node.data().settings(), LimitSettings.MAX_LINES_BYTES),
                 key == null ? null : IdempotencyKey.require(key),
                 QueryFlag.of("atomic", call.parameter("atomic")),

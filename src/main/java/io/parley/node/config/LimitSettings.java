@@ -64,6 +64,25 @@ public final class LimitSettings {
           "Values of Idempotency-Key that are remembered, each for a day. Beyond it a write with"
               + " a new one is refused: 507.");
 
+  /** Streams of the log. */
+  public static final Setting<Integer> MAX_LOG_STREAMS =
+      Setting.number(
+          "parley.max-log-streams",
+          10_000,
+          1,
+          100_000,
+          "streams",
+          "Streams of the log, besides default. Beyond it no new one is made here: 507.");
+
+  /** How long an entry's id is recognised. */
+  public static final Setting<Duration> IDENTITY_RETENTION =
+      Setting.duration(
+          "parley.identity.retention",
+          Duration.ofDays(7),
+          Duration.ofMinutes(1),
+          Duration.ofDays(3650),
+          "How long an entry's id is recognised; longer while a registered peer lacks the entry.");
+
   /** Event streams. */
   public static final Setting<Integer> MAX_STREAMS =
       Setting.number(
@@ -114,6 +133,8 @@ public final class LimitSettings {
           MAX_NAMES,
           MAX_BYTES,
           MAX_KEYS,
+          MAX_LOG_STREAMS,
+          IDENTITY_RETENTION,
           MAX_STREAMS,
           READ_PATIENCE,
           MAX_STATE,

@@ -1,12 +1,15 @@
 package io.parley.node.state;
 
+import io.parley.merkle.Hash;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.UnconfirmedException;
+import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Limits;
 import io.parley.replica.WriteBatch;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -32,7 +35,11 @@ public final class BatchService {
    * @return fails if the first commit fails
    */
   public CompletionStage<Void> write(List<Part<?>> parts) {
-    return writer.write(batch -> stage(parts, batch), bytes(parts)).thenCompose(this::writeRest);
+    return writer.write(staging(parts), bytes(parts)).thenCompose(this::writeRest);
+  }
+
+  private static Operation<List<Part<?>>> staging(List<Part<?>> parts) {
+    return Operation.appending(identities(parts), batch -> stage(parts, batch));
   }
 
   /** Stages as many parts as fit in one commit, and returns the rest. */
@@ -52,7 +59,7 @@ public final class BatchService {
     return parts.isEmpty()
         ? CompletableFuture.completedFuture(null)
         : writer
-            .submit(batch -> stage(parts, batch), bytes(parts))
+            .submit(staging(parts), bytes(parts))
             .exceptionally(failure -> refused(parts, failure))
             .thenCompose(this::writeRest);
   }
@@ -96,10 +103,12 @@ public final class BatchService {
    */
   public Write<List<Part<?>>> inOneCommit(List<Part<?>> parts, boolean atomic) {
     return new Write<>(
-        batch -> {
-          batch.together(() -> stageAll(parts, batch, atomic));
-          return parts;
-        },
+        Operation.appending(
+            identities(parts),
+            batch -> {
+              batch.together(() -> stageAll(parts, batch, atomic));
+              return parts;
+            }),
         bytes(parts));
   }
 
@@ -124,6 +133,12 @@ public final class BatchService {
                 throw new PartRefusedException(index, why);
               });
     }
+  }
+
+  private static List<Hash> identities(List<Part<?>> parts) {
+    List<Hash> all = new ArrayList<>();
+    parts.forEach(part -> all.addAll(part.identities()));
+    return all;
   }
 
   private static int bytes(List<Part<?>> parts) {

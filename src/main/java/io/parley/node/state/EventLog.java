@@ -1,7 +1,5 @@
 package io.parley.node.state;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.parley.crdt.PnCounter;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
@@ -9,22 +7,28 @@ import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.error.SerialisationException;
+import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
 import io.parley.persistence.StoredKeys;
+import io.parley.replica.Deduplicator;
 import io.parley.replica.Entry;
 import io.parley.replica.Feed;
+import io.parley.replica.Identity;
+import io.parley.replica.LogIndex;
+import io.parley.replica.NewEntry;
 import io.parley.replica.Store;
+import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Appending to the log and consuming it. Thread-safe; a write may hold its thread for one commit.
- */
+/** Appending to the log. Thread-safe; a write may hold its thread for one commit. */
 public final class EventLog {
   /** The minimum time for which an idempotency key's answer is kept. */
   public static final Duration REMEMBERED = Duration.ofDays(1);
@@ -34,13 +38,19 @@ public final class EventLog {
 
   private final Writes writer;
   private final Store store;
+  private final LogIndex index;
+  private final Deduplicator deduplicator;
+  private final AppendCounts counts = new AppendCounts();
   private final StorageLimits limits;
   private final IdempotencyKeys keys;
 
-  /** Writes through the one writer, whose store is {@code store}, while there is room. */
-  public EventLog(Writes writer, Store store, StoredKeys keys, StorageLimits limits) {
+  /** Writes through the one writer, whose store has this index, while there is room. */
+  public EventLog(
+      Writes writer, Store store, LogIndex index, StoredKeys keys, StorageLimits limits) {
     this.writer = writer;
     this.store = store;
+    this.index = index;
+    this.deduplicator = new Deduplicator(index);
     this.limits = limits;
     this.keys = new IdempotencyKeys(keys, limits.keys());
   }
@@ -50,65 +60,145 @@ public final class EventLog {
     return keys;
   }
 
+  public AppendCounts counts() {
+    return counts;
+  }
+
+  /** Whether the entry is for the default stream, and has neither key nor identity. */
+  public static boolean isPlain(NewEntry entry) {
+    return entry.stream().equals(Entry.DEFAULT_STREAM)
+        && entry.attributes().key() == null
+        && entry.attributes().identity() == null;
+  }
+
   /**
-   * Appends the payloads as consecutive entries, all or none, and answers when they are durable.
+   * Appends the entries in a row, all or none, and skips those whose identity is known. Completes
+   * with a result for each when they are durable.
    *
    * @param key the same key gives the first answer again, for a day; null: none
-   * @return fails with {@link MergeConflictException} if the key was used for another request, with
-   *     {@link LimitReachedException} if a storage limit is reached, with {@link
-   *     ReplicationException} if it cannot be done now
+   * @return fails with {@link MergeConflictException} if the key was used for another request or an
+   *     identity for other content, with {@link LimitReachedException} if a storage limit is
+   *     reached, with {@link ReplicationException} if it cannot be done now
    */
-  public CompletionStage<Appended> append(List<Value> payloads, @Nullable String key) {
-    Write<Appended> write = appending(payloads, key);
+  public CompletionStage<List<Appended>> append(List<NewEntry> entries, @Nullable String key) {
+    Write<List<Appended>> write = appending(entries, key);
     return writer.write(write.operation(), write.bytes());
   }
 
   /** As {@link #append}, for a batch. */
-  public Write<Appended> appending(List<Value> payloads, @Nullable String key) {
-    if (payloads.isEmpty()) {
+  public Write<List<Appended>> appending(List<NewEntry> entries, @Nullable String key) {
+    if (entries.isEmpty()) {
       throw new SerialisationException("entries: got none, want at least one");
     }
-    int bytes = payloads.stream().mapToInt(p -> p.bytes().length + 100).sum();
-    if (key == null) {
-      return new Write<>(batch -> stage(batch, payloads, bytes), bytes);
+    int bytes = 0;
+    List<Hash> identities = new ArrayList<>();
+    for (NewEntry entry : entries) {
+      bytes += weight(entry);
+      Optional.ofNullable(entry.identity()).ifPresent(identities::add);
     }
-    Hash request = fingerprint(payloads);
-    return new Write<>(
-        batch ->
-            Appended.of(
-                keys.once(
-                    batch,
-                    key,
-                    request,
-                    () -> stage(batch, payloads, bytes).under(key, request, batch.now()))),
-        bytes);
+    Operation<List<Appended>> operation =
+        key == null ? batch -> stage(batch, entries) : once(entries, key);
+    return new Write<>(Operation.appending(identities, operation), bytes);
   }
 
-  private Appended stage(WriteBatch batch, List<Value> payloads, int bytes) {
-    limits.requireForEntries(batch, bytes);
-    List<Entry> entries = new ArrayList<>();
+  private Operation<List<Appended>> once(List<NewEntry> entries, String key) {
+    Hash request = KeyedAppends.fingerprint(entries);
+    return batch ->
+        KeyedAppends.results(
+            keys.once(
+                batch,
+                key,
+                request,
+                () -> KeyedAppends.stored(stage(batch, entries), key, request, batch)));
+  }
+
+  private List<Appended> stage(WriteBatch batch, List<NewEntry> entries) {
+    // Duplicates are found first, because no limit applies to them.
+    List<Optional<Appended>> known = new ArrayList<>();
+    long bytes = 0;
+    for (NewEntry entry : entries) {
+      Optional<Appended> first = deduplicator.find(batch, entry).map(found -> result(entry, found));
+      known.add(first);
+      bytes += first.isEmpty() ? weight(entry) : 0;
+    }
+    if (bytes > 0) {
+      limits.requireForEntries(batch, bytes);
+    }
+    List<Appended> results = new ArrayList<>();
     Runnable append =
-        () -> payloads.forEach(p -> entries.add(batch.append(p.mediaType(), p.bytes())));
-    if (payloads.size() == 1) {
+        () -> {
+          for (NewEntry entry : entries) {
+            results.add(known.get(results.size()).orElseGet(() -> stageOne(batch, entry)));
+          }
+        };
+    if (entries.size() == 1) {
       append.run();
     } else {
       batch.together(append);
     }
-    Entry first = entries.get(0);
-    return new Appended(first.origin(), first.sequence(), payloads.size(), first.timestamp());
+    results.forEach(counts::addIfDuplicate);
+    return results;
   }
 
-  /** Hashes a request. A media type that all payloads share is hashed once. */
-  private static Hash fingerprint(List<Value> payloads) {
-    List<String> types = payloads.stream().map(Value::mediaType).toList();
-    boolean alike = types.stream().allMatch(types.get(0)::equals);
-    byte[][] hashes = new byte[payloads.size() + 1][];
-    hashes[0] =
-        Hash.sha256((alike ? types.get(0) : String.join("\n", types)).getBytes(UTF_8)).bytes();
-    for (int i = 0; i < payloads.size(); i++) {
-      hashes[i + 1] = Hash.sha256(payloads.get(i).bytes()).bytes();
+  /** The entry may still repeat an earlier one of the same request. */
+  private Appended stageOne(WriteBatch batch, NewEntry entry) {
+    if (isNewStream(entry.stream())) {
+      requireRoomForStream(batch, entry.stream());
     }
-    return Hash.sha256(hashes);
+    try {
+      return result(entry, deduplicator.append(batch, entry));
+    } catch (UnknownKindException e) {
+      throw new ReplicationException(e.getMessage(), e);
+    }
+  }
+
+  private Appended result(NewEntry entry, Deduplicator.Result result) {
+    if (result.status() != Deduplicator.Status.CONFLICT) {
+      return Appended.of(result.entry(), result.status() == Deduplicator.Status.DUPLICATE);
+    }
+    counts.addConflict();
+    // The caller may have no right to the other entry, so the message says nothing about it.
+    Identity identity = Objects.requireNonNull(entry.attributes().identity());
+    String source = identity.source() == null ? "" : " of source \"" + identity.source() + "\"";
+    throw new MergeConflictException(
+        identity.id() == null
+            ? "sequence: got %d%s with another stream, key, media type or payload than before, want an unused one"
+                .formatted(identity.sequence(), source)
+            : "id: got \"%s\"%s with another key, media type or payload than before, want an unused one"
+                .formatted(identity.id(), source));
+  }
+
+  private boolean isNewStream(String stream) {
+    return !stream.equals(Entry.DEFAULT_STREAM) && !index.streams().containsKey(stream);
+  }
+
+  private void requireRoomForStream(WriteBatch batch, String stream) {
+    int stored =
+        index.streams().size() - (index.streams().containsKey(Entry.DEFAULT_STREAM) ? 1 : 0);
+    // A write makes at most one stream, so the batch is searched only near the limit.
+    long writes = batch.version(batch.current()) - writer.state().version(batch.current());
+    if (limits.streams().admits(stored + writes, 1)) {
+      return;
+    }
+    List<Entry> staged = batch.changes().entries();
+    if (staged.stream().noneMatch(entry -> entry.stream().equals(stream))) {
+      long created =
+          staged.stream().map(Entry::stream).distinct().filter(this::isNewStream).count();
+      limits.streams().require(stored + created, 1);
+    }
+  }
+
+  private static int weight(NewEntry entry) {
+    Identity identity = entry.attributes().identity();
+    return 100
+        + entry.payload().length
+        + length(entry.attributes().key())
+        + length(entry.attributes().writer())
+        + (identity == null ? 0 : length(identity.id()) + length(identity.source()));
+  }
+
+  private static int length(@Nullable String text) {
+    return text == null ? 0 : text.length();
   }
 
   /** Records one removal and returns the updated activity counter at this node. */

@@ -1,9 +1,11 @@
 package io.parley.node.state;
 
+import io.parley.merkle.Hash;
 import io.parley.node.writer.Write;
 import io.parley.replica.DamagedException;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,10 @@ public final class Part<T> {
   /** Creates a part with no outcome yet. */
   public Part(Write<T> write) {
     this.write = write;
+  }
+
+  List<Hash> identities() {
+    return write.operation().identities();
   }
 
   int bytes() {

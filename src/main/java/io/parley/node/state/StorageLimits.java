@@ -14,8 +14,9 @@ import java.util.Optional;
  * @param names limits counters (once for each node that counts) and registers that hold a value
  * @param bytes limits the total stored size
  * @param keys limits the remembered idempotency keys
+ * @param streams limits the streams besides the default one
  */
-public record StorageLimits(Limit names, Limit bytes, Limit keys) {
+public record StorageLimits(Limit names, Limit bytes, Limit keys, Limit streams) {
   /** The size of a row and its index entries, as counted in a cell's weight. */
   private static final int ROW_BYTES = 100;
 
@@ -24,7 +25,8 @@ public record StorageLimits(Limit names, Limit bytes, Limit keys) {
     return new StorageLimits(
         Limit.of("names", settings, LimitSettings.MAX_NAMES),
         Limit.of("bytes stored", settings, LimitSettings.MAX_BYTES),
-        Limit.of("idempotency keys", settings, LimitSettings.MAX_KEYS));
+        Limit.of("idempotency keys", settings, LimitSettings.MAX_KEYS),
+        Limit.of("streams", settings, LimitSettings.MAX_LOG_STREAMS));
   }
 
   void requireForEntries(WriteBatch batch, long payloadBytes) {

@@ -71,8 +71,10 @@ final class ControlQueue {
 
   /** Runs up to {@code max} of the oldest requests, on the writer's thread. */
   void run(int max) {
+    // A step that queues its successor must let a turn of writes in between.
+    int due = Math.min(max, waiting.size());
     // One at a time, so that an action that throws an error takes no other with it.
-    for (int i = 0; i < max && !isEmpty(); i++) {
+    for (int i = 0; i < due && !isEmpty(); i++) {
       waiting.drain(1, MAX).get(0).run();
     }
   }

@@ -11,6 +11,7 @@ import io.parley.node.error.ReplicationException;
 import io.parley.node.error.UnconfirmedException;
 import io.parley.replica.Changes;
 import io.parley.replica.DamagedException;
+import io.parley.replica.Deduplicator;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.Limits;
 import io.parley.replica.ReplicaState;
@@ -151,6 +152,7 @@ public final class GroupCommit {
         batch.refuseWrites(new ReplicationException(refusal));
       }
       messages.forEach(m -> gossip.receive(m, batch));
+      writes.forEach(w -> Deduplicator.expect(batch, w.operation().identities()));
       for (int i = 0; i < writes.size() && left.isEmpty(); i++) {
         if (batch.replacedBytes() > Limits.MAX_REPLACED_BYTES) {
           left = List.copyOf(writes.subList(i, writes.size()));

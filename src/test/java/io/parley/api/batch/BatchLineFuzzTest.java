@@ -5,37 +5,30 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.parley.access.Caller;
+import io.parley.access.Role;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.Lines;
 import io.parley.api.problem.RequestException;
+import io.parley.local.MemoryStore;
 import io.parley.node.DataServices;
 import io.parley.node.config.Settings;
-import io.parley.node.state.CellService;
-import io.parley.node.state.CounterService;
-import io.parley.node.state.EventLog;
-import io.parley.node.state.RegisterService;
 import io.parley.node.state.Staging;
-import io.parley.node.state.StorageLimits;
 import io.parley.replica.Replicas;
 import io.parley.replica.WriteBatch;
 import jakarta.json.JsonObject;
 import java.util.Optional;
+import java.util.Set;
 
 /** Fuzzes batch lines. The node must write each line or refuse it for its content. */
 class BatchLineFuzzTest {
   private static final Settings SETTINGS = Settings.read(name -> Optional.empty(), "n1");
-  private static final StorageLimits ROOM = StorageLimits.of(SETTINGS);
-  private static final CellService CELLS = new CellService(null, null, ROOM);
 
-  /** These stage writes without a writer or a database. */
+  private static final Caller CALLER = new Caller("fuzzer", Set.of(Role.WRITER), () -> true);
+
+  /** These stage writes without a database. */
   private static final DataServices DATA =
-      new DataServices(
-          SETTINGS,
-          new EventLog(null, null, null, ROOM),
-          CELLS,
-          new CounterService(null, CELLS),
-          new RegisterService(null, ROOM),
-          null);
+      DataServices.of(SETTINGS, Staging.NO_WRITER, null, new MemoryStore().index(), null);
 
   @FuzzTest
   void eachLineIsWrittenOrRefused(byte[] body) {
@@ -49,7 +42,7 @@ class BatchLineFuzzTest {
   }
 
   private static void write(byte[] line, WriteBatch batch) {
-    BatchLine<?> read = BatchLine.read(line, DATA);
+    BatchLine<?> read = BatchLine.read(line, DATA, CALLER);
     if (JsonFields.ofLine(line, "json").has("key")) {
       return; // only the database can detect reuse
     }
@@ -59,7 +52,9 @@ class BatchLineFuzzTest {
     int status = answer.getInt("status");
     boolean written = read.part().refusal().isEmpty();
     assertTrue(written ? status < 300 : status >= 400 && status < 500, answer::toString);
-    assertEquals(written ? 1 : 0, batch.version(batch.current()) - before, answer::toString);
+    boolean duplicate = answer.getJsonObject("body").getBoolean("duplicate", false);
+    assertEquals(
+        written && !duplicate ? 1 : 0, batch.version(batch.current()) - before, answer::toString);
   }
 
   private static void readOrRefused(Runnable reading) {

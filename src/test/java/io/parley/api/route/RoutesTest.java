@@ -32,6 +32,9 @@ class RoutesTest {
     "OPTIONS, v1/unknown, READER",
     "OPTIONS, v2/log, ADMIN",
     "GET, v1log, ADMIN",
+    "POST, v1/streams/a%2Fb/entries, WRITER",
+    "PATCH, v1/streams/a, ADMIN",
+    "GET, v1/sources/https%3A%2F%2Fa%2Fb, READER",
     "PUT, v1/checkpoints/c/nodes/a%2Fb, ADMIN"
   })
   void unknownPathsAndOddSpellingsHaveARole(String method, String path, Role role) {

@@ -9,6 +9,7 @@ import io.parley.node.checkpoint.CheckpointNodes;
 import io.parley.node.config.Settings;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.PreconditionFailedException;
+import io.parley.replica.NewEntry;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ class BatchServiceTest {
     nodes = new CheckpointNodes(folder, "n1");
     node = nodes.node("n1");
     StorageLimits limits = StorageLimits.of(Settings.read(name -> Optional.empty(), "n1"));
-    log = new EventLog(node.writer, node.store, node.store.answers(), limits);
+    log = new EventLog(node.writer, node.store, node.store.index(), node.store.answers(), limits);
     counters = new CounterService(node.writer, new CellService(node.writer, node.store, limits));
     registers = new RegisterService(node.store, limits);
     batches = new BatchService(node.writer);
@@ -50,10 +51,10 @@ class BatchServiceTest {
     nodes.close();
   }
 
-  private Part<Appended> append(String text, String key) {
+  private Part<List<Appended>> append(String text, String key) {
     return new Part<>(
         log.appending(
-            List.of(new Value("text/plain", text.getBytes(StandardCharsets.UTF_8))), key));
+            List.of(new NewEntry("text/plain", text.getBytes(StandardCharsets.UTF_8))), key));
   }
 
   private Part<?> put(String name) {
@@ -71,8 +72,8 @@ class BatchServiceTest {
         .toCompletableFuture()
         .join();
     long before = version();
-    Part<Appended> first = append("a", "k");
-    Part<Appended> same = append("a", "k");
+    Part<List<Appended>> first = append("a", "k");
+    Part<List<Appended>> same = append("a", "k");
     Part<?> refused = put("taken");
     Part<?> count = new Part<>(counters.incrementing("c", 2));
 
@@ -110,9 +111,9 @@ class BatchServiceTest {
     assertEquals(before, version());
     assertEquals(0, value("c"));
 
-    Part<Appended> again = append("a", "k");
+    Part<List<Appended>> again = append("a", "k");
     batches.writeAll(List.of(again, put("free"))).toCompletableFuture().join();
-    assertEquals(0, again.result().first(), "it is written now");
+    assertEquals(0, again.result().get(0).sequence(), "it is written now");
     assertEquals(before + 2, version());
     assertTrue(registers.read("free").isPresent());
   }

@@ -9,6 +9,8 @@ import io.parley.node.checkpoint.CheckpointNodes;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
 import io.parley.replica.Entry;
+import io.parley.replica.Feed;
+import io.parley.replica.NewEntry;
 import io.parley.replica.StoreException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -35,7 +37,13 @@ class EventLogTest {
   void start() {
     nodes = new CheckpointNodes(folder, "n1");
     node = nodes.node("n1");
-    log = new EventLog(node.writer, node.store, node.store.answers(), StorageLimits.of(settings));
+    log =
+        new EventLog(
+            node.writer,
+            node.store,
+            node.store.index(),
+            node.store.answers(),
+            StorageLimits.of(settings));
   }
 
   @AfterEach
@@ -43,14 +51,17 @@ class EventLogTest {
     nodes.close();
   }
 
-  private CompletableFuture<Appended> append(String text, String key) {
-    List<Value> payloads = List.of(new Value("text/plain", text.getBytes(StandardCharsets.UTF_8)));
-    CompletionStage<Appended> answer = log.append(payloads, key);
+  private CompletableFuture<List<Appended>> append(String text, String key) {
+    List<NewEntry> payloads =
+        List.of(new NewEntry("text/plain", text.getBytes(StandardCharsets.UTF_8)));
+    CompletionStage<List<Appended>> answer = log.append(payloads, key);
     return answer.toCompletableFuture();
   }
 
   private List<String> texts() {
-    return log.feed(VersionVector.EMPTY, 100).entries().stream()
+    return Feed.read(node.store, node.writer.state(), VersionVector.EMPTY, 100, EventLog.PAGE_BYTES)
+        .entries()
+        .stream()
         .map(Entry::payload)
         .map(payload -> new String(payload, StandardCharsets.UTF_8))
         .toList();
@@ -80,8 +91,8 @@ class EventLogTest {
   void aKeyWhoseBatchWasGivenUpIsFreeAlthoughAnotherBatchCommits() {
     giveUp("first", "key");
     append("without a key", null).join();
-    Appended again = append("first", "key").join();
-    assertEquals(1, again.first());
+    List<Appended> again = append("first", "key").join();
+    assertEquals(1, again.get(0).sequence());
     assertEquals(List.of("without a key", "first"), texts());
     assertEquals(again, append("first", "key").join());
     assertEquals(2, texts().size());
@@ -89,19 +100,23 @@ class EventLogTest {
 
   @Test
   void oneOfManyThatIsRefusedLeavesNothingOfTheOthers() {
-    Value good = new Value("text/plain", new byte[] {'a'});
-    Value bad = new Value("text/plain;\tcharset=utf-8", new byte[] {'b'});
+    NewEntry good = new NewEntry("text/plain", new byte[] {'a'});
+    NewEntry bad = new NewEntry("text/plain;\tcharset=utf-8", new byte[] {'b'});
     CompletionException e =
         assertThrows(
             CompletionException.class,
             () -> log.append(List.of(good, bad), "key").toCompletableFuture().join());
     assertInstanceOf(IllegalArgumentException.class, e.getCause());
     assertEquals(List.of(), texts());
-    Appended two = log.append(List.of(good, good), "key").toCompletableFuture().join();
+    List<Appended> two = log.append(List.of(good, good), "key").toCompletableFuture().join();
     assertEquals(List.of("a", "a"), texts());
     assertEquals(
-        two.each().stream().map(Appended::timestamp).toList(),
-        log.feed(VersionVector.EMPTY, 100).entries().stream().map(Entry::timestamp).toList());
+        two.stream().map(Appended::timestamp).toList(),
+        Feed.read(node.store, node.writer.state(), VersionVector.EMPTY, 100, EventLog.PAGE_BYTES)
+            .entries()
+            .stream()
+            .map(Entry::timestamp)
+            .toList());
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.parley.node.checkpoint.CheckpointNodes;
 import io.parley.node.config.Settings;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.writer.Write;
+import io.parley.replica.NewEntry;
 import io.parley.replica.Usage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -164,15 +165,19 @@ class StorageLimitsTest {
     CheckpointNodes.Member node = nodes.node("n1");
     EventLog log =
         new EventLog(
-            node.writer, node.store, node.store.answers(), limits("parley.max-bytes", 1 << 20));
+            node.writer,
+            node.store,
+            node.store.index(),
+            node.store.answers(),
+            limits("parley.max-bytes", 1 << 20));
     for (int i = 0; i < 10; i++) {
-      done(log.append(List.of(new Value("text/plain", bytes(100_000))), null));
+      done(log.append(List.of(new NewEntry("text/plain", bytes(100_000))), null));
     }
     refused(
-        log.append(List.of(new Value("text/plain", bytes(100_000))), null),
+        log.append(List.of(new NewEntry("text/plain", bytes(100_000))), null),
         "bytes",
         "parley.max-bytes");
-    done(log.append(List.of(new Value("text/plain", bytes(1000))), null));
+    done(log.append(List.of(new NewEntry("text/plain", bytes(1000))), null));
     assertTrue(used("n1").bytes() > 1_000_000);
   }
 
@@ -180,14 +185,15 @@ class StorageLimitsTest {
   void keysAreCountedAcrossBatchesRestartsAndForgetting() {
     assertEquals(List.of(1, 2, 3), answered("a", "b", "c"));
     refused(
-        log().append(List.of(new Value("text/plain", bytes(1))), "d"),
+        log().append(List.of(new NewEntry("text/plain", bytes(1))), "d"),
         "keys",
         "has 3, the request adds 1");
-    done(log().append(List.of(new Value("text/plain", bytes(1))), "a"));
-    done(log().append(List.of(new Value("text/plain", bytes(1))), null));
+    done(log().append(List.of(new NewEntry("text/plain", bytes(1))), "a"));
+    done(log().append(List.of(new NewEntry("text/plain", bytes(1))), null));
     nodes.restart("n1");
     refused(
-        log().append(List.of(new Value("text/plain", bytes(1))), "d"), "has 3, the request adds 1");
+        log().append(List.of(new NewEntry("text/plain", bytes(1))), "d"),
+        "has 3, the request adds 1");
     assertEquals(3, nodes.node("n1").store.answers().forget(Long.MAX_VALUE, 10));
     assertEquals(List.of(1), answered("d"));
   }
@@ -195,7 +201,7 @@ class StorageLimitsTest {
   private List<Integer> answered(String... keys) {
     List<Integer> stored = new ArrayList<>();
     for (String key : keys) {
-      done(log().append(List.of(new Value("text/plain", bytes(1))), key));
+      done(log().append(List.of(new NewEntry("text/plain", bytes(1))), key));
       stored.add((int) nodes.node("n1").number("select count(*) from parley_idempotent_answer"));
     }
     return stored;
@@ -204,6 +210,10 @@ class StorageLimitsTest {
   private EventLog log() {
     CheckpointNodes.Member node = nodes.node("n1");
     return new EventLog(
-        node.writer, node.store, node.store.answers(), limits("parley.max-keys", 3));
+        node.writer,
+        node.store,
+        node.store.index(),
+        node.store.answers(),
+        limits("parley.max-keys", 3));
   }
 }

@@ -1,0 +1,100 @@
+package io.parley.api.log;
+
+import io.parley.access.Rights;
+import io.parley.api.http.Cursor;
+import io.parley.api.http.Paging;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.api.stream.FilterQuery;
+import io.parley.api.text.Json;
+import io.parley.api.text.Quoted;
+import io.parley.api.text.Times;
+import io.parley.node.error.UnknownNameException;
+import io.parley.node.state.StreamService;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.LogIndex.SequenceRange;
+import io.parley.replica.LogIndex.StreamSummary;
+import io.parley.replica.StreamPattern;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Streams and sources as a caller may see them, on a server or in the in-memory cluster. */
+@NullMarked
+public final class StreamJson {
+  private static final char LIST = 's';
+
+  private StreamJson() {}
+
+  /** Takes the query's parameters as they were sent. */
+  public static JsonObjectBuilder list(
+      StreamService streams,
+      Rights rights,
+      List<String> patterns,
+      @Nullable String limit,
+      @Nullable String after) {
+    EntryFilter filter =
+        EntryFilter.ALL.inStreams(FilterQuery.patterns(patterns)).inStreams(rights.readStreams());
+    int max = Paging.limit(limit);
+    String last = after == null ? "" : Cursor.decode(LIST, after);
+    List<Map.Entry<String, StreamSummary>> found =
+        streams.all().tailMap(last).entrySet().stream()
+            .filter(one -> !one.getKey().equals(last) && filter.matchesStream(one.getKey()))
+            .limit(max + 1L)
+            .toList();
+    return Paging.first(
+        max,
+        found,
+        one -> of(one.getKey(), one.getValue()),
+        one -> Cursor.encode(LIST, one.getKey()));
+  }
+
+  public static JsonObjectBuilder one(StreamService streams, Rights rights, String name) {
+    rights.requireReadStream(StreamPattern.requireName(name));
+    StreamSummary summary = streams.all().get(name);
+    if (summary == null) {
+      throw new UnknownNameException(
+          "stream: got %s, of which this node has no entry".formatted(Quoted.of(name)));
+    }
+    return of(name, summary);
+  }
+
+  private static JsonObjectBuilder of(String name, StreamSummary summary) {
+    return Json.object()
+        .add("name", name)
+        .add("entries", summary.entries())
+        .add("bytes", summary.bytes())
+        .add("firstWrite", Times.rfc3339(summary.first()))
+        .add("lastWrite", Times.rfc3339(summary.last()));
+  }
+
+  /** The right to append is enough, so that a producer can resume without reading its stream. */
+  public static JsonObjectBuilder source(StreamService streams, Rights rights, String source) {
+    EntryAttributes.check("source", source);
+    StreamService.SourceProgress progress = streams.progress(source);
+    if (!rights.readsAllStreams()
+        && progress.highest() > 0
+        && streams.streamsOf(source, progress.highest()).stream()
+            .noneMatch(stream -> rights.mayReadStream(stream) || rights.mayAppend(stream))) {
+      throw new RequestException(
+          ProblemKind.FORBIDDEN,
+          "source: got %s, want one whose last stream the caller may read or append to"
+              .formatted(Quoted.of(source)));
+    }
+    return Json.object()
+        .add("source", source)
+        .add("highWater", Long.toString(progress.highWater()))
+        .add("gaps", Json.array(progress.gaps(), StreamJson::gap))
+        .add("highest", Long.toString(progress.highest()))
+        .add("more", progress.more());
+  }
+
+  private static JsonObjectBuilder gap(SequenceRange gap) {
+    return Json.object()
+        .add("from", Long.toString(gap.first()))
+        .add("to", Long.toString(gap.last()));
+  }
+}

@@ -1,0 +1,86 @@
+package io.parley.node.state;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
+import io.parley.persistence.IdempotentAnswer;
+import io.parley.replica.NewEntry;
+import io.parley.replica.WriteBatch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/** How an append's request and results are stored under an idempotency key. */
+final class KeyedAppends {
+  private KeyedAppends() {}
+
+  /** Hashes a request, except for its writer. Plain entries hash as in earlier releases. */
+  static Hash fingerprint(List<NewEntry> entries) {
+    List<String> types = entries.stream().map(NewEntry::mediaType).toList();
+    boolean alike = types.stream().allMatch(types.get(0)::equals);
+    String head = alike ? types.get(0) : String.join("\n", types);
+    List<Hash> hashes = new ArrayList<>();
+    entries.forEach(entry -> hashes.add(Hash.sha256(entry.payload())));
+    if (!entries.stream().allMatch(EventLog::isPlain)) {
+      // No media type is empty, so this cannot be mistaken for more payloads.
+      head = "\n" + head;
+      entries.forEach(entry -> hashes.add(fields(entry)));
+    }
+    hashes.add(0, Hash.sha256(head.getBytes(UTF_8)));
+    return Hash.sha256(hashes.stream().map(Hash::bytes).toArray(byte[][]::new));
+  }
+
+  private static Hash fields(NewEntry entry) {
+    Hash identity = entry.identity();
+    String key = Objects.requireNonNullElse(entry.attributes().key(), "");
+    return Hash.sha256(
+        String.join("\n", entry.stream(), key, identity == null ? "" : identity.hex())
+            .getBytes(UTF_8));
+  }
+
+  /** New entries are one range. Duplicates may be anywhere, so then each result takes a line. */
+  static IdempotentAnswer stored(
+      List<Appended> results, String key, Hash request, WriteBatch batch) {
+    String lines =
+        results.stream().noneMatch(Appended::duplicate)
+            ? ""
+            : results.stream().map(KeyedAppends::line).collect(Collectors.joining("\n"));
+    Appended first = results.get(0);
+    return new IdempotentAnswer(
+        key,
+        request,
+        batch.current(),
+        first.sequence(),
+        results.size(),
+        first.timestamp(),
+        batch.now(),
+        lines);
+  }
+
+  static List<Appended> results(IdempotentAnswer stored) {
+    if (!stored.response().isEmpty()) {
+      return stored.response().lines().map(KeyedAppends::parse).toList();
+    }
+    // One commit gives its writes consecutive timestamps.
+    return LongStream.range(0, stored.count())
+        .mapToObj(
+            i -> new Appended(stored.origin(), stored.first() + i, stored.timestamp() + i, false))
+        .toList();
+  }
+
+  private static String line(Appended one) {
+    return one.sequence() + " " + one.timestamp() + " " + one.duplicate() + " " + one.origin();
+  }
+
+  private static Appended parse(String line) {
+    String[] fields = line.split(" ", 4);
+    return new Appended(
+        Origin.parse(fields[3]),
+        Long.parseLong(fields[0]),
+        Long.parseLong(fields[1]),
+        Boolean.parseBoolean(fields[2]));
+  }
+}
