@@ -5,6 +5,7 @@ import io.parley.node.state.BatchService;
 import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
 import io.parley.node.state.EventLog;
+import io.parley.node.state.FeedService;
 import io.parley.node.state.RegisterService;
 import io.parley.node.state.StorageLimits;
 import io.parley.node.state.StreamService;
@@ -13,10 +14,11 @@ import io.parley.persistence.StoredKeys;
 import io.parley.replica.LogIndex;
 import io.parley.replica.Store;
 
-/** The services that a batch may write through, on a server or in the in-memory cluster. */
+/** The services of the replicated data, on a server or in the in-memory cluster. */
 public record DataServices(
     Settings settings,
     EventLog log,
+    FeedService feed,
     StreamService streams,
     CellService cells,
     CounterService counters,
@@ -31,6 +33,7 @@ public record DataServices(
     return new DataServices(
         settings,
         new EventLog(writer, store, index, keys, limits),
+        new FeedService(writer, store, index),
         new StreamService(index),
         cells,
         new CounterService(writer, cells),

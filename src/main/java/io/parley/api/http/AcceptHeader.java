@@ -4,6 +4,7 @@ import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import java.text.ParseException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,25 +31,33 @@ public record AcceptHeader(List<MediaRange> ranges) {
     return Optional.of(new AcceptHeader(List.copyOf(ranges)));
   }
 
+  /** How much the client wants a media type, by its closest range. */
+  private record Rank(double weight, int precision) {}
+
   /** Whether an answer may be of this media type. */
   boolean allows(String mediaType) {
+    return rank(mediaType).weight() > 0;
+  }
+
+  /** Whether the client gives a type more weight than the default, or names it more exactly. */
+  public boolean prefers(String mediaType, String byDefault) {
+    return Comparator.comparingDouble(Rank::weight)
+            .thenComparingInt(Rank::precision)
+            .compare(rank(mediaType), rank(byDefault))
+        > 0;
+  }
+
+  private Rank rank(String mediaType) {
     // Generated clients accept only a route's first JSON type, which may be that of its errors.
     if (ranges.isEmpty() || ranges.equals(ONLY_PROBLEMS)) {
-      return true;
+      return new Rank(1, 0);
     }
     MediaRange offered = MediaTypes.parsed(mediaType);
-    int best = -1;
-    boolean allowed = false;
-    for (MediaRange range : ranges) {
-      int precision = range.precision(offered);
-      if (precision > best) {
-        best = precision;
-        allowed = !range.refused();
-      } else if (precision == best && precision >= 0) {
-        allowed |= !range.refused();
-      }
-    }
-    return allowed;
+    return ranges.stream()
+        .map(range -> new Rank(range.weight(), range.precision(offered)))
+        .filter(rank -> rank.precision() >= 0)
+        .max(Comparator.comparingInt(Rank::precision).thenComparingDouble(Rank::weight))
+        .orElse(new Rank(0, 0));
   }
 
   /** Refuses the call if none of these is allowed. */

@@ -11,9 +11,9 @@ import java.util.Map;
  * @param type in lower case; a star is any
  * @param subtype in lower case; a star is any
  * @param parameters names in lower case, without the weight
- * @param refused whether the weight is 0
+ * @param weight from 0, which refuses the range, to 1
  */
-record MediaRange(String type, String subtype, Map<String, String> parameters, boolean refused) {
+record MediaRange(String type, String subtype, Map<String, String> parameters, double weight) {
   private static final String ANY = "*";
   private static final String WEIGHT = "q";
 
@@ -32,7 +32,7 @@ record MediaRange(String type, String subtype, Map<String, String> parameters, b
     }
     Map<String, String> others = new LinkedHashMap<>(range.parameters());
     others.remove(WEIGHT);
-    return new MediaRange(range.type(), range.subtype(), others, weight.matches("[0.]+"));
+    return new MediaRange(range.type(), range.subtype(), others, Double.parseDouble(weight));
   }
 
   /**
@@ -48,7 +48,7 @@ record MediaRange(String type, String subtype, Map<String, String> parameters, b
     String subtype = divided ? header.token().toLowerCase(Locale.ROOT) : ANY;
     Map<String, String> parameters = header.parameters();
     header.endOfElement();
-    return new MediaRange(type, subtype, parameters, false);
+    return new MediaRange(type, subtype, parameters, 1);
   }
 
   /**
@@ -67,7 +67,7 @@ record MediaRange(String type, String subtype, Map<String, String> parameters, b
                     p.getKey().equals("charset")
                         ? p.getValue().equalsIgnoreCase(mediaType.parameters().get("charset"))
                         : p.getValue().equals(mediaType.parameters().get(p.getKey())));
-    if (!held && refused) {
+    if (!held && weight == 0) {
       return -1;
     }
     if (type.equals(mediaType.type()) && subtype.equals(mediaType.subtype())) {

@@ -35,6 +35,14 @@ public final class Paging {
     return limit;
   }
 
+  /** Parses the order in a query; null: ascending. */
+  public static boolean isDescending(@Nullable String order) {
+    if (order != null && !order.equals("asc") && !order.equals("desc")) {
+      throw RequestException.invalid("order: got %s, want asc or desc".formatted(Quoted.of(order)));
+    }
+    return "desc".equals(order);
+  }
+
   /** Reads numbered items, newest first. */
   @FunctionalInterface
   public interface Numbered<T> {

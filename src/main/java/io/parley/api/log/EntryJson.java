@@ -1,19 +1,26 @@
 package io.parley.api.log;
 
 import io.parley.api.http.Cursor;
+import io.parley.api.stream.FeedCursor;
 import io.parley.api.stream.Payloads;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.crdt.Origin;
-import io.parley.node.state.Appended;
+import io.parley.crdt.VersionVector;
+import io.parley.persistence.query.LogPage;
 import io.parley.persistence.query.LogPosition;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.Feed;
+import io.parley.replica.Identity;
 import jakarta.json.JsonObjectBuilder;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Log entries and answers to appends, as clients see them. */
 public final class EntryJson {
@@ -23,27 +30,77 @@ public final class EntryJson {
 
   private EntryJson() {}
 
-  static byte[] of(Entry entry) {
-    return Payloads.object(
+  /** An item of this page of the feed. */
+  static byte[] of(Entry entry, Feed page) {
+    return of(entry, page.isConflict(entry));
+  }
+
+  private static byte[] of(Entry entry, boolean conflict) {
+    JsonObjectBuilder json =
         Json.object()
             .add("origin", entry.origin().toString())
             .add("sequence", entry.sequence())
             .add("timestamp", Times.rfc3339(entry.timestamp()))
-            .add("mediaType", entry.mediaType())
-            .add("size", entry.payload().length),
-        entry.mediaType(),
-        entry.payload());
+            .add("stream", entry.stream());
+    EntryAttributes attributes = entry.attributes();
+    addIfPresent(json, "key", attributes.key());
+    addIfPresent(json, "writer", attributes.writer());
+    Identity identity = attributes.identity();
+    if (identity != null) {
+      addIfPresent(json, "id", identity.id());
+      addIfPresent(json, "source", identity.source());
+      if (identity.sequence() > 0) {
+        json.add("sourceSequence", identity.sequence());
+      }
+    }
+    if (conflict) {
+      json.add("conflict", true);
+    }
+    json.add("mediaType", entry.mediaType()).add("size", entry.payload().length);
+    return Payloads.object(json, entry.mediaType(), entry.payload());
+  }
+
+  private static void addIfPresent(JsonObjectBuilder json, String name, @Nullable String value) {
+    if (value != null) {
+      json.add(name, value);
+    }
+  }
+
+  /** A page of the feed. */
+  public static byte[] feed(Feed feed) {
+    return page(
+        feed.entries(),
+        entry -> of(entry, feed),
+        Json.object().add("next", FeedCursor.encode(feed.next())).add("more", feed.more()));
+  }
+
+  /** A page of a list, in either direction. */
+  public static byte[] list(LogPage page) {
+    JsonObjectBuilder next = Json.object();
+    if (page.more()) {
+      next.add("next", cursor(page.entries().get(page.entries().size() - 1)));
+    }
+    return page(page.entries(), entry -> of(entry, false), next);
+  }
+
+  /** A page of the latest entries, with the feed's cursor at the end of the log. */
+  public static byte[] latest(LogPage page, VersionVector end) {
+    return page(
+        page.entries(),
+        entry -> of(entry, false),
+        Json.object().add("feed", FeedCursor.encode(end)).add("more", page.more()));
   }
 
   /** The array of these entries, and the fields after it. */
-  public static byte[] page(List<Entry> entries, JsonObjectBuilder behind) {
+  private static byte[] page(
+      List<Entry> entries, Function<Entry, byte[]> item, JsonObjectBuilder behind) {
     ByteArrayOutputStream page = new ByteArrayOutputStream();
     page.writeBytes(ITEMS);
     for (int i = 0; i < entries.size(); i++) {
       if (i > 0) {
         page.write(',');
       }
-      page.writeBytes(of(entries.get(i)));
+      page.writeBytes(item.apply(entries.get(i)));
     }
     page.write(']');
     byte[] fields = Json.bytes(behind);
@@ -55,7 +112,7 @@ public final class EntryJson {
   }
 
   /** The position after an entry in log order. */
-  public static String cursor(Entry entry) {
+  private static String cursor(Entry entry) {
     return Cursor.encode(
         LIST, "%d %d %s".formatted(entry.timestamp(), entry.sequence(), entry.origin()));
   }
@@ -73,20 +130,5 @@ public final class EntryJson {
     } catch (IllegalArgumentException e) {
       throw Cursor.notOne(cursor);
     }
-  }
-
-  public static JsonObjectBuilder one(Appended appended) {
-    return Json.object()
-        .add("origin", appended.origin().toString())
-        .add("sequence", appended.first())
-        .add("timestamp", Times.rfc3339(appended.timestamp()));
-  }
-
-  public static JsonObjectBuilder many(Appended appended) {
-    return Json.object()
-        .add("origin", appended.origin().toString())
-        .add("first", appended.first())
-        .add("last", appended.last())
-        .add("count", appended.count());
   }
 }

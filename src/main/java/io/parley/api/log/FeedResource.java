@@ -3,21 +3,24 @@ package io.parley.api.log;
 import io.parley.api.http.Paging;
 import io.parley.api.http.RequestBody;
 import io.parley.api.http.TextBody;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.PageBudget;
+import io.parley.api.route.RequestContext;
+import io.parley.api.session.Sessions;
 import io.parley.api.stream.EventStreamAdmission;
 import io.parley.api.stream.EventStreams;
 import io.parley.api.stream.FeedCursor;
-import io.parley.api.text.Json;
-import io.parley.api.text.Times;
+import io.parley.api.stream.FilterQuery;
 import io.parley.crdt.VersionVector;
+import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
-import io.parley.node.state.EventLog;
 import io.parley.persistence.query.LogReader;
-import io.parley.replica.Entry;
-import io.parley.replica.Feed;
+import io.parley.replica.EntryFilter;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -46,32 +49,61 @@ public class FeedResource {
 
   @Inject private NodeStatus node;
   @Inject private Service<Settings> settings;
-  @Inject private Service<EventLog> log;
+  @Inject private Service<DataServices> data;
   @Inject private Service<LogReader> logReader;
-
   @Inject private EventStreams streams;
-
   @Inject private PageBudget budget;
+  @Inject private Sessions sessions;
+  @Inject private AsyncResponses responses;
 
-  /** A page of the feed. It always has {@code next}, because consumers keep polling. */
+  /**
+   * A page of the feed. It always has {@code next}, because consumers keep polling.
+   *
+   * @return null if the response follows later, because this node must catch up with the cursor
+   */
   @GET
   @Path("feed")
   @Produces(MediaType.APPLICATION_JSON)
-  public Response feed(
+  public @Nullable Response feed(
       @QueryParam("limit") String limit,
       @QueryParam("after") @Nullable String after,
+      @QueryParam("stream") List<String> stream,
+      @QueryParam("key") String key,
+      @QueryParam("from") String from,
+      @QueryParam("to") String to,
       @Context HttpServletRequest request) {
-
     int max = Paging.limit(limit);
-    return page(
+    RequestContext call = RequestContext.of(request);
+    EntryFilter filter = new FilterQuery(stream, key, from, to).readableBy(call.caller());
+    try {
+      return feedPage(call, after, filter, max);
+    } catch (RequestException e) {
+      if (e.kind() != ProblemKind.BEHIND) {
+        throw e;
+      }
+    }
+    responses.when(
+        sessions.catchUp(FeedCursor.decode(after), call.caller().name()),
         request,
-        after,
-        () -> {
-          Feed feed = log.get().feed(FeedCursor.decode(after), max);
-          return EntryJson.page(
-              feed.entries(),
-              Json.object().add("next", FeedCursor.encode(feed.next())).add("more", feed.more()));
+        waited -> {
+          try {
+            return feedPage(call, after, filter, max);
+          } finally {
+            // This method has returned long ago, so nothing else would release the page's budget.
+            call.onEnd(call::returned);
+          }
         });
+    return null;
+  }
+
+  private Response feedPage(
+      RequestContext call, @Nullable String after, EntryFilter filter, int max) {
+    return page(
+        call,
+        after,
+        () ->
+            EntryJson.feed(
+                FeedPages.read(data.get().feed(), FeedCursor.decode(after), filter, max)));
   }
 
   /** How far a consumer with this cursor is behind this node. */
@@ -79,18 +111,23 @@ public class FeedResource {
   @Path("lag")
   @Produces(MediaType.APPLICATION_JSON)
   public Response lag(
-      @QueryParam("after") @Nullable String after, @Context HttpServletRequest request) {
-
+      @QueryParam("after") @Nullable String after,
+      @QueryParam("stream") List<String> stream,
+      @QueryParam("key") String key,
+      @QueryParam("from") String from,
+      @QueryParam("to") String to,
+      @Context HttpServletRequest request) {
+    EntryFilter filter =
+        new FilterQuery(stream, key, from, to).readableBy(RequestContext.of(request).caller());
     return page(
-        request,
+        RequestContext.of(request),
         after,
         () -> {
           VersionVector cursor = FeedCursor.decode(after);
-          List<Entry> next = log.get().feed(cursor, 1).entries();
-          long entries = next.isEmpty() ? 0 : logReader.get().countAfter(node.state(), cursor);
-          long micros = next.isEmpty() ? 0 : Math.max(0, node.time() - next.get(0).timestamp());
-          return Json.bytes(
-              Json.object().add("entries", entries).add("age", Times.duration(micros)));
+          return FeedPages.lag(
+              data.get().feed().oldest(cursor, filter),
+              () -> logReader.get().countAfter(node.state(), filter, cursor),
+              node.time());
         });
   }
 
@@ -98,12 +135,16 @@ public class FeedResource {
   @POST
   @Path("feed")
   @Produces(MediaType.APPLICATION_JSON)
-  public Response feedAfterBody(
+  public @Nullable Response feedAfterBody(
       @QueryParam("limit") String limit,
+      @QueryParam("stream") List<String> stream,
+      @QueryParam("key") String key,
+      @QueryParam("from") String from,
+      @QueryParam("to") String to,
       InputStream body,
       @Context HttpHeaders headers,
       @Context HttpServletRequest request) {
-    return feed(limit, cursor(body, headers), request);
+    return feed(limit, cursor(body, headers), stream, key, from, to, request);
   }
 
   /** As {@link #lag}, for a cursor that is too long for a URL. */
@@ -111,18 +152,23 @@ public class FeedResource {
   @Path("lag")
   @Produces(MediaType.APPLICATION_JSON)
   public Response lagAfterBody(
-      InputStream body, @Context HttpHeaders headers, @Context HttpServletRequest request) {
-    return lag(cursor(body, headers), request);
+      @QueryParam("stream") List<String> stream,
+      @QueryParam("key") String key,
+      @QueryParam("from") String from,
+      @QueryParam("to") String to,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context HttpServletRequest request) {
+    return lag(cursor(body, headers), stream, key, from, to, request);
   }
 
   /** A cursor takes memory for each of its origins, even for those that are unknown here. */
-  private Response page(
-      HttpServletRequest request, @Nullable String cursor, Supplier<byte[]> page) {
+  private Response page(RequestContext call, @Nullable String cursor, Supplier<byte[]> page) {
     int origins =
         Math.max(
             node.state().states().size(),
             cursor == null ? 0 : cursor.length() / FeedCursor.MIN_ORIGIN_CHARS);
-    return budget.page(request, PageBudget.PAGE_BYTES, origins, page);
+    return budget.page(call, PageBudget.PAGE_BYTES, origins, page);
   }
 
   private @Nullable String cursor(InputStream body, HttpHeaders headers) {
@@ -140,12 +186,21 @@ public class FeedResource {
   @EventStreamAdmission.Required
   public void events(
       @QueryParam("after") String after,
+      @QueryParam("stream") List<String> stream,
+      @QueryParam("key") String key,
+      @QueryParam("from") String from,
+      @QueryParam("to") String to,
       @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String lastEventId,
       @Context SseEventSink sink,
       @Context Sse sse,
       @Context HttpServletRequest request) {
+    EntryFilter filter =
+        new FilterQuery(stream, key, from, to).readableBy(RequestContext.of(request).caller());
     streams.openLog(
-        sink, sse, new LogEvents(log.get(), FeedCursor.position(after, lastEventId)), request);
+        sink,
+        sse,
+        new LogEvents(data.get().feed(), FeedCursor.position(after, lastEventId), filter),
+        request);
   }
 
   /** Returns the headers of a GET without opening a stream. */
@@ -154,21 +209,13 @@ public class FeedResource {
   @Produces(MediaType.SERVER_SENT_EVENTS)
   public Response eventsHead(
       @QueryParam("after") String after,
+      @QueryParam("stream") List<String> stream,
+      @QueryParam("key") String key,
+      @QueryParam("from") String from,
+      @QueryParam("to") String to,
       @HeaderParam(HttpHeaders.LAST_EVENT_ID_HEADER) String lastEventId) {
     FeedCursor.position(after, lastEventId);
+    new FilterQuery(stream, key, from, to).parse();
     return Response.ok().type(MediaType.SERVER_SENT_EVENTS_TYPE).build();
-  }
-
-  /** The latest entries, for display. Consumers can continue from the {@code feed} cursor. */
-  @GET
-  @Path("latest")
-  @Produces(MediaType.APPLICATION_JSON)
-  public Response latest(
-      @QueryParam("limit") String limit,
-      @QueryParam("before") String before,
-      @Context HttpServletRequest request) {
-    int max = Paging.limit(limit);
-    return page(
-        request, null, () -> LatestEntries.page(logReader.get(), node.state(), before, max));
   }
 }

@@ -2,8 +2,9 @@ package io.parley.api.log;
 
 import io.parley.api.stream.EventSource;
 import io.parley.crdt.VersionVector;
-import io.parley.node.state.EventLog;
+import io.parley.node.state.FeedService;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.Feed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -14,24 +15,43 @@ public final class LogEvents implements EventSource {
   /** Entries per page. At most this many wait in memory for a slow client. */
   private static final int PAGE = 50;
 
-  private final EventLog log;
-  private VersionVector position;
+  /**
+   * How many skipped writes cause a {@code skipped} event. Its id spares a reconnecting client the
+   * search through them. An event for each would undo the filter's savings.
+   */
+  static final int MAX_SKIPPED = 256;
 
-  public LogEvents(EventLog log, VersionVector after) {
-    this.log = log;
+  private final FeedService feed;
+  private final EntryFilter filter;
+  private VersionVector position;
+  private VersionVector lastId;
+
+  public LogEvents(FeedService feed, VersionVector after, EntryFilter filter) {
+    this.feed = feed;
+    this.filter = filter;
     this.position = after;
+    this.lastId = after;
   }
 
   @Override
   public EventPage next() {
-    Feed feed = log.feed(position, PAGE);
+    Feed page = feed.read(position, filter, PAGE);
     List<Event> events = new ArrayList<>();
     VersionVector at = position;
-    for (Entry entry : feed.entries()) {
+    for (Entry entry : page.entries()) {
       at = at.with(entry.origin(), entry.version());
-      events.add(new Event(at, () -> new String(EntryJson.of(entry), StandardCharsets.UTF_8)));
+      events.add(
+          new Event(at, () -> new String(EntryJson.of(entry, page), StandardCharsets.UTF_8)));
+      lastId = at;
     }
-    position = feed.next();
-    return new EventPage(events, feed.more());
+    position = page.next();
+    // Without a filter, only duplicates count: older clients expect no event for other writes.
+    boolean skips = !filter.equals(EntryFilter.ALL) || (events.isEmpty() && page.more());
+    if (skips && lastId.lacks(position) >= MAX_SKIPPED) {
+      events.add(Event.ofMarker("skipped", position, false));
+      lastId = position;
+    }
+    // A node that is behind tries again after the next commit or keep-alive.
+    return new EventPage(events, page.more() && !page.behind());
   }
 }

@@ -71,6 +71,11 @@ public class PageBudget {
    * each of these origins.
    */
   public Response page(ServletRequest request, long bytes, int origins, Supplier<byte[]> page) {
+    return page(RequestContext.of(request), bytes, origins, page);
+  }
+
+  /** The same for a page that is built off the request's thread, where the request is unusable. */
+  public Response page(RequestContext call, long bytes, int origins, Supplier<byte[]> page) {
     // The largest call excludes a second one of its kind, but leaves room for small ones.
     int forOrigins = origins <= FEW_ORIGINS ? 0 : Math.min(ORIGIN_KIB * origins, total / 2 + 1);
     int making = (int) Math.min(total, COST * bytes / KIB + forOrigins);
@@ -79,7 +84,7 @@ public class PageBudget {
           "Too many pages are being read: they fill an eighth of the heap. Try again in a moment.");
     }
     AtomicInteger held = new AtomicInteger(making);
-    RequestContext.of(request).onReturn(() -> kibibytes.release(held.get()));
+    call.onReturn(() -> kibibytes.release(held.get()));
     byte[] body = page.get();
     int kept = Math.min(making, body.length / KIB + 1);
     held.set(kept);

@@ -6,9 +6,11 @@ import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
 import io.parley.api.route.ParleyHeader;
 import io.parley.api.route.RequestContext;
+import io.parley.api.server.Scheduler;
 import io.parley.api.text.Quoted;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.node.CommitEvents;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.error.ReplicationException;
@@ -23,6 +25,10 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -50,8 +56,10 @@ public class Sessions {
 
   @Inject private NodeStatus node;
   @Inject private Service<CellService> cells;
+  @Inject private Service<CommitEvents> commits;
+  @Inject private Scheduler scheduler;
 
-  /** Each waiting call holds a server thread. */
+  /** Each waiting call holds a server thread, or a feed cursor of any size. */
   private final Bulkhead waiting =
       new Bulkhead("calls that wait", 4 * Runtime.getRuntime().availableProcessors());
 
@@ -149,6 +157,44 @@ public class Sessions {
     } finally {
       place.close();
     }
+  }
+
+  /**
+   * Waits as long as a session does, but holds no thread. Completes once this node has these
+   * versions or the time is up; at once if too many calls are waiting.
+   */
+  public CompletionStage<?> catchUp(VersionVector seen, String caller) {
+    CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    Runnable check =
+        () -> {
+          if (!node.started() || node.state().version().covers(seen)) {
+            ended.complete(true);
+          }
+        };
+    try {
+      closeAfter(ended, waiting.take(caller));
+      Future<?> timeout = scheduler.after(LONGEST_WAIT, () -> ended.complete(false));
+      closeAfter(ended, () -> timeout.cancel(false));
+      closeAfter(ended, commits.get().onCommit(check));
+      check.run();
+    } catch (ReplicationException | RejectedExecutionException e) {
+      // Too many calls are already waiting, or the node is stopping.
+      ended.complete(false);
+    }
+    return ended;
+  }
+
+  private static void closeAfter(CompletionStage<?> wait, AutoCloseable resource) {
+    var unused =
+        wait.thenRun(
+            () -> {
+              try {
+                resource.close();
+              } catch (Exception e) {
+                System.getLogger(Sessions.class.getName())
+                    .log(System.Logger.Level.WARNING, "A wait was not cleaned up", e);
+              }
+            });
   }
 
   private Problem behind(VersionVector seen) {

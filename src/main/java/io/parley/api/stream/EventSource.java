@@ -31,9 +31,11 @@ public interface EventSource {
     }
 
     /**
+     * An event that carries no item.
+     *
      * @param withData whether it has data, without which a browser reports no event
      */
-    static Event ofMarker(String name, VersionVector id, boolean withData) {
+    public static Event ofMarker(String name, VersionVector id, boolean withData) {
       return new Event(id, () -> withData ? "{\"" + name + "\":true}" : "", name);
     }
   }

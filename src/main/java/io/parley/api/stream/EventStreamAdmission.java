@@ -33,6 +33,7 @@ public class EventStreamAdmission implements ContainerRequestFilter {
     FeedCursor.position(
         request.getUriInfo().getQueryParameters().getFirst("after"),
         request.getHeaderString(HttpHeaders.LAST_EVENT_ID_HEADER));
+    FilterQuery.of(request.getUriInfo().getQueryParameters()).parse();
     streams.requireRoom(RequestContext.of(request).caller());
   }
 }

@@ -1,5 +1,6 @@
 package io.parley.api.stream;
 
+import io.parley.access.Caller;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
 import io.parley.replica.EntryFilter;
@@ -51,6 +52,11 @@ public record FilterQuery(
     }
     return new EntryFilter(List.of(), key, Math.max(0, start), Math.max(0, end))
         .inStreams(patterns(streams));
+  }
+
+  /** As {@link #parse}, narrowed to the streams that the caller may read. */
+  public EntryFilter readableBy(Caller caller) {
+    return parse().inStreams(caller.rights().readStreams());
   }
 
   /** Rounds up, which is exact for an inclusive start and for an exclusive end. */

@@ -2,6 +2,7 @@ package io.parley.client.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.api.http.Queries;
 import io.parley.api.problem.RequestException;
 import io.parley.node.config.Setting;
 import io.parley.node.config.Settings;
@@ -57,7 +58,8 @@ record Call(HttpRequest request, byte[] body) {
 
   Map<String, List<String>> query() {
     Map<String, List<String>> query = new HashMap<>();
-    for (String pair : Objects.toString(request.uri().getRawQuery(), "").split("&", -1)) {
+    String raw = Queries.withoutEmptyValues(request.uri().getRawQuery());
+    for (String pair : Objects.toString(raw, "").split("&", -1)) {
       int equals = pair.indexOf('=');
       if (equals > 0) {
         query

@@ -2,46 +2,71 @@ package io.parley.client.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.access.Rights;
 import io.parley.api.data.NamedList;
 import io.parley.api.http.Paging;
 import io.parley.api.log.EntryJson;
+import io.parley.api.log.FeedPages;
+import io.parley.api.log.PayloadHeaders;
+import io.parley.api.log.StreamJson;
 import io.parley.api.stream.FeedCursor;
-import io.parley.api.text.Json;
-import io.parley.api.text.Times;
+import io.parley.api.stream.FilterQuery;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.persistence.query.LogPage;
+import io.parley.persistence.query.LogPosition;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.Feed;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads of the log. */
 final class LogRoutes {
   private LogRoutes() {}
 
+  /** Does not wait when the node is behind, because only the test can end a split. */
   static Reply feed(MemoryNode node, Call call) {
-    Feed feed = node.data().log().feed(cursor(call), Paging.limit(call.parameter("limit")));
+    int max = Paging.limit(call.parameter("limit"));
     return Reply.json(
-        EntryJson.page(
-            feed.entries(),
-            Json.object().add("next", FeedCursor.encode(feed.next())).add("more", feed.more())));
+        EntryJson.feed(FeedPages.read(node.data().feed(), cursor(call), filter(call), max)));
   }
 
   static Reply lag(MemoryNode node, Call call) {
-    List<Entry> unread = after(node, cursor(call));
-    long age = unread.isEmpty() ? 0 : node.time() - unread.get(0).timestamp();
-    return Reply.json(Json.object().add("entries", unread.size()).add("age", Times.duration(age)));
+    VersionVector cursor = cursor(call);
+    EntryFilter filter = filter(call);
+    return Reply.json(
+        FeedPages.lag(
+            node.data().feed().oldest(cursor, filter),
+            () -> stored(node, cursor, filter).count(),
+            node.time()));
   }
 
   static Reply latest(MemoryNode node, Call call) {
-    List<Entry> all = new ArrayList<>(after(node, VersionVector.EMPTY));
-    Collections.reverse(all);
-    int count = Math.min(all.size(), Paging.limit(call.parameter("limit")));
+    return Reply.json(EntryJson.latest(page(node, call, true), node.state().version()));
+  }
+
+  static Reply list(MemoryNode node, Call call) {
     return Reply.json(
-        EntryJson.page(
-            all.subList(0, count),
-            Json.object().add("feed", FeedCursor.encode(node.state().version()))));
+        EntryJson.list(page(node, call, Paging.isDescending(call.parameter("order")))));
+  }
+
+  private static LogPage page(MemoryNode node, Call call, boolean descending) {
+    int max = Paging.limit(call.parameter("limit"));
+    Optional<LogPosition> after =
+        Optional.ofNullable(call.parameter("after")).map(EntryJson::position);
+    Comparator<LogPosition> order =
+        descending ? Comparator.reverseOrder() : Comparator.naturalOrder();
+    List<Entry> rest =
+        stored(node, VersionVector.EMPTY, filter(call))
+            .filter(
+                entry -> after.isEmpty() || order.compare(LogPosition.of(entry), after.get()) > 0)
+            .sorted(Comparator.comparing(LogPosition::of, order))
+            .toList();
+    return new LogPage(rest.subList(0, Math.min(max, rest.size())), rest.size() > max);
   }
 
   static Reply entry(MemoryNode node, Call call) {
@@ -53,13 +78,46 @@ final class LogRoutes {
         .stream()
         .skip(sequence)
         .findFirst()
-        .map(entry -> Reply.stored(entry, entry.mediaType(), entry.payload()))
+        .map(LogRoutes::payload)
         .orElseThrow(() -> NamedList.unknown("entry", origin + "/" + sequence));
   }
 
-  private static List<Entry> after(MemoryNode node, VersionVector cursor) {
+  static Reply streams(MemoryNode node, Call call) {
+    return Reply.json(
+        StreamJson.list(
+            node.data().streams(),
+            Rights.ALL,
+            FilterQuery.of(call.query()).streams(),
+            call.parameter("limit"),
+            call.parameter("after")));
+  }
+
+  static Reply stream(MemoryNode node, Call call) {
+    return Reply.json(StreamJson.one(node.data().streams(), Rights.ALL, call.segment(1)));
+  }
+
+  static Reply source(MemoryNode node, Call call) {
+    return Reply.json(StreamJson.source(node.data().streams(), Rights.ALL, call.segment(1)));
+  }
+
+  private static Reply payload(Entry entry) {
+    Reply reply = Reply.stored(entry, entry.mediaType(), entry.payload());
+    for (Map.Entry<String, String> header : PayloadHeaders.of(entry).entrySet()) {
+      reply = reply.with(header.getKey(), header.getValue());
+    }
+    return reply;
+  }
+
+  /** The selected entries after a cursor, with every copy of an identity. */
+  private static Stream<Entry> stored(MemoryNode node, VersionVector cursor, EntryFilter filter) {
     return Feed.read(node.store(), node.state(), cursor, Integer.MAX_VALUE - 1, Long.MAX_VALUE)
-        .entries();
+        .entries()
+        .stream()
+        .filter(filter::matches);
+  }
+
+  private static EntryFilter filter(Call call) {
+    return FilterQuery.of(call.query()).parse();
   }
 
   private static VersionVector cursor(Call call) {

@@ -34,6 +34,10 @@ final class Routes {
     routes.put("(GET|POST) log/lag", LogRoutes::lag);
     routes.put("GET log/latest", LogRoutes::latest);
     routes.put("GET log/entries/*/*", LogRoutes::entry);
+    routes.put("GET log/entries", LogRoutes::list);
+    routes.put("GET streams", LogRoutes::streams);
+    routes.put("GET streams/*", LogRoutes::stream);
+    routes.put("GET sources/*", LogRoutes::source);
     for (DataType<?> type : DataTypes.ALL) {
       routes.put("GET " + type.plural(), (node, call) -> NameRoutes.list(type, node, call));
       routes.put("GET " + type.plural() + "/*", (node, call) -> NameRoutes.one(type, node, call));

@@ -105,6 +105,16 @@ class AcceptHeaderTest {
   }
 
   @Test
+  void aTypeIsPreferredByWeightAndThenByPrecision() {
+    for (String header : List.of("a/b", "a/b, */*", "a/b;q=0.6, c/d;q=0.5", "*/*, c/d;q=0")) {
+      assertTrue(AcceptHeader.parse(List.of(header)).orElseThrow().prefers("a/b", "c/d"), header);
+    }
+    for (String header : List.of("", "*/*", "a/b, c/d", "a/b;q=0.5, */*", "c/d")) {
+      assertFalse(AcceptHeader.parse(List.of(header)).orElseThrow().prefers("a/b", "c/d"), header);
+    }
+  }
+
+  @Test
   void theTypeOfErrorsAloneExcludesNothing() {
     assertTrue(
         AcceptHeader.parse(List.of("application/problem+json")).orElseThrow().allows("text/plain"));

@@ -1,0 +1,209 @@
+package io.parley.api.log;
+
+import io.parley.access.Caller;
+import io.parley.api.http.Paging;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.api.response.PageBudget;
+import io.parley.api.response.StoredBytes;
+import io.parley.api.route.RequestContext;
+import io.parley.api.stream.FilterQuery;
+import io.parley.api.text.Quoted;
+import io.parley.crdt.Origin;
+import io.parley.node.NodeStatus;
+import io.parley.node.Service;
+import io.parley.node.error.UnknownNameException;
+import io.parley.persistence.query.LogPage;
+import io.parley.persistence.query.LogPosition;
+import io.parley.persistence.query.LogReader;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.ReplicaState;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Lists of the log, and single entries. Unlike the feed, they show every stored copy. */
+@Path("log")
+@ApplicationScoped
+public class EntryResource {
+  private static final String SEQUENCE = "0|[1-9][0-9]{0,17}";
+  private static final Pattern ID = Pattern.compile("([^/]+)/([0-9]{1,18})");
+
+  @Inject private NodeStatus node;
+  @Inject private Service<LogReader> logReader;
+  @Inject private PageBudget budget;
+
+  /** A page in log order, or in its reverse. */
+  @GET
+  @Path("entries")
+  @Produces(MediaType.APPLICATION_JSON)
+  public Response entries(
+      @QueryParam("origin") String origin,
+      @QueryParam("limit") String limit,
+      @QueryParam("after") String after,
+      @QueryParam("order") String order,
+      @QueryParam("stream") List<String> stream,
+      @QueryParam("key") String key,
+      @QueryParam("from") String from,
+      @QueryParam("to") String to,
+      @Context HttpServletRequest request) {
+    int max = Paging.limit(limit);
+    boolean descending = Paging.isDescending(order);
+    EntryFilter filter =
+        new FilterQuery(stream, key, from, to).readableBy(RequestContext.of(request).caller());
+    Optional<LogPosition> start = Optional.ofNullable(after).map(EntryJson::position);
+    Optional<Origin> one = Optional.ofNullable(origin).map(Origin::parse);
+    ReplicaState state = node.state();
+    one.ifPresent(listed -> checkOrigin(state, listed, start));
+    return budget.page(
+        request,
+        () ->
+            EntryJson.list(
+                descending
+                    ? backwards(state, filter, one, start, max)
+                    : forwards(state, filter, one, start, max)));
+  }
+
+  private LogPage forwards(
+      ReplicaState state,
+      EntryFilter filter,
+      Optional<Origin> origin,
+      Optional<LogPosition> after,
+      int max) {
+    if (origin.isEmpty()) {
+      return logReader.get().page(state, filter, after, max, PageBudget.PAGE_BYTES);
+    }
+    long first = after.map(place -> place.sequence() + 1).orElse(0L);
+    return logReader.get().page(state, filter, origin.get(), first, max, PageBudget.PAGE_BYTES);
+  }
+
+  private LogPage backwards(
+      ReplicaState state,
+      EntryFilter filter,
+      Optional<Origin> origin,
+      Optional<LogPosition> before,
+      int max) {
+    if (origin.isEmpty()) {
+      return logReader.get().latest(state, filter, before, max, PageBudget.PAGE_BYTES);
+    }
+    long end = before.map(LogPosition::sequence).orElse(Long.MAX_VALUE);
+    return logReader.get().latest(state, filter, origin.get(), end, max, PageBudget.PAGE_BYTES);
+  }
+
+  private static void checkOrigin(ReplicaState state, Origin origin, Optional<LogPosition> after) {
+    if (state.version(origin) == 0 && !origin.equals(state.current())) {
+      throw new UnknownNameException(
+          "origin: got %s, of which this node has nothing".formatted(origin));
+    }
+    if (after.isPresent() && !after.get().origin().equals(origin)) {
+      throw RequestException.invalid(
+          "after: got a place in another list, want one that this call gave for " + origin);
+    }
+  }
+
+  /**
+   * The latest entries, for display. Consumers can continue from the {@code feed} cursor.
+   *
+   * @param before an entry's id. Unlike a cursor, a reader also has it for streamed entries
+   */
+  @GET
+  @Path("latest")
+  @Produces(MediaType.APPLICATION_JSON)
+  public Response latest(
+      @QueryParam("limit") String limit,
+      @QueryParam("before") String before,
+      @QueryParam("stream") List<String> stream,
+      @QueryParam("key") String key,
+      @QueryParam("from") String from,
+      @QueryParam("to") String to,
+      @Context HttpServletRequest request) {
+    int max = Paging.limit(limit);
+    EntryFilter filter =
+        new FilterQuery(stream, key, from, to).readableBy(RequestContext.of(request).caller());
+    ReplicaState state = node.state();
+    return budget.page(
+        request,
+        PageBudget.PAGE_BYTES,
+        state.states().size(),
+        () -> {
+          Optional<LogPosition> end =
+              Optional.ofNullable(before)
+                  .filter(id -> !id.isEmpty())
+                  .map(id -> LogPosition.of(readable(find(state, id), request)));
+          return EntryJson.latest(
+              backwards(state, filter, Optional.empty(), end, max), state.version());
+        });
+  }
+
+  private Entry find(ReplicaState state, String id) {
+    Matcher parts = ID.matcher(id);
+    if (!parts.matches()) {
+      throw RequestException.invalid(
+          "before: got %s, want an entry's origin, '/' and its sequence".formatted(Quoted.of(id)));
+    }
+    return logReader
+        .get()
+        .entry(state, Origin.parse(parts.group(1)), Long.parseLong(parts.group(2)))
+        .orElseThrow(() -> new UnknownNameException("before: this node has no entry " + id));
+  }
+
+  /** The payload as it was written. */
+  @GET
+  @Path("entries/{origin}/{sequence}")
+  public Response payload(
+      @PathParam("origin") String originText,
+      @PathParam("sequence") String sequenceText,
+      @Context HttpHeaders headers,
+      @Context HttpServletRequest request) {
+    Origin origin = Origin.parse(originText);
+    if (!sequenceText.matches(SEQUENCE)) {
+      throw RequestException.invalid(
+          "sequence: got %s, want a whole number from 0".formatted(Quoted.of(sequenceText)));
+    }
+    long sequence = Long.parseLong(sequenceText);
+    Entry entry =
+        logReader
+            .get()
+            .entry(node.state(), origin, sequence)
+            .orElseThrow(() -> unknown(origin, sequence));
+    Response response = StoredBytes.of(readable(entry, request)).read(headers, request);
+    PayloadHeaders.of(entry).forEach(response.getHeaders()::add);
+    return response;
+  }
+
+  private UnknownNameException unknown(Origin origin, long sequence) {
+    long size = node.state().of(origin).log().size();
+    return new UnknownNameException(
+        "entry: got %d of %s, this node has %s"
+            .formatted(
+                sequence,
+                origin,
+                size == 0 ? "none of this origin" : "those from 0 to " + (size - 1)));
+  }
+
+  /** The refusal does not name the stream, which is hidden from the caller too. */
+  private static Entry readable(Entry entry, HttpServletRequest request) {
+    Caller caller = RequestContext.of(request).caller();
+    if (!caller.rights().mayReadStream(entry.stream())) {
+      throw new RequestException(
+          ProblemKind.FORBIDDEN,
+          "%s may not read the stream of entry %s/%d"
+              .formatted(caller.name(), entry.origin(), entry.sequence()));
+    }
+    return entry;
+  }
+}

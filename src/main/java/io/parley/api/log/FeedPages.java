@@ -1,0 +1,43 @@
+package io.parley.api.log;
+
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Json;
+import io.parley.api.text.Times;
+import io.parley.crdt.VersionVector;
+import io.parley.node.state.FeedService;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.Feed;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** The responses of the feed and the lag, on a server or in the in-memory cluster. */
+public final class FeedPages {
+  private FeedPages() {}
+
+  /** Reads a page. Fails with {@link ProblemKind#BEHIND} if this node can deliver nothing yet. */
+  public static Feed read(FeedService feed, VersionVector after, EntryFilter filter, int max) {
+    Feed page = feed.read(after, filter, max);
+    if (page.behind() && page.entries().isEmpty()) {
+      throw new RequestException(
+          ProblemKind.BEHIND,
+          "after: this node has not received all writes that the cursor covers, so it cannot tell whether the next entry is a duplicate; retry, or ask another node");
+    }
+    return page;
+  }
+
+  /**
+   * A consumer's lag.
+   *
+   * @param oldest its next entry
+   * @param count counts the selected entries after its cursor
+   */
+  public static byte[] lag(Optional<Entry> oldest, LongSupplier count, long now) {
+    long age = oldest.map(entry -> Math.max(0, now - entry.timestamp())).orElse(0L);
+    return Json.bytes(
+        Json.object()
+            .add("entries", oldest.isEmpty() ? 0 : count.getAsLong())
+            .add("age", Times.duration(age)));
+  }
+}
