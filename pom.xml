@@ -40,6 +40,7 @@
     <jqwik.version>1.9.3</jqwik.version>
     <archunit.version>1.4.1</archunit.version>
     <jazzer.version>0.28.0</jazzer.version>
+    <cloudevents.version>4.0.1</cloudevents.version>
     <selenium.version>4.54.0</selenium.version>
     <uplot.version>1.6.30</uplot.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
@@ -370,6 +371,19 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <!-- The other side in the tests of CloudEvents. -->
+    <dependency>
+      <groupId>io.cloudevents</groupId>
+      <artifactId>cloudevents-http-basic</artifactId>
+      <version>${cloudevents.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.cloudevents</groupId>
+      <artifactId>cloudevents-json-jackson</artifactId>
+      <version>${cloudevents.version}</version>
+      <scope>test</scope>
     </dependency>
     <!-- Drives Chromium. -->
     <dependency>
@@ -1196,6 +1210,9 @@
             <configuration>
               <oldVersion><file><path>${released}/parley-client.jar</path></file></oldVersion>
               <newVersion><file><path>${project.build.directory}/parley-client.jar</path></file></newVersion>
+              <parameter>
+                <postAnalysisScript>${project.basedir}/src/test/japicmp.groovy</postAnalysisScript>
+              </parameter>
             </configuration>
           </execution>
           <execution>

@@ -4676,6 +4676,9 @@ components:
           type: integer
           format: int64
           description: Known events
+        warning:
+          type: string
+          description: Says that `ce-` headers were not stored
     EntryPage:
       type: object
       properties:

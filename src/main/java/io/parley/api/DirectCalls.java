@@ -8,7 +8,6 @@ import io.parley.api.http.ServletResponses;
 import io.parley.api.log.StreamResource;
 import io.parley.api.problem.Problems;
 import io.parley.api.route.RequestContext;
-import io.parley.replica.Entry;
 import jakarta.inject.Inject;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -17,7 +16,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -50,9 +48,10 @@ public class DirectCalls extends HttpFilter {
     }
     try {
       RequestContext.of(request).accept().require(PRODUCED);
-      if (call.group("batch") == null) {
-        String stream = Objects.requireNonNullElse(call.group("stream"), Entry.DEFAULT_STREAM);
-        streams.append(stream, request.getInputStream(), request);
+      if (call.group("stream") != null) {
+        streams.append(call.group("stream"), request.getInputStream(), request);
+      } else if (call.group("batch") == null) {
+        streams.appendToDefault(request.getInputStream(), request);
       } else {
         batches.write("false", request.getInputStream(), request);
       }

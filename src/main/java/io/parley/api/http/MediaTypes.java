@@ -9,6 +9,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -102,6 +103,11 @@ public final class MediaTypes {
 
   private static boolean isJsonEssence(String essence) {
     return essence.equals(JSON) || essence.endsWith("+json");
+  }
+
+  /** The parameters of a valid media type, with names in lower case. */
+  public static Map<String, String> parameters(String mediaType) {
+    return parsed(mediaType).parameters();
   }
 
   /** A media type in its parts. */

@@ -9,7 +9,6 @@ import io.parley.api.route.RequestContext;
 import io.parley.node.Service;
 import io.parley.node.state.EventLog;
 import io.parley.replica.Counters;
-import io.parley.replica.Entry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -37,7 +36,7 @@ public class LogResource {
   @Path("entries")
   @Produces(MediaType.APPLICATION_JSON)
   public void append(InputStream body, @Context HttpServletRequest request) {
-    streams.append(Entry.DEFAULT_STREAM, body, request);
+    streams.appendToDefault(body, request);
   }
 
   /** Records one removal. */

@@ -2,6 +2,7 @@ package io.parley.api.log;
 
 import io.parley.access.Caller;
 import io.parley.access.Rights;
+import io.parley.api.cloudevents.CloudEventHeaders;
 import io.parley.api.http.Lines;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Paths;
@@ -14,11 +15,13 @@ import io.parley.api.session.IdempotencyKey;
 import io.parley.node.DataServices;
 import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
+import jakarta.json.JsonObjectBuilder;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -34,6 +37,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -51,8 +55,23 @@ public class StreamResource {
   @Path("{stream}/entries")
   public void append(
       @PathParam("stream") String stream, InputStream body, @Context HttpServletRequest request) {
+    CloudEventHeaders.of(request).requireNone(StreamPattern.requireName(stream));
+    write(stream, body, request, Optional.empty());
+  }
+
+  /** For {@code /log/entries}, whose callers may send {@code ce-} headers. */
+  public void appendToDefault(InputStream body, HttpServletRequest request) {
+    write(
+        Entry.DEFAULT_STREAM,
+        body,
+        request,
+        CloudEventHeaders.of(request).warning(Entry.DEFAULT_STREAM));
+  }
+
+  private void write(
+      String stream, InputStream body, HttpServletRequest request, Optional<String> warning) {
     Caller caller = RequestContext.of(request).caller();
-    caller.rights().requireAppend(StreamPattern.requireName(stream));
+    caller.rights().requireAppend(stream);
     String mediaType = MediaTypes.ofBody(request.getHeader(HttpHeaders.CONTENT_TYPE));
     String key = IdempotencyKey.of(request);
     EntryAttributes attributes =
@@ -79,9 +98,12 @@ public class StreamResource {
     responses.when(
         data.log().append(entries, key),
         request,
-        done ->
-            Appends.response(
-                base, done, many ? Appends.many(stream, done) : Appends.one(stream, done.get(0))));
+        done -> {
+          JsonObjectBuilder json =
+              many ? Appends.many(stream, done) : Appends.one(stream, done.get(0));
+          warning.ifPresent(text -> json.add("warning", text));
+          return Appends.response(base, done, json);
+        });
   }
 
   /** A page of the streams that the caller may read, by name. */

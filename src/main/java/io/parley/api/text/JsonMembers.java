@@ -1,7 +1,12 @@
 package io.parley.api.text;
 
+import jakarta.json.stream.JsonParser;
+import java.io.StringReader;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -20,6 +25,33 @@ public final class JsonMembers {
     List<String> values = new ArrayList<>();
     forEach(object, values::add);
     return values;
+  }
+
+  /** As {@link #values}, by the members' names. */
+  public static Map<String, String> byName(String object) {
+    Map<String, String> members = new LinkedHashMap<>();
+    int at = 0;
+    for (String value : values(object)) {
+      int name = object.indexOf('"', at);
+      int end = endOfString(object, name) + 1;
+      members.put(string(object.substring(name, end)).orElseThrow(), value);
+      at = object.indexOf(value.charAt(0), end) + value.length();
+    }
+    return members;
+  }
+
+  /** The content of a validated value; empty if it is not a string. */
+  public static Optional<String> string(String value) {
+    if (!value.startsWith("\"")) {
+      return Optional.empty();
+    }
+    if (value.indexOf('\\') < 0) {
+      return Optional.of(value.substring(1, value.length() - 1));
+    }
+    try (JsonParser parser = Json.PROVIDER.createParser(new StringReader(value))) {
+      parser.next();
+      return Optional.of(parser.getString());
+    }
   }
 
   /** Passes on the text of each value in a validated object or array, in their order. */

@@ -1,0 +1,96 @@
+package io.parley.api.cloudevents;
+
+import io.parley.api.http.MediaTypes;
+import io.parley.api.http.TextBody;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Json;
+import io.parley.api.text.JsonMembers;
+import io.parley.api.text.Times;
+import io.parley.replica.Entry;
+import io.parley.replica.Feed;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
+import jakarta.ws.rs.core.Response;
+import java.io.ByteArrayOutputStream;
+import java.util.Optional;
+
+/** A page of the feed as a batch of CloudEvents. */
+public final class CloudEventFeed {
+  public static final String MEDIA_TYPE = "application/cloudevents-batch+json";
+
+  private static final String CONFLICT = "parleyconflict";
+
+  /** Servers limit a response's head to 8 KiB, and {@code Parley-Cursor} needs room too. */
+  private static final int MAX_CURSOR_CHARS = 4096;
+
+  private CloudEventFeed() {}
+
+  public static byte[] batch(Feed page) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    out.write('[');
+    for (Entry entry : page.entries()) {
+      if (out.size() > 1) {
+        out.write(',');
+      }
+      out.writeBytes(event(entry, page.isConflict(entry)));
+    }
+    out.write(']');
+    return out.toByteArray();
+  }
+
+  /** Labels a batch. An array has no place for the cursor, so it goes into a header. */
+  public static Response response(Response page, String next, boolean more) {
+    if (next.length() > MAX_CURSOR_CHARS) {
+      throw new RequestException(
+          ProblemKind.NOT_ACCEPTABLE,
+          "The cursor has %d characters, but Parley-Next holds at most %d. Read the feed as %s."
+              .formatted(next.length(), MAX_CURSOR_CHARS, MediaTypes.JSON));
+    }
+    return Response.fromResponse(page)
+        .type(MEDIA_TYPE)
+        .header("Parley-Next", next)
+        .header("Parley-More", more)
+        .build();
+  }
+
+  static byte[] event(Entry entry, boolean conflict) {
+    byte[] event = stored(entry).orElseGet(() -> wrapped(entry));
+    return conflict && !JsonMembers.byName(TextBody.text(event)).containsKey(CONFLICT)
+        ? EventData.withMember(event, CONFLICT, Json.bytes(JsonValue.TRUE))
+        : event;
+  }
+
+  /** Any append may claim the media type, and one invalid event would fail a consumer's batch. */
+  private static Optional<byte[]> stored(Entry entry) {
+    if (!entry.hasBody()
+        || !MediaTypes.essence(entry.mediaType()).equals(StructuredEvent.MEDIA_TYPE)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(StructuredEvent.parse(entry.payload()).json());
+    } catch (RequestException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static byte[] wrapped(Entry entry) {
+    String type = MediaTypes.valid(entry.mediaType()) ? entry.mediaType() : MediaTypes.BYTES;
+    String sequence = Long.toString(entry.sequence());
+    JsonObjectBuilder attributes =
+        Json.object()
+            .add(ContextAttributes.SPEC_VERSION, ContextAttributes.VERSION)
+            .add(ContextAttributes.ID, sequence)
+            .add(ContextAttributes.SOURCE, "urn:parley:origin:" + entry.origin())
+            .add(ContextAttributes.TYPE, entry.stream())
+            .add(ContextAttributes.TIME, Times.rfc3339(entry.timestamp()))
+            .add(ContextAttributes.CONTENT_TYPE, type)
+            // This extension is compared as text.
+            .add("sequence", "0".repeat(20 - sequence.length()) + sequence);
+    String key = entry.attributes().key();
+    if (key != null) {
+      attributes.add(ContextAttributes.KEY, key);
+    }
+    return EventData.event(attributes, type, entry.hasBody() ? entry.payload() : new byte[0]);
+  }
+}

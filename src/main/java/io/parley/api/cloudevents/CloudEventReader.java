@@ -1,0 +1,107 @@
+package io.parley.api.cloudevents;
+
+import io.parley.api.http.MediaTypes;
+import io.parley.api.http.TextBody;
+import io.parley.api.problem.LocatedException;
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Json;
+import io.parley.api.text.JsonFault;
+import io.parley.api.text.JsonMembers;
+import io.parley.api.text.JsonText;
+import io.parley.api.text.ParseLimit;
+import io.parley.crdt.InvalidInputException;
+import io.parley.replica.NewEntry;
+import jakarta.json.JsonObjectBuilder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the events of a request into entries of one stream.
+ *
+ * @param maxBytes of an event as it is stored
+ */
+public record CloudEventReader(
+    String stream, @Nullable String writer, int maxEvents, int maxBytes) {
+  /**
+   * The entries, in the order of their events.
+   *
+   * @param warning names the headers that are in none of them
+   */
+  public record Result(List<NewEntry> entries, Optional<String> warning) {}
+
+  /** Reads a request in any mode. One invalid event fails all. */
+  public Result read(@Nullable String contentType, CloudEventHeaders headers, byte[] body) {
+    return ParseLimit.parse(
+        body,
+        () ->
+            switch (ContentMode.of(contentType)) {
+              case BINARY -> single(binary(contentType, headers, body), headers);
+              case STRUCTURED -> single(body, headers);
+              case BATCHED -> new Result(batch(body), headers.warningBeside(Map.of()));
+            });
+  }
+
+  private static byte[] binary(
+      @Nullable String contentType, CloudEventHeaders headers, byte[] body) {
+    JsonObjectBuilder attributes = Json.object();
+    headers.attributes().forEach(attributes::add);
+    if (contentType == null) {
+      return EventData.event(attributes, MediaTypes.BYTES, body);
+    }
+    String type = MediaTypes.ofBody(contentType);
+    boolean json = EventData.isJson(type) && body.length > 0;
+    return EventData.event(
+        attributes.add(ContextAttributes.CONTENT_TYPE, type),
+        type,
+        json ? TextBody.payload(MediaTypes.JSON, body) : body);
+  }
+
+  private Result single(byte[] json, CloudEventHeaders headers) {
+    StructuredEvent event = StructuredEvent.parse(withinLimit(json));
+    return new Result(
+        List.of(event.toEntry(stream, writer)), headers.warningBeside(event.attributes()));
+  }
+
+  private List<NewEntry> batch(byte[] body) {
+    String text = TextBody.text(body);
+    Optional<JsonFault> fault = JsonText.faultOfArray(text);
+    if (fault.isPresent()) {
+      throw RequestException.serialisation("body: " + fault.get());
+    }
+    if (!text.stripLeading().startsWith("[")) {
+      throw RequestException.invalid(
+          "body: got no array, want an array of events, or one event as "
+              + StructuredEvent.MEDIA_TYPE);
+    }
+    List<NewEntry> entries = new ArrayList<>();
+    JsonMembers.forEach(text, item -> entries.add(item(entries.size(), item)));
+    return entries;
+  }
+
+  private NewEntry item(int index, String text) {
+    if (index == maxEvents) {
+      throw RequestException.tooLarge(
+          "body: got more than %d events, want at most that (parley.max-lines)"
+              .formatted(maxEvents));
+    }
+    try {
+      byte[] json = withinLimit(text.getBytes(StandardCharsets.UTF_8));
+      return StructuredEvent.ofJson(json, text).toEntry(stream, writer);
+    } catch (RequestException | InvalidInputException e) {
+      throw new LocatedException("event " + (index + 1), e);
+    }
+  }
+
+  private byte[] withinLimit(byte[] json) {
+    if (json.length > maxBytes) {
+      throw RequestException.tooLarge(
+          "size: got %d bytes as JSON, with attributes and encoded data, want at most %d (parley.max-value)"
+              .formatted(json.length, maxBytes));
+    }
+    return json;
+  }
+}
