@@ -303,8 +303,7 @@ final class OutboxSender {
     if (lane.route().target() == null) {
       search(node, lane);
       if (identified && !lane.isUp()) {
-        // The sender that claimed them may be the only one that reaches the node, so it gets some
-        // time.
+        // Only old rows, because the sender that claimed them may still reach the node.
         table.move(
             table.ids(node, System.currentTimeMillis() - ABSENCE.toMillis(), PAGE),
             node,

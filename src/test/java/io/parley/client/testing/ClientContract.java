@@ -233,6 +233,20 @@ public interface ClientContract {
   }
 
   @Test
+  default void maximaAreWatchedByNameAndByPrefix() throws InterruptedException {
+    BlockingQueue<OptionalLong> byName = new LinkedBlockingQueue<>();
+    BlockingQueue<String> byPrefix = new LinkedBlockingQueue<>();
+    client("n2").maximum(name("peak")).watch(byName::add);
+    client("n3")
+        .maxima(name("pe"))
+        .watch((name, now) -> byPrefix.add(name + "=" + now.orElseThrow()));
+    assertEquals(OptionalLong.empty(), next(byName));
+    client("n1").maximum(name("peak")).raise(-3);
+    assertEquals(OptionalLong.of(-3), next(byName));
+    assertEquals(name("peak=-3"), next(byPrefix));
+  }
+
+  @Test
   default void aClientHasAThousandWatches() throws InterruptedException {
     BlockingQueue<String> seen = new LinkedBlockingQueue<>();
     Set<String> unset = new HashSet<>();

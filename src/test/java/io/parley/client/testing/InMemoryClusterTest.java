@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The contract without any waiting, and what only the cluster in memory promises. */
-class InMemoryClusterTest implements ClientContract {
+class InMemoryClusterTest implements StreamsContract {
   private final InMemoryCluster cluster = InMemoryCluster.start(3);
 
   @AfterEach
@@ -45,6 +45,11 @@ class InMemoryClusterTest implements ClientContract {
   @Override
   public Parley client(String node) {
     return cluster.client(node);
+  }
+
+  @Override
+  public Optional<String> user() {
+    return Optional.empty();
   }
 
   @Override

@@ -4,7 +4,7 @@ import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.client.Parley;
-import io.parley.client.testing.ClientContract;
+import io.parley.client.testing.StreamsContract;
 import io.parley.it.Tier;
 import io.parley.it.cluster.ClusterTest;
 import io.parley.it.server.Server;
@@ -12,13 +12,14 @@ import io.parley.it.support.Admin;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
 /** Real nodes pass the same tests as the in-memory cluster. */
 @Tag(Tier.DEFAULT)
-class ClientContractIT extends ClusterTest implements ClientContract {
+class ClientContractIT extends ClusterTest implements StreamsContract {
   private final String prefix = "contract-" + UUID.randomUUID() + ".";
   private final Map<String, Parley> clients = new HashMap<>();
 
@@ -34,6 +35,11 @@ class ClientContractIT extends ClusterTest implements ClientContract {
     URI address = URI.create(cluster.server(NODES.indexOf(node)).url());
     return clients.computeIfAbsent(
         node, id -> Parley.at(address).login(Admin.NAME, Admin.password()).connect());
+  }
+
+  @Override
+  public Optional<String> user() {
+    return Optional.of(Admin.NAME);
   }
 
   @Override

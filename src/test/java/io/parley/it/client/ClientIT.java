@@ -20,6 +20,7 @@ import io.parley.client.RefusedException;
 import io.parley.client.ReplicationLevel;
 import io.parley.client.UnconfirmedException;
 import io.parley.client.Watch;
+import io.parley.client.testing.StreamsContract;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.it.Tier;
@@ -81,7 +82,7 @@ class ClientIT extends ClusterTest {
     AtomicBoolean slowly = new AtomicBoolean();
     AtomicInteger number = new AtomicInteger();
     Map<String, Integer> consumed = new HashMap<>();
-    ExecutorService threads = Executors.newFixedThreadPool(3 * CALLERS + 1);
+    ExecutorService threads = Executors.newFixedThreadPool(CALLERS + 1);
     AtomicReference<BigInteger> watched = new AtomicReference<>();
     try (Parley writer = connect(2, 0, 1);
         Parley watcher = connect(2, 0, 1);
@@ -112,11 +113,9 @@ class ClientIT extends ClusterTest {
       start(threads, append, writing);
       awaitMore(answered, 500);
       cluster.server(2).kill();
-      // Start more writers, because those waiting for the killed node block until it returns.
-      start(threads, append, writing);
+      // The same callers go on, because no append waits for the node that got it.
       awaitMore(answered, 500);
       cluster.server(0).process().freeze();
-      start(threads, append, writing);
       awaitMore(answered, 200);
       cluster.server(0).process().thaw();
       // Slow down. Under thousands of writes a second, the node takes a minute to start and we
@@ -206,7 +205,7 @@ class ClientIT extends ClusterTest {
           Stream.of(first, 1 - first, 2).map(i -> URI.create(cluster.server(i).url())).toList();
       try (Parley reader = connect(first)) {
         cluster.awaitEqual();
-        long entries = reader.log().lag("").entries();
+        String start = reader.log().end();
         withLostResponse(nodes, parley -> parley.log().append(name, Codec.text()));
         withLostResponse(nodes, parley -> parley.counter(name).add(5));
         Consumer<Parley> create = parley -> parley.register(name, Codec.text()).create("once");
@@ -218,7 +217,8 @@ class ClientIT extends ClusterTest {
                     412,
                     assertThrows(RefusedException.class, () -> create.accept(parley)).status()));
         cluster.awaitEqual();
-        assertEquals(entries + 1, reader.log().lag("").entries());
+        // The append may have reached a second node before gossip did. The feed drops that copy.
+        assertEquals(List.of(name), StreamsContract.consume(reader.log(), start));
         assertEquals(BigInteger.valueOf(5), reader.counter(name).value());
       }
     }
@@ -252,6 +252,39 @@ class ClientIT extends ClusterTest {
           assertThrows(NotReplicatedException.class, () -> counter.withLevel(tooMany).add(1));
       assertTrue(stored.nodes().contains("n1"), stored.getMessage());
       assertEquals(BigInteger.TWO, counter.value());
+    }
+  }
+
+  @Test
+  void aUserWhoMayOnlyWriteUsesABatch() {
+    String name = "blind-" + System.nanoTime();
+    String user =
+        """
+     {"password":"a good password","roles":["parley-writer"],
+      "rights":{"appendStreams":["blind"],"writeNames":["blind-"]}}""";
+    cluster.client(0).call("PUT", "/users/" + name, "application/json", user).expect(201);
+    try (Parley parley =
+        Parley.at(URI.create(cluster.server(0).url())).login(name, "a good password").connect()) {
+      Counter counter = parley.counter(name);
+      assertEquals(
+          Map.of(),
+          parley
+              .batch()
+              .append(parley.stream("blind"), "a", Codec.text())
+              .add(counter, 1)
+              .commit()
+              .counters());
+      assertTrue(
+          assertThrows(IllegalStateException.class, () -> counter.add(1))
+              .getMessage()
+              .contains("took effect"));
+      assertEquals(2, cluster.client(0).counter(name));
+      assertEquals(
+          403,
+          assertThrows(RefusedException.class, () -> parley.log().append("b", Codec.text()))
+              .status());
+    } finally {
+      cluster.client(0).call("DELETE", "/users/" + name, null, null);
     }
   }
 

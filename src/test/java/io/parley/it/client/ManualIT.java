@@ -115,8 +115,12 @@ class ManualIT {
         useShop(server, "ear");
         assertEquals(
             1,
-            log(server).lines().filter(line -> line.contains("Billing news")).count(),
+            log(server)
+                .lines()
+                .filter(line -> line.contains("Billing {\"count\":1,\"item\":\"milk\""))
+                .count(),
             "the cursor outlives a deployment");
+        assertFalse(log(server).contains("Billing news"), "it consumes only its streams");
         assertFalse(log(server).contains("Late news"));
       }
     } finally {
