@@ -32,7 +32,7 @@ public record DataServices(
     CellService cells = new CellService(writer, store, limits);
     return new DataServices(
         settings,
-        new EventLog(writer, store, index, keys, limits),
+        new EventLog(writer, index, keys, limits),
         new FeedService(writer, store, index),
         new StreamService(index),
         cells,

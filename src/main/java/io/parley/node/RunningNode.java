@@ -19,6 +19,7 @@ import io.parley.node.config.ProtocolSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.state.EventLog;
+import io.parley.node.state.IdExpiry;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.ReplicationWaits;
 import io.parley.node.writer.Writer;
@@ -52,7 +53,6 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -74,9 +74,6 @@ final class RunningNode implements AutoCloseable {
 
   private static final long RELOAD_USERS_EVERY_BEATS = 5;
   private static final int FORGET_AT_ONCE = 1000;
-
-  /** Each step writes H2's file, so steps are large. */
-  private static final int EXPIRE_IDS_AT_ONCE = 5000;
 
   final Settings settings;
   final NodeClock clock;
@@ -305,16 +302,6 @@ final class RunningNode implements AutoCloseable {
     }
   }
 
-  /** Forgets old ids that every peer has, in steps like {@link #forget}. */
-  private void expireIds() {
-    long retention = TimeUnit.MICROSECONDS.convert(settings.get(LimitSettings.IDENTITY_RETENTION));
-    if (store
-        .index()
-        .expire(writer.status().stable(), clock.surelyPassed() - retention, EXPIRE_IDS_AT_ONCE)) {
-      writer.tell(gossip -> expireIds());
-    }
-  }
-
   /** The beat that does not depend on the rounds' interval. */
   void beat() {
     transport.revive();
@@ -326,7 +313,8 @@ final class RunningNode implements AutoCloseable {
     if (beat % FORGET_EVERY_BEATS == 0) {
       long before = clock.surelyPassed() - EventLog.REMEMBERED.toNanos() / 1000;
       writer.tell(gossip -> forget(before));
-      writer.tell(gossip -> expireIds());
+      new IdExpiry(writer, store.index(), settings.get(LimitSettings.IDENTITY_RETENTION))
+          .sweep(clock.surelyPassed());
     }
     if (beat % RELOAD_USERS_EVERY_BEATS == 0) {
       reloadingUsers.ask();

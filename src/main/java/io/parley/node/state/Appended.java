@@ -10,18 +10,6 @@ import io.parley.replica.Entry;
  * @param duplicate whether its identity was known, so that this is the first entry with it
  */
 public record Appended(Origin origin, long sequence, long timestamp, boolean duplicate) {
-  public long first() {
-    return sequence;
-  }
-
-  public long last() {
-    return sequence;
-  }
-
-  public long count() {
-    return 1;
-  }
-
   static Appended of(Entry entry, boolean duplicate) {
     return new Appended(entry.origin(), entry.sequence(), entry.timestamp(), duplicate);
   }

@@ -1,7 +1,6 @@
 package io.parley.node.state;
 
 import io.parley.crdt.PnCounter;
-import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
@@ -13,11 +12,9 @@ import io.parley.node.writer.Writes;
 import io.parley.persistence.StoredKeys;
 import io.parley.replica.Deduplicator;
 import io.parley.replica.Entry;
-import io.parley.replica.Feed;
 import io.parley.replica.Identity;
 import io.parley.replica.LogIndex;
 import io.parley.replica.NewEntry;
-import io.parley.replica.Store;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import java.time.Duration;
@@ -37,7 +34,6 @@ public final class EventLog {
   public static final long PAGE_BYTES = 1L << 20;
 
   private final Writes writer;
-  private final Store store;
   private final LogIndex index;
   private final Deduplicator deduplicator;
   private final AppendCounts counts = new AppendCounts();
@@ -45,10 +41,8 @@ public final class EventLog {
   private final IdempotencyKeys keys;
 
   /** Writes through the one writer, whose store has this index, while there is room. */
-  public EventLog(
-      Writes writer, Store store, LogIndex index, StoredKeys keys, StorageLimits limits) {
+  public EventLog(Writes writer, LogIndex index, StoredKeys keys, StorageLimits limits) {
     this.writer = writer;
-    this.store = store;
     this.index = index;
     this.deduplicator = new Deduplicator(index);
     this.limits = limits;
@@ -204,14 +198,5 @@ public final class EventLog {
   /** Records one removal and returns the updated activity counter at this node. */
   public Write<PnCounter> removing() {
     return new Write<>(WriteBatch::removal, 100);
-  }
-
-  /**
-   * The entries after a cursor; see {@link Feed}.
-   *
-   * @param max the maximum number of entries, from 1
-   */
-  public Feed feed(VersionVector after, int max) {
-    return Feed.read(store, writer.state(), after, max, PAGE_BYTES);
   }
 }

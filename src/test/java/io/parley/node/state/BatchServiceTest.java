@@ -40,7 +40,7 @@ class BatchServiceTest {
     nodes = new CheckpointNodes(folder, "n1");
     node = nodes.node("n1");
     StorageLimits limits = StorageLimits.of(Settings.read(name -> Optional.empty(), "n1"));
-    log = new EventLog(node.writer, node.store, node.store.index(), node.store.answers(), limits);
+    log = new EventLog(node.writer, node.store.index(), node.store.answers(), limits);
     counters = new CounterService(node.writer, new CellService(node.writer, node.store, limits));
     registers = new RegisterService(node.store, limits);
     batches = new BatchService(node.writer);

@@ -39,11 +39,7 @@ class EventLogTest {
     node = nodes.node("n1");
     log =
         new EventLog(
-            node.writer,
-            node.store,
-            node.store.index(),
-            node.store.answers(),
-            StorageLimits.of(settings));
+            node.writer, node.store.index(), node.store.answers(), StorageLimits.of(settings));
   }
 
   @AfterEach

@@ -166,7 +166,6 @@ class StorageLimitsTest {
     EventLog log =
         new EventLog(
             node.writer,
-            node.store,
             node.store.index(),
             node.store.answers(),
             limits("parley.max-bytes", 1 << 20));
@@ -210,10 +209,6 @@ class StorageLimitsTest {
   private EventLog log() {
     CheckpointNodes.Member node = nodes.node("n1");
     return new EventLog(
-        node.writer,
-        node.store,
-        node.store.index(),
-        node.store.answers(),
-        limits("parley.max-keys", 3));
+        node.writer, node.store.index(), node.store.answers(), limits("parley.max-keys", 3));
   }
 }

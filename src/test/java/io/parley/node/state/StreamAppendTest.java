@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.access.ForbiddenException;
+import io.parley.access.Rights;
+import io.parley.api.log.StreamJson;
+import io.parley.api.problem.RequestException;
 import io.parley.merkle.Hash;
 import io.parley.node.checkpoint.CheckpointNodes;
 import io.parley.node.config.Limit;
@@ -17,9 +21,12 @@ import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.LogIndex;
 import io.parley.replica.NewEntry;
+import io.parley.replica.StreamPattern;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.stream.LongStream;
@@ -61,7 +68,6 @@ class StreamAppendTest {
     Limit ample = Limit.fixed("others", 100);
     return new EventLog(
         node.writer,
-        node.store,
         index,
         node.store.answers(),
         new StorageLimits(
@@ -163,6 +169,51 @@ class StreamAppendTest {
         });
     assertEquals(4, node.writer.state().entries());
     assertEquals(1, lookups);
+  }
+
+  @Test
+  void idsExpireWhenTheyAreOldAndEveryPeerHasThem() {
+    log = logWithin(1 << 30, 1);
+    append(
+        null,
+        LongStream.range(0, IdExpiry.STEP).mapToObj(i -> withId("i" + i)).toArray(NewEntry[]::new));
+    long due = append(null, withId("last")).get(0).timestamp() + 60_000_001;
+    node.writer.tell(gossip -> gossip.register("absent"));
+    assertTrue(isKnownAt(due));
+    node.writer.tell(gossip -> gossip.remove("absent"));
+    assertTrue(isKnownAt(due - 1_000_000));
+    assertFalse(isKnownAt(due));
+  }
+
+  private boolean isKnownAt(long now) {
+    node.writer.roundDue();
+    new IdExpiry(node.writer, node.store.index(), Duration.ofMinutes(1)).sweep(now);
+    return append(null, withId("last")).get(0).duplicate();
+  }
+
+  @Test
+  void writesCommitBetweenTheStepsOfASweep() {
+    List<Long> seen = new ArrayList<>();
+    node.writer.tell(
+        first -> {
+          log.append(List.of(in("a")), null);
+          node.writer.tell(second -> seen.add(second.state().entries()));
+        });
+    assertEquals(List.of(1L), seen);
+  }
+
+  @Test
+  void aProducerSeesItsSourceButNotItsStream() {
+    append(null, entry("a", Identity.of("own", 1), "x"), entry("b", Identity.of("other", 1), "x"));
+    StreamService streams = new StreamService(node.store.index());
+    Rights rights = new Rights(List.of(), List.of(new StreamPattern("a")), List.of(), List.of());
+    assertEquals("1", StreamJson.source(streams, rights, "own").build().getString("highWater"));
+    assertEquals("0", StreamJson.source(streams, rights, "new").build().getString("highWater"));
+    assertThrows(RequestException.class, () -> StreamJson.source(streams, rights, "other"));
+    assertThrows(ForbiddenException.class, () -> StreamJson.one(streams, rights, "a"));
+    assertEquals(
+        "{\"items\":[]}",
+        StreamJson.list(streams, rights, List.of(), null, null).build().toString());
   }
 
   @Test
