@@ -17,6 +17,8 @@ export class List {
   #view;
   #path;
   #draw;
+  #pageSize;
+  #parameters;
   #loaded = false;
 
   /** @type {{prefix: string, cursors: string[]}} with the cursors of the pages up to this one */
@@ -32,11 +34,14 @@ export class List {
    * @param {View} view
    * @param {string} path such as "counters"
    * @param {() => void} draw is called after each load
+   * @param {{pageSize?: number, parameters?: string[][]}} [options] `parameters` go into each request's query
    */
-  constructor(view, path, draw) {
+  constructor(view, path, draw, {pageSize = PAGE_SIZE, parameters = []} = {}) {
     this.#view = view;
     this.#path = path;
     this.#draw = draw;
+    this.#pageSize = pageSize;
+    this.#parameters = parameters;
   }
 
   get isFirstPage() {
@@ -49,14 +54,15 @@ export class List {
     const items = [];
     let after = cursors.at(-1);
     for (let i = 0; i < MAX_REQUESTS; i++) {
-      const query = new URLSearchParams({limit: String(PAGE_SIZE - items.length), ...(prefix && {prefix}), ...(after && {after})});
+      const query = new URLSearchParams({limit: String(this.#pageSize - items.length), ...(prefix && {prefix}), ...(after && {after})});
+      this.#parameters.forEach(([name, value]) => query.append(name, value));
       const page = await get(`${this.#path}?${query}`, {signal: this.#view.signal});
       if (position !== this.#position) {
         return;
       }
       items.push(...page.items);
       after = page.next;
-      if (after === undefined || items.length >= PAGE_SIZE) {
+      if (after === undefined || items.length >= this.#pageSize) {
         break;
       }
     }

@@ -10,6 +10,7 @@ import {audit, events} from './views/events.js';
 import {log} from './views/log.js';
 import {registers} from './views/registers.js';
 import {split} from './views/split.js';
+import {streams} from './views/streams.js';
 import {ROLES} from './views/users.js';
 
 /** @import {User} from './view.js' */
@@ -20,6 +21,7 @@ const isAdmin = user => user.may('parley-admin');
 /** @type {{id: string, title: string, open(view: View): void, outline: string, allowed?(user: User): boolean}[]} */
 const VIEWS = [
   {id: 'cluster', title: 'Overview', open: cluster, outline: 'M3 3h5.5v7H3zM11.5 3H17v4h-5.5zM3 13h5.5v4H3zM11.5 10H17v7h-5.5z'},
+  {id: 'streams', title: 'Streams', open: streams, outline: 'M3 5c5-4 9 4 14 0M3 10c5-4 9 4 14 0M3 15c5-4 9 4 14 0'},
   {id: 'log', title: 'Log', open: log, outline: 'M3 5h1M7 5h10M3 10h1M7 10h10M3 15h1M7 15h10'},
   {id: 'counters', title: 'Counters', open: counters, outline: 'M8 3 6 17M14 3l-2 14M3.5 7.5h14M2.5 12.5h14'},
   {id: 'registers', title: 'Registers', open: registers, outline: 'M3 4h14v12H3zM8 4v12M3 10h14'},
@@ -70,7 +72,7 @@ function navigate() {
     return;
   }
   const views = VIEWS.filter(one => one.allowed?.(current) ?? true);
-  const chosen = views.find(one => `#${one.id}` === location.hash) ?? views[0];
+  const chosen = views.find(one => `#${one.id}` === location.hash.split('?')[0]) ?? views[0];
   const links = views.map(one => el('a', {href: `#${one.id}`, 'aria-current': one === chosen && 'page'}, icon(one.outline), one.title));
   view?.close();
   header.hidden = false;

@@ -39,6 +39,7 @@ class PageIT extends ClusterTest {
       Map.of(
           "cluster", "In sync",
           "events", "n2 joined",
+          "streams", "for the page",
           "log", "for the page",
           "counters", "activity",
           "registers", "0-of-the-page",

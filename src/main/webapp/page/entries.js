@@ -1,0 +1,219 @@
+import {Refusal, call, events, exact} from './client.js';
+import {el} from './dom.js';
+import {details, rowOf} from './entry.js';
+import {table} from './table.js';
+import {count} from './text.js';
+import {badge, button, empty, filter, footer, hint, loading, notice, panel, toolbar} from './ui.js';
+import {messageOf} from './view.js';
+
+/** @import {Row} from './entry.js' */
+/** @import {Column} from './table.js' */
+/** @import {View} from './view.js' */
+/** @typedef {{rows: Row[], more: boolean}} Page */
+
+const PAGE_SIZE = 100;
+
+/** A cursor of very many origins is longer than a server accepts in an address. */
+const LONGEST_CURSOR = 8000;
+
+/**
+ * A panel of entries, newest first. The first page follows new entries unless it is paused.
+ * It starts with `select`, which takes the API's filter parameters.
+ * @param {View} view
+ * @param {{columns: Column<Row>[], none: () => HTMLElement, draw: () => void}} options
+ *     `none` stands in for an empty table, and `draw` is called after each change
+ */
+export function entryPanel(view, {columns, none, draw}) {
+  /** @type {Page[]} from the newest page to the one shown */
+  let pages = [];
+  let query = new URLSearchParams();
+  let following = new AbortController();
+  let search = '';
+  let rejection = '';
+  const open = new Set();
+
+  /** @type {Page | undefined} the first page with the entries that are not drawn yet */
+  let streamed;
+
+  const pager = () =>
+    toolbar(button('Newer', newer, {disabled: pages.length < 2}), button('Older', view.action(older), {disabled: !pages.at(-1)?.more}));
+
+  function render() {
+    if (rejection) {
+      return notice('bad', el('strong', {}, 'Invalid search'), el('p', {}, rejection));
+    }
+    const page = pages.at(-1);
+    const paused = following.signal.aborted;
+    const found = page?.rows.filter(row => textOf(row).includes(search)) ?? [];
+    const tools = [
+      filter('Text on this page', text => {
+        search = text.toLowerCase();
+        draw();
+      }),
+      paused ? badge('neutral', 'Paused') : badge('good', 'Live'),
+      button(paused ? 'Resume' : 'Pause', paused ? resume : pause, {disabled: !page}),
+      pager(),
+    ];
+    return panel({title: 'Entries', tools}, page ? content(page, found) : loading());
+  }
+
+  /** @type {(page: Page, found: Row[]) => unknown} */
+  function content(page, found) {
+    if (page.rows.length === 0) {
+      return none();
+    }
+    const rows = table(found, {
+      label: 'Entries',
+      key: row => row.path,
+      details: {open, toggle, content: row => details(view, row)},
+      columns,
+    });
+    return [
+      found.length > 0 ? rows : empty('No matches on this page', 'The filter searches one page at a time.'),
+      footer(hint(`Page ${pages.length} · ${search ? `${found.length} of ` : ''}${count(page.rows.length, 'entry', 'entries')}`), pager()),
+    ];
+  }
+
+  /** @param {Row} row */
+  function toggle(row) {
+    if (!open.delete(row.path)) {
+      open.add(row.path);
+    }
+    // New entries would push it out of sight.
+    pause();
+  }
+
+  function pause() {
+    following.abort();
+    streamed = undefined;
+    view.tell(follow, null);
+    draw();
+  }
+
+  function resume() {
+    following = new AbortController();
+    pages = pages.slice(0, 1);
+    open.clear();
+    draw();
+    follow(AbortSignal.any([view.signal, following.signal]));
+  }
+
+  function newer() {
+    pages = pages.slice(0, -1);
+    draw();
+    scrollTo(0, 0);
+  }
+
+  async function older() {
+    pause();
+    const from = pages;
+    const page = await read(query, view.signal, from.at(-1)?.rows.at(-1)?.path);
+    if (pages === from) {
+      pages = [...from, page];
+      draw();
+      scrollTo(0, 0);
+    }
+  }
+
+  /** @param {Row} row */
+  function add(row) {
+    const page = streamed ?? {...pages[0], rows: [...pages[0].rows]};
+    // Entries arrive in causal order, but paging needs log order and no gap.
+    const at = page.rows.findIndex(other => isBefore(other, row));
+    if (at >= 0 || !page.more) {
+      page.rows.splice(at < 0 ? page.rows.length : at, 0, row);
+      page.more = page.rows.splice(PAGE_SIZE).length > 0 || page.more;
+    }
+    if (!streamed) {
+      streamed = page;
+      setTimeout(() => {
+        if (streamed === page) {
+          streamed = undefined;
+          pages = [page];
+          draw();
+        }
+      }, 200);
+    }
+  }
+
+  /**
+   * Reads the first page and streams from there, again after each break. A hidden tab holds no stream.
+   * @param {AbortSignal} stopped
+   */
+  async function follow(stopped) {
+    while (!stopped.aborted) {
+      const attempt = new AbortController();
+      const signal = AbortSignal.any([stopped, attempt.signal]);
+      document.addEventListener('visibilitychange', () => attempt.abort(), {signal});
+      try {
+        if (!document.hidden) {
+          const page = await read(query, signal);
+          pages = [page];
+          draw();
+          view.tell(follow, null);
+          if (page.feed.length + String(query).length < LONGEST_CURSOR) {
+            for await (const data of events(`log/events?${new URLSearchParams([...query, ['after', page.feed]])}`, signal)) {
+              // An event without data only moves the cursor.
+              if (data) {
+                add(rowOf(exact(data)));
+              }
+            }
+          }
+        }
+      } catch (failure) {
+        if (!signal.aborted) {
+          fail(failure);
+        }
+      }
+      attempt.abort();
+      await new Promise(resolve => setTimeout(resolve, 1000));
+    }
+  }
+
+  /** @param {unknown} failure */
+  function fail(failure) {
+    if (query.size > 0 && isInvalid(failure)) {
+      rejection = messageOf(failure);
+      pause();
+    } else {
+      view.tell(follow, failure);
+    }
+  }
+
+  /** @param {URLSearchParams} selection */
+  function select(selection) {
+    query = selection;
+    pages = [];
+    if (rejection) {
+      // The filter's field went with the panel.
+      search = rejection = '';
+    }
+    pause();
+    resume();
+  }
+
+  return {render, select};
+}
+
+/**
+ * Whether the node rejected a request's parameters, so that a retry is pointless.
+ * @param {unknown} failure
+ */
+export const isInvalid = failure => failure instanceof Refusal && failure.status === 400;
+
+/** @param {Row} row */
+const textOf = row => [row.line, row.origin, row.mediaType, row.stream, row.key, row.writer].join(' ').toLowerCase();
+
+/** @type {(selection: URLSearchParams, signal: AbortSignal, before?: string) => Promise<Page & {feed: string}>} */
+async function read(selection, signal, before) {
+  const query = new URLSearchParams([...selection, ...Object.entries({limit: String(PAGE_SIZE), ...(before && {before})})]);
+  const {items, more, feed} = exact(await (await call('GET', `log/latest?${query}`, {signal})).text());
+  return {rows: items.map(rowOf), more, feed};
+}
+
+/** @type {(one: Row, other: Row) => boolean} */
+function isBefore(one, other) {
+  // A blank sorts a node id before the longer ids that start with it.
+  const position = (/** @type {Row} */ row) => row.timestamp + row.origin.replace('~', ' ');
+  return position(one) < position(other);
+}

@@ -1,0 +1,97 @@
+/** Showing and appending one entry. */
+
+import {call, path} from './client.js';
+import {el} from './dom.js';
+import {download, highlighted, mediaTypeOf} from './payload.js';
+import {number, preciseTime, size} from './text.js';
+import {button, facts, field, hint, input, originName, timestamp, toolbar} from './ui.js';
+
+/** @import {Column} from './table.js' */
+/** @import {View} from './view.js' */
+/** @typedef {{stream: string, key?: string, writer?: string, id?: string, source?: string, sourceSequence?: unknown}} Attributes */
+/** @typedef {Attributes & {origin: string, sequence: number, timestamp: string, mediaType: string, size: number, json?: unknown, text?: string}} Entry */
+/** @typedef {Entry & {path: string, line?: string}} Row */
+
+const MAX_CHARACTERS = 16_384;
+
+/** Checked here, because a name such as ".." would change the request's path. */
+const STREAM_NAME = /^[\w-]+(\.[\w-]+)*$/;
+
+/** @param {string} [text] */
+const abbreviated = text => text && el('span', {class: 'abbreviated', title: text}, text);
+
+/** @satisfies {Record<string, Column<Row>>} */
+export const COLUMNS = {
+  time: ['Time', row => timestamp(row.timestamp, preciseTime)],
+  origin: ['Origin', row => originName(row.origin), 'optional'],
+  sequence: ['Sequence', row => number(row.sequence), 'number optional'],
+  stream: ['Stream', row => abbreviated(row.stream), 'optional'],
+  key: ['Key', row => abbreviated(row.key)],
+  writer: ['Writer', row => abbreviated(row.writer), 'muted optional'],
+  payload: ['Payload', row => (row.line === undefined ? hint('Binary data') : el('code', {}, row.line.slice(0, 200))), 'fill clip'],
+  type: ['Type', row => row.mediaType.split(';')[0], 'muted optional'],
+  size: ['Size', row => size(row.size), 'number optional'],
+};
+
+/** @type {(entry: Entry) => Row} */
+export function rowOf(entry) {
+  const line = entry.json === undefined ? entry.text : JSON.stringify(entry.json);
+  return {...entry, path: `${entry.origin}/${entry.sequence}`, line: line?.slice(0, MAX_CHARACTERS)};
+}
+
+/** @type {(view: View, row: Row) => HTMLElement} */
+export function details(view, row) {
+  const whole = row.json === undefined ? (row.text ?? '') : JSON.stringify(row.json, null, 2);
+  const shown = whole.slice(0, MAX_CHARACTERS);
+  const attributes = {
+    Stream: row.stream,
+    Key: row.key,
+    Writer: row.writer,
+    ID: row.id,
+    Source: row.source,
+    // Above 2^53 it is raw JSON, not a number.
+    'Source sequence': JSON.stringify(row.sourceSequence),
+  };
+  return el(
+    'div',
+    {class: 'stack'},
+    shown && el('pre', {tabindex: 0}, row.json === undefined ? shown : highlighted(shown)),
+    shown !== whole && hint('Truncated. Download the entry to see all of it.'),
+    facts(Object.fromEntries(Object.entries(attributes).filter(([, value]) => value !== undefined))),
+    facts({Origin: el('code', {}, row.origin), Sequence: number(row.sequence), Timestamp: row.timestamp, Type: row.mediaType, Size: size(row.size)}),
+    toolbar(download(view, 'Download', `log/entries/${row.path}`, `${row.origin}-${row.sequence}`)),
+  );
+}
+
+/**
+ * The button that opens the append dialog, for users who may write.
+ * @param {View} view
+ * @param {{stream?: string, key?: string}} initial
+ */
+export function appendButton(view, initial) {
+  function open() {
+    const content = [
+      field('Stream', input('stream', {value: initial.stream}), 'The first entry creates the stream.'),
+      field('Key', input('key', {value: initial.key, required: false}), 'Optional. What the entry is about, such as customer-42.'),
+      field(
+        'Payload',
+        el('textarea', {name: 'text', rows: 6, required: true, autofocus: Boolean(initial.stream)}),
+        'JSON or plain text. Entries cannot be deleted.',
+      ),
+    ];
+    view.dialog({title: 'Append entry', verb: 'Append', content}, append);
+  }
+  return view.user.may('parley-writer') && button('Append entry', open, {class: 'primary'});
+}
+
+/** @param {FormData} form */
+async function append(form) {
+  const stream = String(form.get('stream')).trim();
+  if (!STREAM_NAME.test(stream)) {
+    throw new Error(`“${stream}” is not a stream name. Use A-Z, a-z, 0-9, _ and - between dots, such as orders.berlin.`);
+  }
+  const body = String(form.get('text'));
+  const key = encodeURIComponent(String(form.get('key')));
+  await call('POST', path('streams', stream, 'entries'), {body, headers: {'Content-Type': mediaTypeOf(body), ...(key && {'Parley-Key': key})}});
+  return `Entry appended to ${stream}.`;
+}

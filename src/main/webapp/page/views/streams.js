@@ -1,0 +1,150 @@
+import {el} from '../dom.js';
+import {entryPanel, isInvalid} from '../entries.js';
+import {COLUMNS, appendButton} from '../entry.js';
+import {List} from '../list.js';
+import {table} from '../table.js';
+import {number, size} from '../text.js';
+import {button, empty, field, heading, input, panel, submit, timestamp, toolbar} from '../ui.js';
+
+/** @import {View} from '../view.js' */
+/** @typedef {{name: string, entries: number, bytes: number, lastWrite: string}} Stream */
+
+/** The address has the same parameters as the API. */
+const PARAMETERS = ['stream', 'key', 'from', 'to'];
+
+/** Few enough to keep the entries in sight. */
+const PAGE_SIZE = 8;
+
+/**
+ * The streams, and a search of their entries.
+ * @param {View} view
+ */
+export function streams(view) {
+  let query = queryOf([...new URLSearchParams(location.hash.replace(/^[^?]*/, ''))]);
+
+  /** @type {List<Stream> | undefined} undefined if a pattern is invalid */
+  let list = newList();
+
+  const entries = entryPanel(view, {
+    columns: [COLUMNS.time, COLUMNS.stream, COLUMNS.key, COLUMNS.payload, COLUMNS.writer, COLUMNS.size],
+    none: () =>
+      query.size > 0
+        ? empty('No matching entries', 'A key must match exactly. The search covers the streams that you may read.')
+        : empty('No entries yet'),
+    draw,
+  });
+
+  function newList() {
+    return new List(view, 'streams', draw, {pageSize: PAGE_SIZE, parameters: [...query].filter(([name]) => name === 'stream')});
+  }
+
+  function draw() {
+    const stream = query.getAll('stream').find(pattern => !pattern.includes('*'));
+    view.show(
+      heading('Streams', 'Find entries by stream, key and time', appendButton(view, {stream, key: query.get('key') ?? undefined})),
+      searchForm(query, search),
+      list && streamPanel(list, query),
+      entries.render(),
+    );
+  }
+
+  /** @param {URLSearchParams} wanted */
+  function search(wanted) {
+    if (String(wanted) !== String(query)) {
+      // Setting the hash would open the view again, and take the focus from the form.
+      history.pushState(null, '', addressOf(wanted));
+    }
+    query = wanted;
+    list = newList();
+    entries.select(query);
+    poll();
+  }
+
+  const poll = view.every(2000, async () => {
+    const polled = list;
+    try {
+      await polled?.load();
+    } catch (failure) {
+      if (!isInvalid(failure)) {
+        throw failure;
+      }
+      // The entries have the same patterns, and show the error.
+      if (list === polled) {
+        list = undefined;
+        draw();
+      }
+    }
+  });
+  entries.select(query);
+}
+
+/** @param {string[][]} pairs */
+const queryOf = pairs => new URLSearchParams(pairs.filter(([name, value]) => value && PARAMETERS.includes(name)));
+
+/** @param {URLSearchParams} query */
+const addressOf = query => (query.size > 0 ? `#streams?${query}` : '#streams');
+
+/** @type {(list: List<Stream>, query: URLSearchParams) => HTMLElement} */
+function streamPanel(list, query) {
+  /** @param {Stream} stream */
+  function link({name}) {
+    const narrowed = new URLSearchParams(query);
+    narrowed.set('stream', name);
+    return el('a', {href: addressOf(narrowed)}, name);
+  }
+
+  const rows = table(list.items, {
+    label: 'Streams',
+    key: one => one.name,
+    stacked: true,
+    columns: [
+      ['Name', link, 'stream-name'],
+      ['Entries', one => number(one.entries), 'number'],
+      ['Size', one => size(one.bytes), 'number'],
+      ['Last write', one => timestamp(one.lastWrite), 'number'],
+    ],
+  });
+  const none = query.has('stream')
+    ? empty('No matching streams', `No stream that you may read matches “${query.getAll('stream').join(' ')}”.`)
+    : empty('No streams yet', 'A stream that you may read appears here with its first entry.');
+  return panel({title: 'Streams', description: 'Totals for all keys and times'}, list.content(rows, none));
+}
+
+/** @type {(query: URLSearchParams, search: (query: URLSearchParams) => void) => HTMLElement} */
+function searchForm(query, search) {
+  /** @param {Event} event */
+  function onsubmit(event) {
+    event.preventDefault();
+    const form = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
+    const patterns = String(form.get('stream')).split(/[\s,]+/).map(pattern => ['stream', pattern]);
+    const times = ['from', 'to'].map(name => [name, utcTime(String(form.get(name)))]);
+    search(queryOf([...patterns, ['key', String(form.get('key'))], ...times]));
+  }
+
+  /** @param {Event} event */
+  function clear(event) {
+    search(new URLSearchParams());
+    /** @type {HTMLButtonElement} */ (event.target).form?.reset();
+  }
+
+  const text = {required: false, autocapitalize: 'off', spellcheck: 'false'};
+  const time = {required: false, type: 'datetime-local', step: 1, max: '9999-01-01T00:00'};
+  return el(
+    'form',
+    {class: 'panel form search', role: 'search', 'data-key': '/search', onsubmit},
+    field('Streams', input('stream', {...text, value: query.getAll('stream').join(' ')}), 'Names or patterns, such as orders.*'),
+    field('Key', input('key', {...text, value: query.get('key')}), 'Exact match'),
+    field('From', input('from', {...time, value: localTime(query.get('from'))}), 'Local time, inclusive'),
+    field('To', input('to', {...time, value: localTime(query.get('to'))}), 'Local time, exclusive'),
+    toolbar(submit('Search'), button('Clear', clear)),
+  );
+}
+
+/** @param {string} local the value of a time field */
+const utcTime = local => local && new Date(local).toISOString().replace('.000', '');
+
+/** @param {string | null} time RFC 3339; anything else leaves the field empty */
+function localTime(time) {
+  const date = new Date(time ?? NaN);
+  return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toJSON()?.slice(0, 19);
+}
