@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** I10: a consumer that changes nodes half way gets each entry once, causes before effects. */
 @Tag(Tier.DEFAULT)
+@Order(1) // It expects every stored entry in the feed, and later tests leave duplicates.
 class FeedIT extends ClusterTest {
   private static final int LINKS = 30;
 

@@ -2,6 +2,7 @@ package io.parley.it.upgrade;
 
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.Tier;
@@ -11,9 +12,12 @@ import io.parley.it.server.Server;
 import io.parley.it.server.ServerSetup;
 import io.parley.it.support.Admin;
 import io.parley.it.support.CheckpointClient;
+import io.parley.it.support.FeedConsumer;
 import io.parley.it.support.LogEntry;
 import io.parley.it.support.NodeClient;
 import io.parley.released.Released;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Upgrades a cluster of the released WAR node by node, and uses it at each step. */
+/** Upgrades a cluster of the released WAR node by node under load, and uses it at each step. */
 @ExtendWith(ArquillianExtension.class)
 @RunAsClient
 @Tag(Tier.FULL)
@@ -36,6 +40,7 @@ class ReleasedNodesIT {
   @ArquillianResource private ContainerController containers;
 
   private Cluster cluster;
+  private UpgradeLoad load;
   private int steps;
 
   @Test
@@ -48,20 +53,27 @@ class ReleasedNodesIT {
                 new Server("n2", withAccounts("payara"), containers).withWar(released),
                 new Server("n3", withAccounts("wildfly"), containers).withWar(released)));
     useEveryNode();
+    load = new UpgradeLoad(cluster);
     for (Server server : cluster.servers()) {
       String origin = server.client().origin();
+      load.start();
       server.stop();
       // The upgraded node has to catch up from its peers.
       cluster.without(server).forEach(peer -> peer.client().append("{}"));
       server.withWar(Deployments.WAR).start();
+      load.finish();
       cluster.awaitEqual();
+      load.check();
       assertEquals(origin, server.client().origin(), "the incarnation of " + server);
       useEveryNode();
       if (server != cluster.server(2)) {
         String refusal = putUser(server, "the first password").expect(503).body();
         assertTrue(refusal.matches(".*n[23].*"), refusal);
+        assertStreamsWaitForOldPeers(server);
       }
     }
+    assertAllEntriesAreInDefault();
+    useStreams();
     useClusterUser();
   }
 
@@ -71,6 +83,68 @@ class ReleasedNodesIT {
         product,
         ServerSetup.of(product).installation(),
         Map.of("parley.admin-password-file", Admin.file().toString()));
+  }
+
+  private void assertStreamsWaitForOldPeers(Server upgraded) {
+    NodeClient node = upgraded.client();
+    String old = upgraded == cluster.server(0) ? ".*n[23].*" : ".*n3.*";
+    int before = node.entries().size();
+    for (NodeClient.Answer response :
+        List.of(
+            append(node, "orders"),
+            append(node, "default", "Parley-Key", "customer-42"),
+            append(node, "default", "Parley-Id", "order-1"),
+            append(node, "default", "Parley-Source", "till", "Parley-Source-Sequence", "1"))) {
+      String detail = response.expect(503).json().getString("detail");
+      assertTrue(detail.matches(old), detail);
+    }
+    assertEquals(before, node.entries().size());
+    append(node, "default", "Parley-Nodes", "all").expect(201);
+  }
+
+  /** Each node migrated some of the entries, received others, and wrote the rest. */
+  private void assertAllEntriesAreInDefault() {
+    for (Server server : cluster.servers()) {
+      NodeClient node = server.client();
+      List<LogEntry> log = node.entries();
+      JsonArray streams =
+          node.call("GET", "/streams", null, null).expect(200).json().getJsonArray("items");
+      assertEquals(1, streams.size(), streams::toString);
+      JsonObject totals = streams.getJsonObject(0);
+      assertEquals("default", totals.getString("name"));
+      assertEquals(log.size(), totals.getInt("entries"), "entries at " + server);
+      assertEquals(
+          log.stream().mapToInt(entry -> entry.json().toString().length()).sum(),
+          totals.getInt("bytes"),
+          "bytes at " + server);
+      assertEquals(log.get(0).timestamp(), totals.getString("firstWrite"));
+      assertEquals(log.get(log.size() - 1).timestamp(), totals.getString("lastWrite"));
+      assertEquals(
+          new FeedConsumer("").drain(node).items(),
+          new FeedConsumer("stream=default").drain(node).items());
+    }
+  }
+
+  private void useStreams() {
+    String[] headers = {"Parley-Key", "customer-42", "Parley-Id", "order-1", "Parley-Nodes", "all"};
+    for (Server server : cluster.servers()) {
+      String stream = "orders." + server.name();
+      append(server.client(), stream, headers).expect(201);
+      cluster.without(server).forEach(peer -> append(peer.client(), stream, headers).expect(200));
+    }
+    for (Server server : cluster.servers()) {
+      assertEquals(
+          List.of("orders.n1", "orders.n2", "orders.n3"),
+          new FeedConsumer("key=customer-42")
+              .drain(server.client()).items().stream()
+                  .map(item -> item.getString("stream"))
+                  .toList());
+    }
+    useEveryNode();
+  }
+
+  private static NodeClient.Answer append(NodeClient node, String stream, String... headers) {
+    return node.call("POST", "/streams/" + stream + "/entries", NodeClient.JSON, "{}", headers);
   }
 
   private void useClusterUser() {
@@ -128,11 +202,17 @@ class ReleasedNodesIT {
         assertEquals(opener.read(step, writer.name()), checkpoints.read(step, writer.name()));
       }
       assertEquals(JsonValue.EMPTY_JSON_ARRAY, node.verify().get("mismatches"));
+      for (Server peer : cluster.without(server)) {
+        assertNull(node.peer(peer.name()).get("forks"), server + " on " + peer);
+      }
     }
   }
 
   @AfterEach
   void stop() {
+    if (load != null) {
+      load.close();
+    }
     if (cluster != null) {
       cluster.stop();
     }

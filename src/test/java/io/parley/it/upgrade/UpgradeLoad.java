@@ -1,0 +1,137 @@
+package io.parley.it.upgrade;
+
+import static io.parley.it.support.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.client.Codec;
+import io.parley.client.Parley;
+import io.parley.it.cluster.Cluster;
+import io.parley.it.server.Server;
+import io.parley.it.support.Admin;
+import io.parley.it.support.Eventually;
+import io.parley.it.support.FeedConsumer;
+import io.parley.it.support.LogEntry;
+import io.parley.it.support.NodeClient;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/** Writers for each node, over plain HTTP and through the Java client, that outlast restarts. */
+@NullMarked
+final class UpgradeLoad implements AutoCloseable {
+  /** Leaves processor time for the node that is starting. */
+  private static final int INTERVAL_MILLIS = 50;
+
+  private static final int WRITES_PER_PHASE = 20;
+
+  private final Cluster cluster;
+  private final List<Parley> clients = new ArrayList<>();
+  private final List<Writer> writers = new ArrayList<>();
+  private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+  private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+  private final FeedConsumer consumer = new FeedConsumer("");
+  private ScheduledExecutorService threads = Executors.newScheduledThreadPool(0);
+
+  private record Writer(String name, Consumer<String> append, AtomicInteger writes) {}
+
+  UpgradeLoad(Cluster cluster) {
+    this.cluster = cluster;
+    for (Server server : cluster.servers()) {
+      URI[] others =
+          cluster.without(server).stream().map(peer -> URI.create(peer.url())).toArray(URI[]::new);
+      Parley client =
+          Parley.at(URI.create(server.url()), others)
+              .login(Admin.NAME, Admin.password())
+              .timeout(Eventually.DEADLINE)
+              .connect();
+      clients.add(client);
+      add("client-" + server, id -> client.log().append(Map.of("load", id), Codec.json(Map.class)));
+      add("http-" + server, id -> appendWithRetries(server.client(), id));
+    }
+  }
+
+  private void add(String name, Consumer<String> append) {
+    writers.add(new Writer(name, append, new AtomicInteger()));
+  }
+
+  /** The upgraded node has to recognise a key that the released one stored. */
+  private static void appendWithRetries(NodeClient node, String id) {
+    String json = "{\"load\":\"" + id + "\"}";
+    eventually(id, () -> node.append(json, id), appended -> true);
+  }
+
+  /** Returns once all writers are under way. */
+  void start() {
+    threads = Executors.newScheduledThreadPool(writers.size());
+    for (Writer writer : writers) {
+      var unused =
+          threads.scheduleWithFixedDelay(
+              () -> write(writer), 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+    awaitProgress();
+  }
+
+  private void write(Writer writer) {
+    String id = writer.name() + "-" + writer.writes().get();
+    try {
+      writer.append().accept(id);
+      acknowledged.add(id);
+    } catch (RuntimeException | AssertionError e) {
+      failures.add(e);
+    }
+    writer.writes().incrementAndGet();
+  }
+
+  private void awaitProgress() {
+    for (Writer writer : writers) {
+      int wanted = writer.writes().get() + WRITES_PER_PHASE;
+      eventually(writer.name(), writer.writes()::get, writes -> writes >= wanted);
+    }
+    if (!failures.isEmpty()) {
+      throw new AssertionError(failures.size() + " appends failed", failures.peek());
+    }
+  }
+
+  /** Lets each writer append some more, then stops them so that the nodes can be compared. */
+  void finish() throws InterruptedException {
+    awaitProgress();
+    threads.shutdown();
+    assertTrue(threads.awaitTermination(Eventually.DEADLINE_MINUTES, TimeUnit.MINUTES));
+    assertEquals(List.of(), List.copyOf(failures));
+  }
+
+  /** Each append is stored once, and reaches a consumer that moves between the releases once. */
+  void check() {
+    assertEachOnce("stored", cluster.client(0).entries());
+    consumer.drain(cluster.client(0), cluster.client(2), cluster.client(1));
+    assertEachOnce("consumed", consumer.items().stream().map(LogEntry::of).toList());
+  }
+
+  private void assertEachOnce(String what, List<LogEntry> entries) {
+    Set<String> missing = new HashSet<>(acknowledged);
+    for (LogEntry entry : entries) {
+      String id = entry.text("load");
+      assertTrue(id.isEmpty() || missing.remove(id), id + " is " + what + " twice");
+    }
+    assertEquals(Set.of(), missing, "acknowledged, but not " + what);
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+    clients.forEach(Parley::close);
+  }
+}
