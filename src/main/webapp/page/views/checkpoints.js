@@ -1,4 +1,4 @@
-import {call, get, path, send} from '../client.js';
+import {Refusal, call, get, path, send} from '../client.js';
 import {el} from '../dom.js';
 import {List} from '../list.js';
 import {download} from '../payload.js';
@@ -23,19 +23,27 @@ export function checkpoints(view) {
   const list = new List(view, 'checkpoints', draw);
   let schedule = '';
 
+  /** Whether the user's rights exclude states. Each further request would go into the audit log. */
+  let forbidden = false;
+
   /** @type {Map<string, Map<string, number>>} for each expanded checkpoint, the new bytes by node */
   const open = new Map();
 
   async function loadIncrements() {
     for (const one of list.items.filter(({id, status}) => open.has(id) && status === 'complete')) {
       const known = open.get(one.id) ?? new Map();
-      for (const node of Object.keys(one.nodes).filter(name => !known.has(name))) {
+      for (const node of Object.keys(one.nodes).filter(name => !forbidden && !known.has(name))) {
         // The next poll asks again for a state that has not arrived yet.
         const where = path('checkpoints', one.id, 'nodes', node, 'increment');
-        await get(where, {signal: view.signal}).then(found => known.set(node, found.newBytes), () => {});
+        await get(where, {signal: view.signal}).then(found => known.set(node, found.newBytes), onFailure);
         draw();
       }
     }
+  }
+
+  /** @param {unknown} failure */
+  function onFailure(failure) {
+    forbidden ||= failure instanceof Refusal && failure.status === 403;
   }
 
   /** @param {Checkpoint} checkpoint */

@@ -89,7 +89,7 @@ export function counters(view) {
       const where = path('counters', form.get('name'), amount.startsWith('-') ? 'decrements' : 'increments');
       const {value} = await send('POST', where, {by: amount.replace('-', '')});
       list.refresh();
-      return `${form.get('name')} is now ${integer(value)}.`;
+      return outcome(form, value);
     });
   }
 
@@ -98,13 +98,19 @@ export function counters(view) {
     view.dialog({title: 'Raise maximum', verb: 'Raise', content}, async form => {
       const {value} = await send('POST', path('maxima', form.get('name')), {value: String(form.get('value')).trim()});
       maxima.refresh();
-      return `${form.get('name')} is now ${integer(value)}.`;
+      return outcome(form, value);
     });
   }
 
   draw();
   view.every(2000, () => Promise.all([list.load(), maxima.load(), ...[...open.keys()].map(load)]));
 }
+
+/**
+ * The response has no value if the user may not read the name.
+ * @type {(form: FormData, value?: string) => string}
+ */
+const outcome = (form, value) => (value === undefined ? `Wrote to ${form.get('name')}.` : `${form.get('name')} is now ${integer(value)}.`);
 
 /** @param {Counter} counter */
 const shares = counter =>

@@ -2,9 +2,11 @@ import {path, renewPassword, send} from '../client.js';
 import {el} from '../dom.js';
 import {table} from '../table.js';
 import {button, field, input, panel, toolbar} from '../ui.js';
+import {rightsFields, rightsOf} from './rights.js';
 
 /** @import {View} from '../view.js' */
-/** @typedef {{name: string, roles: string[], scope: 'node' | 'cluster'}} Account */
+/** @import {Rights} from './rights.js' */
+/** @typedef {{name: string, roles: string[], scope: 'node' | 'cluster', rights?: Rights}} Account */
 /** @typedef {<T>(request: () => Promise<T>) => Promise<T>} Change runs a request, then reloads the view */
 
 /** Each role includes those before it. */
@@ -48,6 +50,7 @@ export function users(view, accounts, change) {
       field('Username', input('name')),
       passwordField('Password'),
       roleFields(['parley-reader']),
+      rightsFields(),
       field('Scope', el('select', {name: 'scope'}, options), 'Where the user can log in.'),
     ];
     view.dialog({title: 'Add user', verb: 'Add', content}, async form => {
@@ -55,7 +58,8 @@ export function users(view, accounts, change) {
       if (accounts.some(one => one.name === name)) {
         throw new Error(`User ${name} already exists.`);
       }
-      await change(() => send('PUT', `${path('users', name)}?scope=${form.get('scope')}`, {password: form.get('password'), roles: rolesOf(form)}));
+      const user = {password: form.get('password'), roles: rolesOf(form), rights: rightsOf(form)};
+      await change(() => send('PUT', `${path('users', name)}?scope=${form.get('scope')}`, user));
       return `Added user ${name}.`;
     });
   }
@@ -79,10 +83,10 @@ export function users(view, accounts, change) {
   }
 
   /** @param {Account} account */
-  function editRoles({name, roles}) {
-    view.dialog({title: `Edit roles for ${name}`, verb: 'Save', content: roleFields(roles)}, async form => {
-      await change(() => send('PUT', path('users', name), {roles: rolesOf(form)}));
-      return `Changed the roles for ${name}.`;
+  function editAccess({name, roles, rights}) {
+    view.dialog({title: `Edit access for ${name}`, verb: 'Save', content: [roleFields(roles), rightsFields(rights)]}, async form => {
+      await change(() => send('PUT', path('users', name), {roles: rolesOf(form), rights: rightsOf(form)}));
+      return `Changed the access for ${name}.`;
     });
   }
 
@@ -100,7 +104,7 @@ export function users(view, accounts, change) {
     const own = one.name === view.user.name ? {disabled: true, title: 'Not available for your own account'} : {};
     return toolbar(
       button('Change password', () => changePassword(one)),
-      button('Edit roles', () => editRoles(one), own),
+      button('Edit access', () => editAccess(one), own),
       button('Delete', () => remove(one), {class: 'danger', ...own}),
     );
   }
@@ -113,7 +117,7 @@ export function users(view, accounts, change) {
       stacked: true,
       columns: [
         ['Username', one => [el('strong', {}, one.name), one.name === view.user.name && el('span', {class: 'tag'}, 'you')]],
-        ['Roles', one => one.roles.join(', ')],
+        ['Roles', one => [one.roles.join(', '), one.rights && el('span', {class: 'tag'}, 'restricted')]],
         ['Scope', one => scopes[one.scope]],
         ['Actions', actions, 'actions'],
       ],

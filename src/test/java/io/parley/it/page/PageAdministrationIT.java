@@ -25,11 +25,16 @@ class PageAdministrationIT extends ApiTest {
     page.press("Add user");
     page.fill("dialog", "Username", NAME);
     page.fill("dialog", "Password", FIRST);
+    page.click("[name=restricted]");
+    page.find("[name=readStreams]").sendKeys("orders.*\n\naudit\n");
     page.press("dialog", "Add");
+    page.see(keyed(NAME), "restricted");
     page.see(keyed(NAME), "All nodes");
     api.get("/users", Admin.HEADER, Admin.basic(NAME, FIRST)).is(403);
 
-    page.press(keyed(NAME), "Edit roles");
+    page.press(keyed(NAME), "Edit access");
+    assertEquals("orders.*\naudit", page.find("[name=readStreams]").getDomProperty("value"));
+    page.click("[name=restricted]");
     page.click("[value=parley-reader]");
     page.press("dialog", "Save");
     page.see("dialog", "Select at least one role.");

@@ -89,7 +89,7 @@ class PageStreamsIT extends ApiTest {
     String user =
         """
         {"password":"%s","roles":["parley-writer"],
-         "rights":{"readStreams":["%s"],"appendStreams":["%s"],"readNames":[],"writeNames":[]}}
+         "rights":{"readStreams":["%s"],"appendStreams":["%s"],"writeNames":["shop-"]}}
         """
             .formatted(password, berlin, berlin);
     append(paris, "ada", "confidential");
@@ -122,6 +122,11 @@ class PageStreamsIT extends ApiTest {
       page.see("No matching streams");
       page.see("No matching entries");
       page.open("log", "Page 1 · 1 entry");
+      page.open("counters", "No counters yet");
+      page.press("Add to counter");
+      page.fill("dialog", "Name", shop);
+      page.press("dialog", "Add");
+      page.see("Wrote to " + shop);
       assertFalse(page.find(".banner").isDisplayed());
     } finally {
       api.call("DELETE", "/users/" + shop, null).is(204);
