@@ -28,7 +28,6 @@ import java.util.stream.Stream;
 final class LogRoutes {
   private LogRoutes() {}
 
-  /** Does not wait when the node is behind, because only the test can end a split. */
   static Reply feed(MemoryNode node, Call call) {
     int max = Paging.limit(call.parameter("limit"));
     return Reply.json(

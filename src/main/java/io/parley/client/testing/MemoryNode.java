@@ -5,6 +5,7 @@ import io.parley.local.MemoryStore;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.checkpoint.CheckpointService;
+import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.state.EventLog;
 import io.parley.node.writer.NodeClock;
@@ -39,6 +40,12 @@ final class MemoryNode implements NodeStatus {
 
   void forgetOldKeys() {
     keys.forgetBefore(time() - TimeUnit.MICROSECONDS.convert(EventLog.REMEMBERED));
+  }
+
+  /** Call it only while all nodes have the same writes, which makes those stable. */
+  void forgetOldIds() {
+    long retention = TimeUnit.MICROSECONDS.convert(DEFAULTS.get(LimitSettings.IDENTITY_RETENTION));
+    store.index().expire(state().version(), time() - retention, Integer.MAX_VALUE);
   }
 
   CheckpointService checkpointService() {

@@ -1,6 +1,8 @@
 package io.parley.client.testing;
 
+import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
+import io.parley.api.problem.RequestException;
 import io.parley.api.session.ReplicationLevel;
 import io.parley.api.session.Target;
 import io.parley.local.LocalNetwork;
@@ -22,12 +24,16 @@ final class MemoryNodes {
   /** Joining takes simulated time, which must not put the clocks ahead. */
   private static final long JOINING_MICROS = TimeUnit.HOURS.toMicros(1);
 
+  /** More than a node needs to find out that no peer has a write. */
+  private static final int MAX_ROUNDS_BEHIND = 10;
+
   private final NodeClock system = NodeClock.system();
   private final LocalNetwork network;
   private final Map<String, MemoryNode> byHost = new LinkedHashMap<>();
   private final Routes routes = new Routes();
   private final List<OpenStream> streams = new ArrayList<>();
   private long advanced;
+  private boolean connected = true;
 
   MemoryNodes(List<String> ids) {
     // Each cluster has its own origins, so a cursor left by another test skips no entries.
@@ -43,13 +49,22 @@ final class MemoryNodes {
 
   synchronized void split(List<Set<String>> sides) {
     network.split(sides);
+    connected = sides.isEmpty() || byHost.size() == 1;
     replicate();
+    forgetOldIds();
   }
 
   synchronized void advance(Duration time) {
     long micros = TimeUnit.MICROSECONDS.convert(time);
     advanced += micros;
     network.advanceTo(network.time() + micros);
+    forgetOldIds();
+  }
+
+  private void forgetOldIds() {
+    if (connected) {
+      byHost.values().forEach(MemoryNode::forgetOldIds);
+    }
   }
 
   synchronized Reply serve(Call call) throws ConnectException {
@@ -75,9 +90,23 @@ final class MemoryNodes {
   private Reply serve(MemoryNode node, Call call) {
     Optional<ReplicationLevel> level =
         ReplicationLevel.of(call.header(ReplicationLevel.HEADER), null);
-    Reply reply = routes.serve(node, call);
+    Reply reply = serveOnceCaughtUp(node, call);
     replicate();
     return level.map(asked -> withHolders(reply, node, asked)).orElse(reply);
+  }
+
+  /** A cursor left by another test covers writes that only gossip rounds show to be lost. */
+  private Reply serveOnceCaughtUp(MemoryNode node, Call call) {
+    for (int rounds = 0; ; rounds++) {
+      try {
+        return routes.serve(node, call);
+      } catch (RequestException e) {
+        if (e.kind() != ProblemKind.BEHIND || !connected || rounds == MAX_ROUNDS_BEHIND) {
+          throw e;
+        }
+        network.round();
+      }
+    }
   }
 
   /** Does not wait, because only the test can bring another node into reach. */
