@@ -1,5 +1,6 @@
 package io.parley.api.log;
 
+import io.parley.api.cloudevents.CloudEventFeed;
 import io.parley.api.http.Paging;
 import io.parley.api.http.RequestBody;
 import io.parley.api.http.TextBody;
@@ -21,6 +22,7 @@ import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.persistence.query.LogReader;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.Feed;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -63,7 +65,7 @@ public class FeedResource {
    */
   @GET
   @Path("feed")
-  @Produces(MediaType.APPLICATION_JSON)
+  @Produces({MediaType.APPLICATION_JSON, CloudEventFeed.MEDIA_TYPE})
   public @Nullable Response feed(
       @QueryParam("limit") String limit,
       @QueryParam("after") @Nullable String after,
@@ -98,12 +100,28 @@ public class FeedResource {
 
   private Response feedPage(
       RequestContext call, @Nullable String after, EntryFilter filter, int max) {
-    return page(
-        call,
-        after,
-        () ->
-            EntryJson.feed(
-                FeedPages.read(data.get().feed(), FeedCursor.decode(after), filter, max)));
+    Supplier<Feed> read =
+        () -> FeedPages.read(data.get().feed(), FeedCursor.decode(after), filter, max);
+    Response page =
+        call.accept().prefers(CloudEventFeed.MEDIA_TYPE, MediaType.APPLICATION_JSON)
+            ? cloudEvents(call, after, read)
+            : page(call, after, () -> EntryJson.feed(read.get()));
+    page.getHeaders().add(HttpHeaders.VARY, HttpHeaders.ACCEPT);
+    return page;
+  }
+
+  /** The feed must be read within the budget, and the headers need it afterwards. */
+  private Response cloudEvents(RequestContext call, @Nullable String after, Supplier<Feed> read) {
+    Feed[] feed = new Feed[1];
+    Response page =
+        page(
+            call,
+            after,
+            () -> {
+              feed[0] = read.get();
+              return CloudEventFeed.batch(feed[0]);
+            });
+    return CloudEventFeed.response(page, FeedCursor.encode(feed[0].next()), feed[0].more());
   }
 
   /** How far a consumer with this cursor is behind this node. */
@@ -134,7 +152,7 @@ public class FeedResource {
   /** As {@link #feed}, for a cursor that is too long for a URL. */
   @POST
   @Path("feed")
-  @Produces(MediaType.APPLICATION_JSON)
+  @Produces({MediaType.APPLICATION_JSON, CloudEventFeed.MEDIA_TYPE})
   public @Nullable Response feedAfterBody(
       @QueryParam("limit") String limit,
       @QueryParam("stream") List<String> stream,

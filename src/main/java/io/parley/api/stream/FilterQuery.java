@@ -3,25 +3,17 @@ package io.parley.api.stream;
 import io.parley.access.Caller;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
+import io.parley.api.text.Rfc3339;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The query parameters that select entries. A missing one selects all. */
 public record FilterQuery(
     List<String> streams, @Nullable String key, @Nullable String from, @Nullable String to) {
-  /** {@link Instant#parse} also takes longer years, which would overflow a timestamp. */
-  private static final Pattern TIME =
-      Pattern.compile(
-          "\\d{4}-\\d\\d-\\d\\dT([01]\\d|2[0-3]):\\d\\d:\\d\\d(\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)",
-          Pattern.CASE_INSENSITIVE);
-
   /** Takes the parameters from a decoded query. */
   public static FilterQuery of(Map<String, List<String>> query) {
     return new FilterQuery(
@@ -61,21 +53,13 @@ public record FilterQuery(
 
   /** Rounds up, which is exact for an inclusive start and for an exclusive end. */
   private static long micros(String name, String text) {
-    Instant time = instant(text).orElseThrow(() -> notATime(name, text));
+    Instant time = Rfc3339.parse(text).orElseThrow(() -> notATime(name, text));
     return time.getEpochSecond() * 1_000_000 + (time.getNano() + 999) / 1000;
-  }
-
-  private static Optional<Instant> instant(String text) {
-    try {
-      return TIME.matcher(text).matches() ? Optional.of(Instant.parse(text)) : Optional.empty();
-    } catch (DateTimeParseException e) {
-      return Optional.empty();
-    }
   }
 
   private static RequestException notATime(String name, String text) {
     String wanted =
-        instant(text.replace(' ', '+')).isPresent()
+        Rfc3339.parse(text.replace(' ', '+')).isPresent()
             ? "the + of its offset as %2B, because a + in a query means a space"
             : "an RFC 3339 time, such as 2026-03-01T08:00:00Z";
     return RequestException.invalid("%s: got %s, want %s".formatted(name, Quoted.of(text), wanted));

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 /** What a server does to identities in the background, which the cluster in memory lacks. */
 class InMemoryIdentitiesTest {
   private static Appended append(InMemoryCluster cluster) {
-    return cluster.client().stream("orders").append("a", Codec.text(), AppendOptions.DEFAULT.withId("1"));
+    return cluster.client().stream("orders")
+        .append("a", Codec.text(), AppendOptions.DEFAULT.withId("1"));
   }
 
   @Test
@@ -34,7 +35,8 @@ class InMemoryIdentitiesTest {
 
   @Test
   void aCursorOfAnotherClusterBlocksNoEntry() {
-    try (InMemoryCluster other = InMemoryCluster.start(1); InMemoryCluster cluster = InMemoryCluster.start(3)) {
+    try (InMemoryCluster other = InMemoryCluster.start(1);
+        InMemoryCluster cluster = InMemoryCluster.start(3)) {
       append(other);
       append(cluster);
       assertEquals(1, cluster.client().log().read(other.client().log().end(), 10).entries().size());

@@ -166,6 +166,20 @@ class StreamReadIT extends ApiTest {
   }
 
   @Test
+  void theFeedIsJsonUnlessCloudEventsArePreferred() {
+    String batch = "application/cloudevents-batch+json";
+    append("s", "a");
+    Answer json = api.get("/log/feed?" + mine, "Accept", "*/*");
+    assertEquals("a", texts(json));
+    assertEquals("Accept", json.header("Vary"));
+    Answer events = api.get("/log/feed?" + mine, "Accept", batch + ", */*").is(200);
+    assertEquals(batch, events.header("Content-Type"));
+    assertTrue(events.text().startsWith("[{"), events::text);
+    assertEquals(
+        "", texts(api.get("/log/feed?" + mine + "&after=" + events.header("Parley-Next"))));
+  }
+
+  @Test
   void aCallerSeesOnlyTheStreamsThatItMayRead() throws Exception {
     String hidden = id(append("salaries", "x", "Parley-Key", root));
     String shown = id(append("orders", "a", "Parley-Key", root));
