@@ -82,8 +82,8 @@ class RightsIT extends ApiTest {
     call(null, "PUT", "/registers/" + name, "424242").is(200);
   }
 
-  private Answer append(String caller, String stream) {
-    return call(caller, "POST", "/streams/" + stream + "/entries", "'" + stream + "'");
+  private Answer append(String caller, String stream, String... headers) {
+    return call(caller, "POST", "/streams/" + stream + "/entries", "'" + stream + "'", headers);
   }
 
   private static List<JsonObject> items(JsonObject page) {
@@ -109,7 +109,8 @@ class RightsIT extends ApiTest {
     assertEquals(routes.keySet(), new TreeSet<>(rules.keySet()), "the routes in rights.tsv");
 
     writeNames(hidden);
-    JsonObject entry = append(null, hidden).is(201).json();
+    JsonObject entry =
+        append(null, hidden, "Parley-Source", hidden, "Parley-Source-Sequence", "1").is(201).json();
     String caller = Tokens.restricted("readStreams=");
     List<String> wrong = new ArrayList<>();
     rules.forEach(
@@ -132,9 +133,9 @@ class RightsIT extends ApiTest {
         parts[1]
             .replace("{origin}", entry.getString("origin"))
             .replace("{sequence}", entry.get("sequence").toString().replace("\"", ""))
-            .replaceAll("\\{(name|stream)}", hidden)
+            .replaceAll("\\{(name|stream|source)}", hidden)
             .replaceAll("\\{[a-z]+}", "0");
-    if (!parts[0].startsWith("P") || path.equals("/log/removals")) {
+    if (!parts[0].startsWith("P") || path.matches("/log/(feed|removals)")) {
       return call(caller, parts[0], path, null);
     } else if (path.endsWith("/events")) {
       return call(
@@ -157,8 +158,10 @@ class RightsIT extends ApiTest {
   private boolean follows(String rule, Answer response) {
     boolean discreet = !response.text().contains(hidden);
     return switch (rule) {
-      case "refused" -> fault(response, 403, "forbidden") == null;
-      case "unknown" -> response.status() == 404 && discreet;
+      case "refused" ->
+          fault(response, 403, "forbidden") == null
+              && (discreet || response.json().getString("instance").contains(hidden));
+
       case "empty" -> response.status() == 200 && items(response.json()).isEmpty();
       case "open" -> List.of(200, 404).contains(response.status()) && discreet;
       default -> false;
@@ -286,7 +289,7 @@ class RightsIT extends ApiTest {
     }
     assertEquals(List.of(own), column(read(caller, "/streams"), "name"));
     assertEquals(1, read(caller, "/log/lag").getInt("entries"));
-    assertEquals(1, call(caller, "POST", "/log/lag", "{}").is(200).json().getInt("entries"));
+    assertEquals(1, call(caller, "POST", "/log/lag", null).is(200).json().getInt("entries"));
     try (InputStream body = open(caller, "/log/events")) {
       assertTrue(nextEvent(reader(body)).contains(own));
     }
