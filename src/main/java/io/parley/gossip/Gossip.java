@@ -209,6 +209,7 @@ public final class Gossip {
   private void forgetReports(String node) {
     acks.reset(node);
     group.changed(node);
+    outgoing.forget(node);
   }
 
   private boolean isSelf(String node) {
@@ -222,11 +223,11 @@ public final class Gossip {
         .toList();
   }
 
-  /** Members that share no protocol version with this node. */
+  /** Members that share no protocol version with this node, or are too old for its data. */
   public List<Incompatible> incompatible() {
     return peers.members().stream()
-        .filter(node -> version(node).isEmpty())
-        .map(node -> new Incompatible(node, transport.versions(node), transport.versions()))
+        .filter(node -> version(node).isEmpty() || outgoing.needed(node) > 0)
+        .map(node -> new Incompatible(node, transport.versions(node), transport.versions(), outgoing.needed(node)))
         .toList();
   }
 

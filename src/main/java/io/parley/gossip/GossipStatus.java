@@ -11,7 +11,7 @@ import java.util.Set;
  * The status of gossip at one moment. Immutable; any thread may read it.
  *
  * @param writable whether this node takes writes: it has joined
- * @param incompatible members with which nothing can be exchanged
+ * @param incompatible members that cannot receive this node's data
  * @param forks by the peer with which they were found, or that reported them
  * @param contradicted origins on which more live nodes contradict this node than agree with it,
  *     unless they all belong to one other node

@@ -1,5 +1,8 @@
 package io.parley.gossip;
 
+import io.parley.replica.Cell;
+import java.util.Map;
+import java.util.HashMap;
 import io.parley.crdt.Bucket;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
@@ -41,6 +44,7 @@ final class Outgoing {
   private final Random random;
   private final Faults faults;
   private final SendPause sendPause;
+  private final Map<String, Integer> needed = new HashMap<>();
   private int maxMessageBytes;
   private @Nullable NodeReport report;
   private long sent;
@@ -202,7 +206,7 @@ final class Outgoing {
             has,
             faults.apart(node),
             offers ? OFFER_BYTES : Math.min(PAGE_BYTES, room));
-    if (page.deltas().isEmpty() && held.size() == 0) {
+    if ((page.deltas().isEmpty() && held.size() == 0) || isTooNew(page, node)) {
       return false;
     }
     Origin self = replica.state().current();
@@ -224,6 +228,26 @@ final class Outgoing {
    */
   PageEnd effective(PageEnd end) {
     return transport.versions().highest() >= PageRequest.SINCE ? end : PageEnd.CLEAN;
+  }
+
+  /** An older peer would refuse the page as malformed, which would tell nobody why it lags. */
+  private boolean isTooNew(Page page, String node) {
+    ProtocolVersions theirs = transport.versions(node);
+    int since = page.deltas().stream().flatMap(delta -> delta.cells().stream()).mapToInt(Cell::since).max().orElse(0);
+    if (since <= theirs.highest() || theirs.equals(ProtocolVersions.UNSTATED)) {
+      return false;
+    }
+    needed.merge(node, since, Math::max);
+    return true;
+  }
+
+  /** The protocol version that a member lacks for its next page; 0: none. */
+  int needed(String node) {
+    return needed.getOrDefault(node, 0);
+  }
+
+  void forget(String node) {
+    needed.remove(node);
   }
 
   void requestPage(String node, VersionVector held) {

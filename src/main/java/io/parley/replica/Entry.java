@@ -1,5 +1,6 @@
 package io.parley.replica;
 
+import java.util.Objects;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,9 @@ public final class Entry implements Cell {
     if (body != null
         && (body.payload().length != header.size() || !body.digest().equals(header.digest()))) {
       throw new IllegalArgumentException("body: got another size or digest, want the header's");
+    }
+    if (body != null && (body.attributes().partition() != header.partition() || !Objects.equals(body.attributes().identityHash(header.stream()), header.identity()))) {
+      throw new IllegalArgumentException("body: got another key or identity, want the header's");
     }
     this.stamp = stamp;
     this.header = header;
@@ -133,7 +137,18 @@ public final class Entry implements Cell {
 
   @Override
   public int weight() {
-    return 112 + 3 * mediaType().length() + header.size();
+    // An encoded header adds two hashes. Attributes are held both encoded and decoded.
+    int optional = (header.isPlain() ? 0 : 96 + stream().length()) + 2 * attributeBytes();
+    return 112 + 3 * mediaType().length() + header.size() + optional;
+  }
+
+  @Override
+  public int since() {
+    return header.isPlain() && attributeBytes() == 0 ? 0 : STREAMS_SINCE;
+  }
+
+  private int attributeBytes() {
+    return body == null ? 0 : Math.max(0, body.prefix().length - SALT_BYTES);
   }
 
   @Override

@@ -20,16 +20,19 @@ public final class EntryBody {
    * IllegalArgumentException}.
    */
   public EntryBody(byte[] prefix, byte[] payload) {
+    this(prefix, prefix.length > Entry.SALT_BYTES
+            ? EntryAttributes.decode(Arrays.copyOfRange(prefix, Entry.SALT_BYTES, prefix.length))
+            : EntryAttributes.NONE, payload);
+  }
+
+  private EntryBody(byte[] prefix, EntryAttributes attributes, byte[] payload) {
     Checks.bytes("payload", payload, Limits.MAX_VALUE_BYTES);
     if (prefix.length < Entry.SALT_BYTES && prefix.length != 0) {
       throw new IllegalArgumentException(
           "salt: got " + prefix.length + " bytes, want " + Entry.SALT_BYTES + " or none");
     }
     this.prefix = prefix;
-    this.attributes =
-        prefix.length > Entry.SALT_BYTES
-            ? EntryAttributes.decode(Arrays.copyOfRange(prefix, Entry.SALT_BYTES, prefix.length))
-            : EntryAttributes.NONE;
+    this.attributes = attributes;
     this.payload = payload;
     this.digest = Hash.sha256(prefix, payload);
   }
@@ -38,7 +41,7 @@ public final class EntryBody {
     byte[] fields = attributes.encode();
     byte[] prefix = Arrays.copyOf(salt, Entry.SALT_BYTES + fields.length);
     System.arraycopy(fields, 0, prefix, Entry.SALT_BYTES, fields.length);
-    return new EntryBody(prefix, payload);
+    return new EntryBody(prefix, attributes, payload);
   }
 
   /** All fields but the payload, encoded. */

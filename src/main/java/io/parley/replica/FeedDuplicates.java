@@ -77,11 +77,17 @@ final class FeedDuplicates {
       }
       if (!sameContent(entry, copy)) {
         verdict = Verdict.CONFLICT;
-      } else if (copy.version() <= passed.getOrDefault(origin, after.get(origin))) {
+      } else if (precedes(copy, entry, passed)) {
         return Verdict.DUPLICATE;
       }
     }
     return verdict;
+  }
+
+  /** Whether the consumer has passed the copy by the time that it reaches the entry. */
+  private boolean precedes(Entry copy, Entry entry, Map<Origin, Long> passed) {
+    Origin origin = copy.origin();
+    return origin.equals(entry.origin()) ? copy.version() < entry.version() : copy.version() <= passed.getOrDefault(origin, after.get(origin));
   }
 
   private boolean hasAllOfCursor() {

@@ -48,7 +48,7 @@ public record NewEntry(
     }
     if (!stream.equals(Entry.DEFAULT_STREAM)
         || !attributes.withWriter(null).equals(EntryAttributes.NONE)) {
-      throw new UnknownKindException(older, Entry.STREAMS_SINCE);
+      throw new UnknownKindException("streams, keys and identities", older, Entry.STREAMS_SINCE);
     }
     return new NewEntry(mediaType, payload);
   }

@@ -1,5 +1,9 @@
 package io.parley.wire;
 
+import io.parley.replica.Identity;
+import io.parley.replica.StreamPattern;
+import io.parley.replica.NewEntry;
+import io.parley.replica.EntryAttributes;
 import io.parley.checkpoint.Chunk;
 import io.parley.checkpoint.TransferMessage;
 import io.parley.checkpoint.TransferMessage.ChunkAnswer;
@@ -200,6 +204,18 @@ public final class RandomMessages {
     return VersionVector.of(versions);
   }
 
+  private NewEntry streamEntry() {
+    String id = attribute();
+    String source = attribute();
+    Identity identity = id == null && source == null ? null : new Identity(id, source, id == null ? atLeast(1) : 0);
+    return new NewEntry(random.nextBoolean() ? Entry.DEFAULT_STREAM : "s".repeat(1 + random.nextInt(StreamPattern.MAX_CHARS)), mediaType(), bytes(),
+      new EntryAttributes(attribute(), identity, attribute(), random.nextBoolean() ? null : hash(), attribute()));
+  }
+
+  private String attribute() {
+    return random.nextBoolean() ? null : text(1 + random.nextInt(20));
+  }
+
   Delta delta(Origin origin, int count) {
     long from = random.nextBoolean() ? 0 : atLeast(0) % (Limits.MAX_VERSION / 4);
     long version = from;
@@ -213,7 +229,7 @@ public final class RandomMessages {
       if (random.nextInt(5) == 0) {
         sequence = sequence < 0 ? (random.nextBoolean() ? 0 : version - 1) : sequence + 1;
         byte[] salt = new byte[random.nextBoolean() ? Entry.SALT_BYTES : 0];
-        cells.add(new Entry(stamp, sequence, mediaType(), salt, bytes()));
+        cells.add(random.nextBoolean() ? new Entry(stamp, sequence, mediaType(), salt, bytes()) : streamEntry().at(stamp, sequence, salt));
       } else {
         cells.add(named.next(stamp));
       }

@@ -1,0 +1,123 @@
+package io.parley.gossip;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import io.parley.replica.NewEntry;
+import io.parley.replica.UnknownKindException;
+import io.parley.replica.UserCell;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import org.junit.jupiter.api.Test;
+import java.util.Map;
+import io.parley.replica.EntryAttributes;
+import java.util.List;
+
+/** Stable writes, lost writes and older peers. */
+class StreamsProtocolTest {
+  private static final NewEntry PLAIN = new NewEntry("default", "a/b", new byte[1], EntryAttributes.NONE.withWriter("ada"));
+  private static final NewEntry ORDER = new NewEntry("orders", "a/b", new byte[1], EntryAttributes.NONE);
+
+  private final List<Server> group = Server.group(3);
+  private final Server a = group.get(0);
+  private final Server b = group.get(1);
+  private final Server c = group.get(2);
+
+  private static void rounds(Server... reachable) {
+    for (int i = 0; i < MissingWrites.GRACE_ROUNDS + 2; i++) {
+      Server.round(List.of(reachable));
+    }
+  }
+
+  private boolean firstWriteOfCIsLost() {
+    return a.gossip.lostWrites().isLost(c.replica.state().current(), 0, 1);
+  }
+
+  @Test
+  void stabilityAdvancesAlthoughEveryReportIsAhead() {
+    Stability stability = new Stability();
+    Origin origin = new Origin("b", 1);
+    for (int i = 1; i <= 30; i++) {
+      VersionVector here = VersionVector.EMPTY.with(origin, i);
+      stability.reported("b", here.with(origin, i + 3), here);
+      stability.round(List.of("b"), here);
+    }
+    assertEquals(28, stability.stable().get(origin));
+  }
+
+  @Test
+  void aWriteIsStableOnceEveryRegisteredPeerHasIt() {
+    a.append();
+    rounds(a, b);
+    assertEquals(VersionVector.EMPTY, a.gossip.status().stable());
+    rounds(a, b, c);
+    assertEquals(a.replica.state().version(), a.gossip.status().stable());
+    a.gossip.register("absent");
+    rounds(a, b, c);
+    assertEquals(VersionVector.EMPTY, a.gossip.status().stable());
+  }
+
+  @Test
+  void aWriteIsLostOnceItsOnlyHolderIsRemovedAndStaysSoDuringASplit() {
+    c.append();
+    assertFalse(firstWriteOfCIsLost());
+    rounds(a, b);
+    assertFalse(firstWriteOfCIsLost());
+    a.gossip.remove(c.id);
+    rounds(a, b);
+    assertTrue(firstWriteOfCIsLost());
+    a.gossip.peerDown(b.id);
+    rounds(a);
+    assertTrue(firstWriteOfCIsLost());
+  }
+
+  @Test
+  void aLateDigestDoesNotProveALoss() {
+    b.round();
+    Message late = b.take(DigestMessage.class).get(0);
+    c.append();
+    Server.settle(List.of(b, c));
+    a.gossip.remove(c.id);
+    for (int i = 0; i < 3; i++) {
+      assertFalse(firstWriteOfCIsLost());
+      a.receive(late);
+      rounds(a);
+    }
+    assertFalse(firstWriteOfCIsLost());
+  }
+
+  @Test
+  void anOlderPeerIsNamedAndPlainAppendsGoOnWithoutTheirWriter() {
+    c.versions = ProtocolVersions.upTo(9);
+    Server.connect(group);
+    a.turn(batch -> {
+      String message = assertThrows(UnknownKindException.class, () -> batch.append(ORDER)).getMessage();
+      assertTrue(message.contains("node n2") && message.contains("streams"), message);
+      assertThrows(UnknownKindException.class, () -> batch.write(stamp -> new UserCell(stamp, "u", "hash", List.of(), "readNames=a")));
+      assertEquals(EntryAttributes.NONE, batch.append(PLAIN).attributes());
+    });
+    assertEquals(9, a.gossip.status().protocol());
+    assertEquals(1, a.version());
+  }
+
+  @Test
+  void anOlderNodeThatJoinsLaterIsIncompatibleWithoutAForkUntilItIsUpgraded() {
+    a.turn(batch -> batch.append(PLAIN));
+    Server.settle(List.of(a, b));
+    c.versions = ProtocolVersions.upTo(7);
+    Server.connect(group);
+    c.append();
+    rounds(a, b, c);
+
+    assertEquals("[n2 speaks version 4 to 7 and cannot catch up, because the data needs version 10; upgrade it]", a.gossip.incompatible().toString());
+    assertEquals(List.of(2L, 2L, 1L), group.stream().map(one -> one.replica.state().entries()).toList());
+    group.forEach(one -> assertEquals(Map.of(), one.gossip.forks()));
+
+    c.versions = ProtocolVersions.ALL;
+    Server.connect(group);
+    rounds(a, b, c);
+    assertEquals(List.of(), a.gossip.incompatible());
+    assertEquals(a.replica.digest(), c.replica.digest());
+  }
+}

@@ -1,0 +1,25 @@
+package io.parley.node.writer;
+
+import org.junit.jupiter.api.Test;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.LostWrites;
+import io.parley.crdt.Origin;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import java.util.List;
+
+class SharedLostWritesTest {
+  @Test
+  void aQuestionReachesGossipInEachRoundUntilWritesArrive() {
+    Origin origin = new Origin("a", 1);
+    SharedLostWrites shared = new SharedLostWrites();
+    LostWrites all = (any, after, upTo) -> true;
+
+    assertFalse(shared.isLost(origin, 0, 5));
+    shared.update(all, VersionVector.EMPTY);
+    assertTrue(shared.isLost(origin, 0, 5));
+    assertFalse(shared.isLost(origin, 0, 4));
+    shared.update(all, VersionVector.EMPTY.with(origin, 1));
+    assertFalse(shared.isLost(origin, 0, 5));
+  }
+}
