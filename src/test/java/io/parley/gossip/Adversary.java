@@ -44,7 +44,7 @@ final class Adversary {
     Envelope envelope = one.envelope();
     if (life(envelope.from()) != one.fromLife() || life(envelope.to()) != one.toLife()) {
       recorded.remove(one); // the keys of their connection are gone
-    } else if (random.nextBoolean()) {
+    } else if (world.hasStreams() || random.nextBoolean()) {
       world.count("replayed");
       world.deliver(1 + random.nextInt(500_000), envelope);
     } else {

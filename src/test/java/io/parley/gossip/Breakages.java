@@ -1,5 +1,9 @@
 package io.parley.gossip;
 
+import io.parley.replica.Entry;
+import java.util.Map;
+import java.util.Comparator;
+import io.parley.crdt.VersionVector;
 import io.parley.checkpoint.Checkpoint;
 import io.parley.checkpoint.NodeHeader;
 import io.parley.crdt.Bucket;
@@ -130,6 +134,20 @@ public final class Breakages {
           .number(header.state().size())
           .bytes(root.bytes())
           .toByteArray();
+    }
+  }
+
+  /** Of several copies, the one that sorts first is delivered, whatever the consumer has. */
+  public static final class FirstCopyWins {
+    public static boolean precedes(@Argument(0) Entry copy, @Argument(1) Entry entry) {
+      return Comparator.comparingLong(Entry::timestamp).thenComparing(Entry::origin).compare(copy, entry) < 0;
+    }
+  }
+
+  /** A report counts for stability before this node has caught up with it. */
+  public static final class StableTooSoon {
+    public static void reported(@FieldValue("reached") Map<String, VersionVector> reached, @Argument(0) String peer, @Argument(1) VersionVector versions) {
+      reached.put(peer, versions);
     }
   }
 }

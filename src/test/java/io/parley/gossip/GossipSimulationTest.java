@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,41 +24,36 @@ class GossipSimulationTest {
 
   @Test
   void whateverHappensNothingIsLostOrDoubledAndAllBecomeEqual() {
+    simulate(seed -> new SimulatedWorld(seed).run(), Stream.of(CheckpointChecker.REACHED, Adversary.ACTS, SimulatedDamage.ACTS, TakenOverNode.ACTS,
+      List.of("BriefMessage", "BucketAnswer", "Ack", "confirmed", "PageRequest", "upgrades")).flatMap(List::stream).toList());
+  }
+
+  @Test
+  void i15EachConsumerGetsEachIdentityOnce() {
+    simulate(seed -> new StreamWorld(seed).run(), StreamWorld.REACHED);
+  }
+
+  private static void simulate(LongFunction<SimulatedWorld.Outcome> world, List<String> reached) {
     Long one = Long.getLong("parley.sim.seed");
     long seeds = Long.getLong("parley.sim.seeds", 500);
     Map<String, Long> counted = new ConcurrentHashMap<>();
     LongStream.range(one == null ? 0 : one, one == null ? seeds : one + 1)
         .parallel()
-        .mapToObj(seed -> failure(seed, counted))
+        .mapToObj(seed -> failure(world, seed, counted))
         .flatMap(Optional::stream)
         .findAny()
         .ifPresent(violation -> fail(violation.getMessage(), violation));
     if (one == null && seeds >= ENOUGH_SEEDS) {
-      for (String what :
-          Stream.of(
-                  CheckpointChecker.REACHED,
-                  Adversary.ACTS,
-                  SimulatedDamage.ACTS,
-                  TakenOverNode.ACTS,
-                  List.of(
-                      "BriefMessage",
-                      "BucketAnswer",
-                      "Ack",
-                      "confirmed",
-                      "PageRequest",
-                      "upgrades"))
-              .flatMap(List::stream)
-              .toList()) {
+      for (String what : reached) {
         assertTrue(counted.containsKey(what), () -> "never seen: " + what + " in " + counted);
       }
     }
   }
 
   /** Returns the violation, its step and how to reproduce it, or empty if the run passes. */
-  private static Optional<Violation> failure(long seed, Map<String, Long> counted) {
+  private static Optional<Violation> failure(LongFunction<SimulatedWorld.Outcome> world, long seed, Map<String, Long> counted) {
     try {
-      new SimulatedWorld(seed)
-          .run()
+      world.apply(seed)
           .counted()
           .forEach((what, times) -> counted.merge(what, times, Long::sum));
       return Optional.empty();
@@ -76,6 +72,7 @@ class GossipSimulationTest {
     for (long seed = 0; seed < 5; seed++) {
       SimulatedWorld.Outcome once = new SimulatedWorld(seed).run();
       assertEquals(once, new SimulatedWorld(seed).run());
+      assertEquals(new StreamWorld(seed).run(), new StreamWorld(seed).run());
       assertNotEquals(once.trace(), new SimulatedWorld(seed + 1).run().trace());
     }
   }

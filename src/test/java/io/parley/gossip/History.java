@@ -1,5 +1,7 @@
 package io.parley.gossip;
 
+import java.util.HashMap;
+import io.parley.replica.Identity;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Cell;
@@ -46,6 +48,7 @@ final class History {
   private final Set<String> names = new TreeSet<>();
   private final CheckpointHistory checkpoints = new CheckpointHistory();
   private final Set<Cell> continued = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Map<Identity, List<Entry>> copies = new HashMap<>();
   private long latest;
 
   /** Records committed writes. No version may be issued twice. */
@@ -66,6 +69,9 @@ final class History {
           size);
       checkStamp(write, stream);
       stream.writes.add(write);
+      if (cell instanceof Entry entry && entry.attributes().identity() != null) {
+        copies.computeIfAbsent(entry.attributes().identity(), id -> new ArrayList<>()).add(entry);
+      }
       stream.entries.add(stream.entries.get(size) + (cell instanceof Entry ? 1 : 0));
       String name = name(cell);
       if (name != null) {
@@ -180,6 +186,11 @@ final class History {
     return version == 0 ? 0 : streams.get(origin).entries.get((int) version);
   }
 
+  /** The entries with an identity among all that {@code have} covers; none for null. */
+  List<Entry> copies(Identity identity, VersionVector have) {
+    return copies.getOrDefault(identity, List.of()).stream().filter(copy -> copy.version() <= have.get(copy.origin())).toList();
+  }
+
   /** The last entry up to {@code version}; null if there is none. */
   Write lastEntry(Origin origin, long version) {
     for (long v = version; v > 0; v--) {
@@ -247,6 +258,7 @@ final class History {
    */
   void forget(Origin origin, long version) {
     checkpoints.forget(origin, version);
+ copies.values().forEach(all -> all.removeIf(copy -> copy.origin().equals(origin) && copy.version() > version));
     Stream stream = streams.get(origin);
     if (stream != null && stream.writes.size() > version) {
       stream.writes.subList((int) version, stream.writes.size()).clear();

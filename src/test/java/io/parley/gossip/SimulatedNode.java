@@ -65,6 +65,8 @@ final class SimulatedNode implements Transport {
   /** The last protocol version before the newer cell kinds. */
   private static final ProtocolVersions BEFORE = ProtocolVersions.upTo(4);
 
+  private static final ProtocolVersions RELEASED = ProtocolVersions.upTo(7);
+
   /** The peers' protocol versions, as this process knows them. */
   private final Map<String, ProtocolVersions> told = new HashMap<>();
 
@@ -182,8 +184,11 @@ final class SimulatedNode implements Transport {
     Random random = new Random(world.random().nextLong());
     replica = Replica.open(id, rows, random.nextLong(), MAX_AHEAD, random);
     world.checker().reopened(this, replica.state());
-    // An upgrade is never rolled back.
-    if (life == 0 && world.scenario().mixedVersions()) {
+    // An upgrade is never rolled back, but an empty node may come back with the last release.
+    if (world.hasStreams() && world.scenario().mixedVersions()) {
+      boolean mayBeOlder = !world.network().healed() && (durable == null || versions.equals(RELEASED));
+      versions = mayBeOlder && world.random().nextInt(life == 0 ? 6 : 2) == 0 ? RELEASED : ProtocolVersions.ALL;
+    } else if (life == 0 && world.scenario().mixedVersions()) {
       versions = BEFORE;
     }
     if (versions.equals(BEFORE) && world.random().nextBoolean()) {
@@ -196,9 +201,11 @@ final class SimulatedNode implements Transport {
     repairs = new Repairs(replica, rows, gossip, committer, this, random);
     gossip.onRepair(repairs::receive);
     scrub = new Scrub(rows);
+    if (!world.hasStreams()) {
     told.put(TakenOverNode.ID, ProtocolVersions.ALL);
     gossip.peerUp(TakenOverNode.ID, "virtual");
-    if (world.scenario().mixedVersions()) {
+    }
+    if (world.scenario().mixedVersions() || world.hasStreams()) {
       // A node cannot ask an unknown peer for its protocol versions.
       world.nodes().stream().filter(one -> one != this).forEach(one -> gossip.remember(one.id));
     }
@@ -265,8 +272,8 @@ final class SimulatedNode implements Transport {
   }
 
   void arrived(Envelope envelope) {
-    inbox.add(envelope);
-    turnSoon();
+    if (!world.hasStreams() || isOf(versions, envelope.message())) {inbox.add(envelope);
+    turnSoon();}
   }
 
   /**
@@ -282,7 +289,7 @@ final class SimulatedNode implements Transport {
     }
     return deltas(message).stream()
         .flatMap(delta -> delta.cells().stream())
-        .allMatch(cell -> !(cell instanceof NamedCell n) || n.kind().since() <= versions.highest());
+        .allMatch(cell -> cell.since() <= versions.highest());
   }
 
   /** Drops matching messages that have arrived but are still unread. */
@@ -494,8 +501,10 @@ final class SimulatedNode implements Transport {
     }
     // This node's view of the peer may be out of date.
     ProtocolVersions there = world.node(node).versions;
+    // A peer may have come back older. It refuses what was sent before the sender could know.
+    boolean unaware = world.hasStreams() && (!there.equals(versions(node)) || message instanceof PushMessage);
     Violation.unless(
-        isOf(versions, message) && isOf(there, message),
+        isOf(versions, message) && (unaware || isOf(there, message)),
         "%s, which speaks %s, sends %s, which speaks %s, a %s",
         id,
         versions,
@@ -546,7 +555,7 @@ final class SimulatedNode implements Transport {
         send(other.id, message);
       }
     }
-    send(TakenOverNode.ID, message);
+if (!world.hasStreams()) {send(TakenOverNode.ID, message);}
   }
 
   @Override

@@ -52,6 +52,7 @@ final class SimulatedWorld {
   private final SimulatedNetwork network;
   private final Membership membership;
   private final Chaos chaos;
+  private final StreamWorld streams;
   private final Adversary adversary;
   private final TakenOverNode takenOver;
   private final List<SimulatedNode> nodes = new ArrayList<>();
@@ -67,6 +68,12 @@ final class SimulatedWorld {
   private long trace;
 
   SimulatedWorld(long seed) {
+    this(seed, null);
+  }
+
+  /** @param streams adds its producers and consumers; null: none */
+  SimulatedWorld(long seed, StreamWorld streams) {
+    this.streams = streams;
     random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
     scenario = Scenario.of(random);
     network = new SimulatedNetwork(this);
@@ -130,6 +137,7 @@ final class SimulatedWorld {
         node.ask(CheckpointWorkload.contribution(node, this));
       }
       node.gossip().round(node.clocks());
+      if (hasStreams()) {streams.expire(node);}
       node.repair();
     }
   }
@@ -143,7 +151,7 @@ final class SimulatedWorld {
                 ? CheckpointWorkload.of(node, this)
                 : Workload.of(scenario, random));
       }
-      after(random.nextInt(120_000), this::work);
+      after(random.nextInt(hasStreams() ? 600_000 : 120_000), this::work);
     }
   }
 
@@ -232,6 +240,7 @@ final class SimulatedWorld {
     for (SimulatedNode node : nodes) {
       node.skew(0);
       chaos.mend(node);
+      if (hasStreams()) {streams.stopIfOlder(node);}
       if (!node.up()) {
         start(node);
       }
@@ -292,6 +301,7 @@ final class SimulatedWorld {
     }
     checkpoints.agree(nodes);
     consumers.forEach(consumer -> consumer.drain(nodes.get(random.nextInt(nodes.size()))));
+    if (hasStreams()) {streams.finish();}
     membership.checkAllHeard();
     for (SimulatedNode node : nodes) {
       Violation.unless(
@@ -323,6 +333,7 @@ final class SimulatedWorld {
 
   /** Keeps only these versions. Later ones were lost with their disk. */
   void onlyLeft(VersionVector left) {
+if (hasStreams()) {streams.onlyLeft(left);}
     for (Origin origin : history.origins()) {
       long version = left.get(origin);
       if (version < history.size(origin)) {
@@ -334,6 +345,7 @@ final class SimulatedWorld {
 
   /** Lets the node that lost versions of this origin reissue them. */
   void forget(Origin origin, long version) {
+if (hasStreams()) {streams.reissues(origin, version);}
     history.forget(origin, version);
     lost.remove(origin);
   }
@@ -349,6 +361,10 @@ final class SimulatedWorld {
   long elapsed() {
     return now;
   }
+
+  boolean hasStreams() {
+ return streams != null;
+}
 
   Random random() {
     return random;

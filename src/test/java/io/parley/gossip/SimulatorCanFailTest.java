@@ -116,6 +116,30 @@ class SimulatorCanFailTest {
     assertNoticed("I13");
   }
 
+  @Test
+  void aFeedInWhichTheCopyThatSortsFirstWinsIsNoticed() throws Exception {
+    core.replace(Class.forName("io.parley.replica.FeedDuplicates"), "precedes", Breakages.FirstCopyWins.class);
+    assertNoticed(StreamWorld.class, "I15 delivered twice", 0);
+  }
+
+  @Test
+  void aFeedThatIgnoresBeingBehindIsNoticed() throws Exception {
+    core.returns(MissingWrites.class, "isLost", true);
+    assertNoticed(StreamWorld.class, "I15 delivered twice", 0);
+  }
+
+  @Test
+  void aFeedThatWaitsForLostWritesIsNoticed() throws Exception {
+    core.returns(MissingWrites.class, "isLost", false);
+    assertNoticed(StreamWorld.class, "stays behind", 0);
+  }
+
+  @Test
+  void anIdThatExpiresBeforeItsCopiesArriveIsNoticed() throws Exception {
+    core.replace(Stability.class, "reported", Breakages.StableTooSoon.class);
+    assertNoticed(StreamWorld.class, "I15 (delivered twice|conflict)", 104);
+  }
+
   private void assertNoticed(String violation) throws Exception {
     assertNoticed(violation, 0);
   }
@@ -124,7 +148,11 @@ class SimulatorCanFailTest {
    * @param first the first seed: some breakages show in few worlds
    */
   private void assertNoticed(String violation, int first) throws Exception {
-    String noticed = core.run(SimulatedWorld.class, first, SEEDS);
+    assertNoticed(SimulatedWorld.class, violation, first);
+  }
+
+  private void assertNoticed(Class<?> world, String violation, int first) throws Exception {
+    String noticed = core.run(world, first, SEEDS);
     System.out.println("Noticed with " + noticed.lines().findFirst().orElse(""));
     assertTrue(noticed.matches("(?s).*(" + violation + ").*"), noticed);
   }
