@@ -227,7 +227,10 @@ public final class Gossip {
   public List<Incompatible> incompatible() {
     return peers.members().stream()
         .filter(node -> version(node).isEmpty() || outgoing.needed(node) > 0)
-        .map(node -> new Incompatible(node, transport.versions(node), transport.versions(), outgoing.needed(node)))
+        .map(
+            node ->
+                new Incompatible(
+                    node, transport.versions(node), transport.versions(), outgoing.needed(node)))
         .toList();
   }
 

@@ -5,7 +5,8 @@ package io.parley.gossip;
  *
  * @param needed the version that the data needs; 0 if no version is shared
  */
-public record Incompatible(String node, ProtocolVersions theirs, ProtocolVersions ours, int needed) {
+public record Incompatible(
+    String node, ProtocolVersions theirs, ProtocolVersions ours, int needed) {
   /** A member that shares no version. */
   public Incompatible(String node, ProtocolVersions theirs, ProtocolVersions ours) {
     this(node, theirs, ours, 0);
@@ -15,7 +16,8 @@ public record Incompatible(String node, ProtocolVersions theirs, ProtocolVersion
   @Override
   public String toString() {
     if (needed > 0) {
-      return "%s speaks version %s and cannot catch up, because the data needs version %d; upgrade it".formatted(node, theirs, needed);
+      return "%s speaks version %s and cannot catch up, because the data needs version %d; upgrade it"
+          .formatted(node, theirs, needed);
     }
     return "%s speaks version %s, this node %s, and they exchange nothing"
         .formatted(node, theirs, ours);

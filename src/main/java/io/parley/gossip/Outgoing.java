@@ -1,14 +1,12 @@
 package io.parley.gossip;
 
-import io.parley.replica.Cell;
-import java.util.Map;
-import java.util.HashMap;
 import io.parley.crdt.Bucket;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.DigestMessage.Answer;
 import io.parley.gossip.DigestMessage.Want;
 import io.parley.merkle.Hash;
+import io.parley.replica.Cell;
 import io.parley.replica.Delta;
 import io.parley.replica.Digest;
 import io.parley.replica.Limits;
@@ -17,7 +15,9 @@ import io.parley.replica.PageEnd;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.WriteBatch;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -233,7 +233,12 @@ final class Outgoing {
   /** An older peer would refuse the page as malformed, which would tell nobody why it lags. */
   private boolean isTooNew(Page page, String node) {
     ProtocolVersions theirs = transport.versions(node);
-    int since = page.deltas().stream().flatMap(delta -> delta.cells().stream()).mapToInt(Cell::since).max().orElse(0);
+    int since =
+        page.deltas().stream()
+            .flatMap(delta -> delta.cells().stream())
+            .mapToInt(Cell::since)
+            .max()
+            .orElse(0);
     if (since <= theirs.highest() || theirs.equals(ProtocolVersions.UNSTATED)) {
       return false;
     }

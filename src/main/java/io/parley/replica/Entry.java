@@ -1,8 +1,8 @@
 package io.parley.replica;
 
-import java.util.Objects;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +54,10 @@ public final class Entry implements Cell {
         && (body.payload().length != header.size() || !body.digest().equals(header.digest()))) {
       throw new IllegalArgumentException("body: got another size or digest, want the header's");
     }
-    if (body != null && (body.attributes().partition() != header.partition() || !Objects.equals(body.attributes().identityHash(header.stream()), header.identity()))) {
+    if (body != null
+        && (body.attributes().partition() != header.partition()
+            || !Objects.equals(
+                body.attributes().identityHash(header.stream()), header.identity()))) {
       throw new IllegalArgumentException("body: got another key or identity, want the header's");
     }
     this.stamp = stamp;

@@ -20,9 +20,12 @@ public final class EntryBody {
    * IllegalArgumentException}.
    */
   public EntryBody(byte[] prefix, byte[] payload) {
-    this(prefix, prefix.length > Entry.SALT_BYTES
+    this(
+        prefix,
+        prefix.length > Entry.SALT_BYTES
             ? EntryAttributes.decode(Arrays.copyOfRange(prefix, Entry.SALT_BYTES, prefix.length))
-            : EntryAttributes.NONE, payload);
+            : EntryAttributes.NONE,
+        payload);
   }
 
   private EntryBody(byte[] prefix, EntryAttributes attributes, byte[] payload) {

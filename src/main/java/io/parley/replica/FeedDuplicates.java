@@ -87,7 +87,9 @@ final class FeedDuplicates {
   /** Whether the consumer has passed the copy by the time that it reaches the entry. */
   private boolean precedes(Entry copy, Entry entry, Map<Origin, Long> passed) {
     Origin origin = copy.origin();
-    return origin.equals(entry.origin()) ? copy.version() < entry.version() : copy.version() <= passed.getOrDefault(origin, after.get(origin));
+    return origin.equals(entry.origin())
+        ? copy.version() < entry.version()
+        : copy.version() <= passed.getOrDefault(origin, after.get(origin));
   }
 
   private boolean hasAllOfCursor() {

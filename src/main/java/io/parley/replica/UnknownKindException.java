@@ -15,9 +15,13 @@ public final class UnknownKindException extends RuntimeException {
             .formatted(node, since));
   }
 
-  /** @param what names the feature, in the plural */
+  /**
+   * @param what names the feature, in the plural
+   */
   UnknownKindException(String what, String node, int since) {
-    super(("protocol: %s need version %d of the protocol, which node %s has not announced;"
-       + " upgrade or start it, or remove it from the peers").formatted(what, since, node));
+    super(
+        ("protocol: %s need version %d of the protocol, which node %s has not announced;"
+                + " upgrade or start it, or remove it from the peers")
+            .formatted(what, since, node));
   }
 }

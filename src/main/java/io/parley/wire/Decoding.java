@@ -249,7 +249,8 @@ final class Decoding {
       timestamp = Math.addExact(timestamp, cell.getTimestampStep());
       Cell next = cell(cell, origin, version, timestamp, sequence);
       if (next.since() > highest) {
-        throw new IllegalArgumentException("cell: got fields of protocol version " + next.since() + ", want at most " + highest);
+        throw new IllegalArgumentException(
+            "cell: got fields of protocol version " + next.since() + ", want at most " + highest);
       }
       weight += next.weight();
       if (weight > maxWeight) {

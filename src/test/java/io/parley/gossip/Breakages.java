@@ -1,20 +1,18 @@
 package io.parley.gossip;
 
-import io.parley.replica.Entry;
-import java.util.Map;
-import java.util.Comparator;
-import io.parley.crdt.VersionVector;
 import io.parley.checkpoint.Checkpoint;
 import io.parley.checkpoint.NodeHeader;
 import io.parley.crdt.Bucket;
 import io.parley.crdt.Origin;
 import io.parley.crdt.OriginMap;
+import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
 import io.parley.replica.BriefDigest;
 import io.parley.replica.CanonicalBytes;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.CheckpointCells;
 import io.parley.replica.Digest;
+import io.parley.replica.Entry;
 import io.parley.replica.HeaderCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
@@ -23,7 +21,9 @@ import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import net.bytebuddy.implementation.bind.annotation.Argument;
@@ -140,13 +140,19 @@ public final class Breakages {
   /** Of several copies, the one that sorts first is delivered, whatever the consumer has. */
   public static final class FirstCopyWins {
     public static boolean precedes(@Argument(0) Entry copy, @Argument(1) Entry entry) {
-      return Comparator.comparingLong(Entry::timestamp).thenComparing(Entry::origin).compare(copy, entry) < 0;
+      return Comparator.comparingLong(Entry::timestamp)
+              .thenComparing(Entry::origin)
+              .compare(copy, entry)
+          < 0;
     }
   }
 
   /** A report counts for stability before this node has caught up with it. */
   public static final class StableTooSoon {
-    public static void reported(@FieldValue("reached") Map<String, VersionVector> reached, @Argument(0) String peer, @Argument(1) VersionVector versions) {
+    public static void reported(
+        @FieldValue("reached") Map<String, VersionVector> reached,
+        @Argument(0) String peer,
+        @Argument(1) VersionVector versions) {
       reached.put(peer, versions);
     }
   }

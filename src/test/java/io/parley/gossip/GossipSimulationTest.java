@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.util.List;
-import java.util.function.LongFunction;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,8 +24,17 @@ class GossipSimulationTest {
 
   @Test
   void whateverHappensNothingIsLostOrDoubledAndAllBecomeEqual() {
-    simulate(seed -> new SimulatedWorld(seed).run(), Stream.of(CheckpointChecker.REACHED, Adversary.ACTS, SimulatedDamage.ACTS, TakenOverNode.ACTS,
-      List.of("BriefMessage", "BucketAnswer", "Ack", "confirmed", "PageRequest", "upgrades")).flatMap(List::stream).toList());
+    simulate(
+        seed -> new SimulatedWorld(seed).run(),
+        Stream.of(
+                CheckpointChecker.REACHED,
+                Adversary.ACTS,
+                SimulatedDamage.ACTS,
+                TakenOverNode.ACTS,
+                List.of(
+                    "BriefMessage", "BucketAnswer", "Ack", "confirmed", "PageRequest", "upgrades"))
+            .flatMap(List::stream)
+            .toList());
   }
 
   @Test
@@ -51,11 +60,10 @@ class GossipSimulationTest {
   }
 
   /** Returns the violation, its step and how to reproduce it, or empty if the run passes. */
-  private static Optional<Violation> failure(LongFunction<SimulatedWorld.Outcome> world, long seed, Map<String, Long> counted) {
+  private static Optional<Violation> failure(
+      LongFunction<SimulatedWorld.Outcome> world, long seed, Map<String, Long> counted) {
     try {
-      world.apply(seed)
-          .counted()
-          .forEach((what, times) -> counted.merge(what, times, Long::sum));
+      world.apply(seed).counted().forEach((what, times) -> counted.merge(what, times, Long::sum));
       return Optional.empty();
     } catch (Violation e) {
       Violation named =

@@ -1,19 +1,19 @@
 package io.parley.gossip;
 
-import java.util.HashMap;
-import io.parley.replica.Identity;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Cell;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Entry;
+import io.parley.replica.Identity;
 import io.parley.replica.MaxCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.UserCell;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -188,7 +188,9 @@ final class History {
 
   /** The entries with an identity among all that {@code have} covers; none for null. */
   List<Entry> copies(Identity identity, VersionVector have) {
-    return copies.getOrDefault(identity, List.of()).stream().filter(copy -> copy.version() <= have.get(copy.origin())).toList();
+    return copies.getOrDefault(identity, List.of()).stream()
+        .filter(copy -> copy.version() <= have.get(copy.origin()))
+        .toList();
   }
 
   /** The last entry up to {@code version}; null if there is none. */
@@ -258,7 +260,10 @@ final class History {
    */
   void forget(Origin origin, long version) {
     checkpoints.forget(origin, version);
- copies.values().forEach(all -> all.removeIf(copy -> copy.origin().equals(origin) && copy.version() > version));
+    copies
+        .values()
+        .forEach(
+            all -> all.removeIf(copy -> copy.origin().equals(origin) && copy.version() > version));
     Stream stream = streams.get(origin);
     if (stream != null && stream.writes.size() > version) {
       stream.writes.subList((int) version, stream.writes.size()).clear();

@@ -6,7 +6,6 @@ import io.parley.local.MemoryStore;
 import io.parley.replica.Changes;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Delta;
-import io.parley.replica.NamedCell;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Scrub;
@@ -186,8 +185,12 @@ final class SimulatedNode implements Transport {
     world.checker().reopened(this, replica.state());
     // An upgrade is never rolled back, but an empty node may come back with the last release.
     if (world.hasStreams() && world.scenario().mixedVersions()) {
-      boolean mayBeOlder = !world.network().healed() && (durable == null || versions.equals(RELEASED));
-      versions = mayBeOlder && world.random().nextInt(life == 0 ? 6 : 2) == 0 ? RELEASED : ProtocolVersions.ALL;
+      boolean mayBeOlder =
+          !world.network().healed() && (durable == null || versions.equals(RELEASED));
+      versions =
+          mayBeOlder && world.random().nextInt(life == 0 ? 6 : 2) == 0
+              ? RELEASED
+              : ProtocolVersions.ALL;
     } else if (life == 0 && world.scenario().mixedVersions()) {
       versions = BEFORE;
     }
@@ -202,8 +205,8 @@ final class SimulatedNode implements Transport {
     gossip.onRepair(repairs::receive);
     scrub = new Scrub(rows);
     if (!world.hasStreams()) {
-    told.put(TakenOverNode.ID, ProtocolVersions.ALL);
-    gossip.peerUp(TakenOverNode.ID, "virtual");
+      told.put(TakenOverNode.ID, ProtocolVersions.ALL);
+      gossip.peerUp(TakenOverNode.ID, "virtual");
     }
     if (world.scenario().mixedVersions() || world.hasStreams()) {
       // A node cannot ask an unknown peer for its protocol versions.
@@ -272,8 +275,10 @@ final class SimulatedNode implements Transport {
   }
 
   void arrived(Envelope envelope) {
-    if (!world.hasStreams() || isOf(versions, envelope.message())) {inbox.add(envelope);
-    turnSoon();}
+    if (!world.hasStreams() || isOf(versions, envelope.message())) {
+      inbox.add(envelope);
+      turnSoon();
+    }
   }
 
   /**
@@ -502,7 +507,8 @@ final class SimulatedNode implements Transport {
     // This node's view of the peer may be out of date.
     ProtocolVersions there = world.node(node).versions;
     // A peer may have come back older. It refuses what was sent before the sender could know.
-    boolean unaware = world.hasStreams() && (!there.equals(versions(node)) || message instanceof PushMessage);
+    boolean unaware =
+        world.hasStreams() && (!there.equals(versions(node)) || message instanceof PushMessage);
     Violation.unless(
         isOf(versions, message) && (unaware || isOf(there, message)),
         "%s, which speaks %s, sends %s, which speaks %s, a %s",
@@ -555,7 +561,9 @@ final class SimulatedNode implements Transport {
         send(other.id, message);
       }
     }
-if (!world.hasStreams()) {send(TakenOverNode.ID, message);}
+    if (!world.hasStreams()) {
+      send(TakenOverNode.ID, message);
+    }
   }
 
   @Override

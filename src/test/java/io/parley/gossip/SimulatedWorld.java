@@ -71,7 +71,9 @@ final class SimulatedWorld {
     this(seed, null);
   }
 
-  /** @param streams adds its producers and consumers; null: none */
+  /**
+   * @param streams adds its producers and consumers; null: none
+   */
   SimulatedWorld(long seed, StreamWorld streams) {
     this.streams = streams;
     random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
@@ -137,7 +139,9 @@ final class SimulatedWorld {
         node.ask(CheckpointWorkload.contribution(node, this));
       }
       node.gossip().round(node.clocks());
-      if (hasStreams()) {streams.expire(node);}
+      if (hasStreams()) {
+        streams.expire(node);
+      }
       node.repair();
     }
   }
@@ -240,7 +244,9 @@ final class SimulatedWorld {
     for (SimulatedNode node : nodes) {
       node.skew(0);
       chaos.mend(node);
-      if (hasStreams()) {streams.stopIfOlder(node);}
+      if (hasStreams()) {
+        streams.stopIfOlder(node);
+      }
       if (!node.up()) {
         start(node);
       }
@@ -301,7 +307,9 @@ final class SimulatedWorld {
     }
     checkpoints.agree(nodes);
     consumers.forEach(consumer -> consumer.drain(nodes.get(random.nextInt(nodes.size()))));
-    if (hasStreams()) {streams.finish();}
+    if (hasStreams()) {
+      streams.finish();
+    }
     membership.checkAllHeard();
     for (SimulatedNode node : nodes) {
       Violation.unless(
@@ -333,7 +341,9 @@ final class SimulatedWorld {
 
   /** Keeps only these versions. Later ones were lost with their disk. */
   void onlyLeft(VersionVector left) {
-if (hasStreams()) {streams.onlyLeft(left);}
+    if (hasStreams()) {
+      streams.onlyLeft(left);
+    }
     for (Origin origin : history.origins()) {
       long version = left.get(origin);
       if (version < history.size(origin)) {
@@ -345,7 +355,9 @@ if (hasStreams()) {streams.onlyLeft(left);}
 
   /** Lets the node that lost versions of this origin reissue them. */
   void forget(Origin origin, long version) {
-if (hasStreams()) {streams.reissues(origin, version);}
+    if (hasStreams()) {
+      streams.reissues(origin, version);
+    }
     history.forget(origin, version);
     lost.remove(origin);
   }
@@ -363,8 +375,8 @@ if (hasStreams()) {streams.reissues(origin, version);}
   }
 
   boolean hasStreams() {
- return streams != null;
-}
+    return streams != null;
+  }
 
   Random random() {
     return random;

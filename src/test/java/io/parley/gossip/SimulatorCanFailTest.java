@@ -118,7 +118,10 @@ class SimulatorCanFailTest {
 
   @Test
   void aFeedInWhichTheCopyThatSortsFirstWinsIsNoticed() throws Exception {
-    core.replace(Class.forName("io.parley.replica.FeedDuplicates"), "precedes", Breakages.FirstCopyWins.class);
+    core.replace(
+        Class.forName("io.parley.replica.FeedDuplicates"),
+        "precedes",
+        Breakages.FirstCopyWins.class);
     assertNoticed(StreamWorld.class, "I15 delivered twice", 0);
   }
 

@@ -1,18 +1,17 @@
 package io.parley.gossip;
 
-import io.parley.replica.Entry;
 import io.parley.crdt.Origin;
-import io.parley.replica.EntryFilter;
-import io.parley.replica.Stamp;
-import java.util.Map;
-import java.util.HashSet;
 import io.parley.crdt.VersionVector;
-import java.util.HashMap;
-import java.util.Set;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.Feed;
 import io.parley.replica.Identity;
 import io.parley.replica.LostWrites;
-import java.util.List;
+import io.parley.replica.Stamp;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Reads a filtered feed from changing nodes. It must get each event once, in causal order (I15). It
@@ -41,10 +40,29 @@ final class StreamConsumer {
 
   Feed read(SimulatedNode node, int max) {
     // Removing a peer gives its writes up, but these administrators register it again.
-    LostWrites lostWrites = world.scenario().administration() && !world.network().healed() ? LostWrites.NONE : node.gossip().lostWrites();
-    Feed feed = Feed.read(node.store(), node.store().index(), node.state(), cursor, filter, lostWrites, max, 1 + world.random().nextInt(8_000));
+    LostWrites lostWrites =
+        world.scenario().administration() && !world.network().healed()
+            ? LostWrites.NONE
+            : node.gossip().lostWrites();
+    Feed feed =
+        Feed.read(
+            node.store(),
+            node.store().index(),
+            node.state(),
+            cursor,
+            filter,
+            lostWrites,
+            max,
+            1 + world.random().nextInt(8_000));
     boolean lags = !node.state().version().covers(cursor);
-    Violation.unless(feed.entries().size() <= max && feed.next().covers(cursor) && (feed.behind() ? lags : !feed.more() || !feed.next().equals(cursor)), "feed at %s after %s: %s", node.id(), cursor, feed);
+    Violation.unless(
+        feed.entries().size() <= max
+            && feed.next().covers(cursor)
+            && (feed.behind() ? lags : !feed.more() || !feed.next().equals(cursor)),
+        "feed at %s after %s: %s",
+        node.id(),
+        cursor,
+        feed);
     for (Entry entry : feed.entries()) {
       take(node, entry, feed.isConflict(entry));
       if (lags && entry.header().identity() != null) {
@@ -61,11 +79,22 @@ final class StreamConsumer {
   private void take(SimulatedNode node, Entry entry, boolean conflict) {
     Violation.unless(filter.matches(entry), "%s does not match %s", entry, filter);
     requireUpTo(entry.origin(), entry.version() - 1);
-    world.history().write(entry.origin(), entry.version()).seen().asMap().forEach(this::requireUpTo);
+    world
+        .history()
+        .write(entry.origin(), entry.version())
+        .seen()
+        .asMap()
+        .forEach(this::requireUpTo);
     Entry earlier = delivered.put(Event.of(entry), entry);
-    Violation.unless(earlier == null || (lost.contains(earlier.stamp()) && !earlier.equals(entry)), "I15 delivered twice: %s, and %s at %s", earlier, entry, node.id());
-    boolean want = world.history().copies(entry.attributes().identity(), node.state().version()).stream()
-        .anyMatch(copy -> filter.matches(copy) && !Event.of(copy).equals(Event.of(entry)));
+    Violation.unless(
+        earlier == null || (lost.contains(earlier.stamp()) && !earlier.equals(entry)),
+        "I15 delivered twice: %s, and %s at %s",
+        earlier,
+        entry,
+        node.id());
+    boolean want =
+        world.history().copies(entry.attributes().identity(), node.state().version()).stream()
+            .anyMatch(copy -> filter.matches(copy) && !Event.of(copy).equals(Event.of(entry)));
     Violation.unless(conflict == want, "I15 conflict of %s at %s: want %s", entry, node.id(), want);
     if (conflict) {
       world.count("conflict delivered");
@@ -87,7 +116,9 @@ final class StreamConsumer {
   }
 
   void onlyLeft(VersionVector left) {
-    delivered.values().stream().filter(entry -> entry.version() > left.get(entry.origin())).forEach(entry -> lost.add(entry.stamp()));
+    delivered.values().stream()
+        .filter(entry -> entry.version() > left.get(entry.origin()))
+        .forEach(entry -> lost.add(entry.stamp()));
   }
 
   /** Starts over if the cursor covers versions that a restored database will issue again. */

@@ -1,23 +1,23 @@
 package io.parley.gossip;
 
-import io.parley.replica.Deduplicator;
-import java.util.ArrayList;
-import io.parley.replica.Entry;
-import io.parley.replica.LogIndex;
-import io.parley.replica.Cell;
-import io.parley.replica.UserCell;
-import io.parley.replica.UnknownKindException;
-import io.parley.replica.NewEntry;
-import java.util.HashSet;
-import java.util.Random;
-import io.parley.replica.WriteBatch;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
-import java.util.Arrays;
+import io.parley.replica.Cell;
+import io.parley.replica.Deduplicator;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
-import java.util.Set;
 import io.parley.replica.Identity;
+import io.parley.replica.LogIndex;
+import io.parley.replica.NewEntry;
+import io.parley.replica.UnknownKindException;
+import io.parley.replica.UserCell;
+import io.parley.replica.WriteBatch;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
 
 /** Appends to streams, and retries recent appends at any node, sometimes with other content. */
 final class StreamProducer {
@@ -43,7 +43,8 @@ final class StreamProducer {
           append(node, batch, next(), staged);
         }
         if (random.nextInt(20) == 0) {
-          Cell user = batch.write(stamp -> new UserCell(stamp, "name0", "hash", List.of(), "readNames=a"));
+          Cell user =
+              batch.write(stamp -> new UserCell(stamp, "name0", "hash", List.of(), "readNames=a"));
           staged.add(new History.Write(user, batch.seen()));
         }
       } catch (UnknownKindException e) {
@@ -57,16 +58,23 @@ final class StreamProducer {
       NewEntry again = sent.get(sent.size() - 1 - random.nextInt(Math.min(RETRIED, sent.size())));
       if (retained.contains(again.identity())) {
         byte[] payload = random.nextInt(8) == 0 ? new byte[2] : again.payload();
-        return new NewEntry(again.stream(), again.mediaType(), payload, again.attributes().withWriter("retrier"));
+        return new NewEntry(
+            again.stream(), again.mediaType(), payload, again.attributes().withWriter("retrier"));
       }
     }
-    Identity identity = switch (random.nextInt(4)) {
-      case 0 -> null;
-      case 1 -> Identity.of("source", sent.size() + 1L);
-      default -> Identity.of("id" + sent.size());
-    };
+    Identity identity =
+        switch (random.nextInt(4)) {
+          case 0 -> null;
+          case 1 -> Identity.of("source", sent.size() + 1L);
+          default -> Identity.of("id" + sent.size());
+        };
     String key = random.nextInt(3) == 0 ? null : "key" + random.nextInt(2);
-    NewEntry next = new NewEntry(STREAMS.get(random.nextInt(STREAMS.size())), "text/plain", new byte[1], new EntryAttributes(key, identity, "writer"));
+    NewEntry next =
+        new NewEntry(
+            STREAMS.get(random.nextInt(STREAMS.size())),
+            "text/plain",
+            new byte[1],
+            new EntryAttributes(key, identity, "writer"));
     if (identity != null) {
       sent.add(next);
       retained.add(next.identity());
@@ -74,21 +82,43 @@ final class StreamProducer {
     return next;
   }
 
-  private void append(SimulatedNode node, WriteBatch batch, NewEntry next, List<History.Write> staged) {
-    List<Entry> copies = new ArrayList<>(world.history().copies(next.attributes().identity(), batch.result().version()));
+  private void append(
+      SimulatedNode node, WriteBatch batch, NewEntry next, List<History.Write> staged) {
+    List<Entry> copies =
+        new ArrayList<>(
+            world.history().copies(next.attributes().identity(), batch.result().version()));
     for (History.Write write : staged) {
-      if (write.cell() instanceof Entry entry && next.identity() != null && next.identity().equals(entry.header().identity())) {
+      if (write.cell() instanceof Entry entry
+          && next.identity() != null
+          && next.identity().equals(entry.header().identity())) {
         copies.add(entry);
       }
     }
-    Deduplicator.Status want = copies.isEmpty() ? Deduplicator.Status.NEW
-        : copies.stream().anyMatch(copy -> Arrays.equals(copy.payload(), next.payload())) ? Deduplicator.Status.DUPLICATE : Deduplicator.Status.CONFLICT;
+    Deduplicator.Status want =
+        copies.isEmpty()
+            ? Deduplicator.Status.NEW
+            : copies.stream().anyMatch(copy -> Arrays.equals(copy.payload(), next.payload()))
+                ? Deduplicator.Status.DUPLICATE
+                : Deduplicator.Status.CONFLICT;
     Deduplicator.Result got = new Deduplicator(node.store().index()).append(batch, next);
-    Violation.unless(got.status() == want && (copies.isEmpty() || copies.contains(got.entry())), "I15 append at %s gives %s, want %s of %s", node.id(), got, want, copies);
+    Violation.unless(
+        got.status() == want && (copies.isEmpty() || copies.contains(got.entry())),
+        "I15 append at %s gives %s, want %s of %s",
+        node.id(),
+        got,
+        want,
+        copies);
     world.count("append " + want);
     if (want == Deduplicator.Status.NEW) {
-      Violation.unless(got.entry().since() == 0 || world.nodes().stream().allMatch(other -> node.gossip().version(other.id()).orElse(Entry.STREAMS_SINCE) >= Entry.STREAMS_SINCE),
-         "%s writes new fields beside an older member", node.id());
+      Violation.unless(
+          got.entry().since() == 0
+              || world.nodes().stream()
+                  .allMatch(
+                      other ->
+                          node.gossip().version(other.id()).orElse(Entry.STREAMS_SINCE)
+                              >= Entry.STREAMS_SINCE),
+          "%s writes new fields beside an older member",
+          node.id());
       staged.add(new History.Write(got.entry(), batch.seen()));
     }
   }

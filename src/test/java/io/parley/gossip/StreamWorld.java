@@ -1,13 +1,13 @@
 package io.parley.gossip;
 
-import io.parley.replica.Entry;
-import java.util.stream.Stream;
 import io.parley.crdt.Origin;
-import io.parley.replica.EntryFilter;
-import java.util.Random;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
 
 /**
  * A {@link SimulatedWorld} with producers that retry at any node, consumers that change nodes, and
@@ -15,7 +15,17 @@ import java.util.List;
  * everything from becoming stable.
  */
 final class StreamWorld {
-  static final List<String> REACHED = List.of("append DUPLICATE", "append CONFLICT", "append gated", "copy skipped", "conflict delivered", "behind", "read past lost writes", "id expired", "too old for the data");
+  static final List<String> REACHED =
+      List.of(
+          "append DUPLICATE",
+          "append CONFLICT",
+          "append gated",
+          "copy skipped",
+          "conflict delivered",
+          "behind",
+          "read past lost writes",
+          "id expired",
+          "too old for the data");
 
   /** With a fanout of 1, it takes many rounds until each node has heard from each. */
   private static final int MAX_ROUNDS = 200;
@@ -31,12 +41,14 @@ final class StreamWorld {
     random = world.random();
     producer = new StreamProducer(world);
     long from = world.clock() + 1_000_000;
-    consumers = Stream.of(
-        EntryFilter.ALL,
-        EntryFilter.ALL.inStreams(List.of(new StreamPattern("orders.*"))),
-        new EntryFilter(List.of(), "key0", 0, Long.MAX_VALUE),
-        new EntryFilter(List.of(), null, from, from + 4_000_000))
-      .map(filter -> new StreamConsumer(world, filter)).toList();
+    consumers =
+        Stream.of(
+                EntryFilter.ALL,
+                EntryFilter.ALL.inStreams(List.of(new StreamPattern("orders.*"))),
+                new EntryFilter(List.of(), "key0", 0, Long.MAX_VALUE),
+                new EntryFilter(List.of(), null, from, from + 4_000_000))
+            .map(filter -> new StreamConsumer(world, filter))
+            .toList();
   }
 
   SimulatedWorld.Outcome run() {
@@ -52,7 +64,8 @@ final class StreamWorld {
       } else if (!world.network().healed()) {
         node.ask(producer.request(node));
       }
-      if (node.gossip().incompatible().stream().anyMatch(one -> one.needed() == Entry.STREAMS_SINCE)) {
+      if (node.gossip().incompatible().stream()
+          .anyMatch(one -> one.needed() == Entry.STREAMS_SINCE)) {
         world.count("too old for the data");
       }
     }
@@ -60,15 +73,24 @@ final class StreamWorld {
   }
 
   /**
-   * Expires with a retention of zero, so that stability alone protects the ids. That cannot cover a removed peer, or a lost disk that this node has yet to hear of.
+   * Expires with a retention of zero, so that stability alone protects the ids. That cannot cover a
+   * removed peer, or a lost disk that this node has yet to hear of.
    */
   void expire(SimulatedNode node) {
     GossipStatus status = node.gossip().status();
-    if (diskLost || world.chaos().unreadable(node) || status.peers().stream().anyMatch(peer -> peer.state() == Peer.State.REMOVED)) {
+    if (diskLost
+        || world.chaos().unreadable(node)
+        || status.peers().stream().anyMatch(peer -> peer.state() == Peer.State.REMOVED)) {
       return;
     }
     for (SimulatedNode other : world.nodes()) {
-      Violation.unless(other.vector().covers(status.stable()), "I15 stable at %s is %s, but %s has %s", node.id(), status.stable(), other.id(), other.vector());
+      Violation.unless(
+          other.vector().covers(status.stable()),
+          "I15 stable at %s is %s, but %s has %s",
+          node.id(),
+          status.stable(),
+          other.id(),
+          other.vector());
     }
     producer.expire(node.store().index(), status.stable());
   }
@@ -76,7 +98,11 @@ final class StreamWorld {
   /** Stops an older node, so that it is upgraded. */
   void stopIfOlder(SimulatedNode node) {
     if (node.up() && !node.versions().equals(ProtocolVersions.ALL)) {
-      Violation.unless(node.gossip().forks().isEmpty(), "the older %s reports forks: %s", node.id(), node.gossip().forks());
+      Violation.unless(
+          node.gossip().forks().isEmpty(),
+          "the older %s reports forks: %s",
+          node.id(),
+          node.gossip().forks());
       node.die();
     }
   }
@@ -94,10 +120,16 @@ final class StreamWorld {
   void finish() {
     for (StreamConsumer consumer : consumers) {
       SimulatedNode node = any(world.nodes());
-      Violation.unless(world.within(MAX_ROUNDS, one -> one != node || consumer.drain(node)), "I15 %s stays behind a cursor", node.id());
+      Violation.unless(
+          world.within(MAX_ROUNDS, one -> one != node || consumer.drain(node)),
+          "I15 %s stays behind a cursor",
+          node.id());
     }
     VersionVector all = any(world.nodes()).vector();
-    Violation.unless(world.within(MAX_ROUNDS, node -> node.gossip().status().stable().covers(all)), "%s does not become stable", all);
+    Violation.unless(
+        world.within(MAX_ROUNDS, node -> node.gossip().status().stable().covers(all)),
+        "%s does not become stable",
+        all);
   }
 
   private <T> T any(List<T> some) {

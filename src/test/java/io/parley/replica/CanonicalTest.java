@@ -83,7 +83,12 @@ class CanonicalTest {
               vector.getString("mediaType"),
               HexFormat.of().parseHex(vector.getString("salt")),
               HexFormat.of().parseHex(vector.getString("payload")));
-      case "stream entry" -> streamEntry(vector).at(new Stamp(origin, version, timestamp), Long.parseLong(vector.getString("sequence")), HexFormat.of().parseHex(vector.getString("salt")));
+      case "stream entry" ->
+          streamEntry(vector)
+              .at(
+                  new Stamp(origin, version, timestamp),
+                  Long.parseLong(vector.getString("sequence")),
+                  HexFormat.of().parseHex(vector.getString("salt")));
       case "counter" ->
           new CounterCell(
               new Stamp(origin, version, timestamp),
@@ -104,7 +109,8 @@ class CanonicalTest {
               new Stamp(origin, version, timestamp),
               vector.getString("name"),
               vector.getString("passwordHash", null),
-              vector.getJsonArray("roles").getValuesAs(JsonString::getString), vector.getString("rights", null));
+              vector.getJsonArray("roles").getValuesAs(JsonString::getString),
+              vector.getString("rights", null));
       case "maximum" ->
           new MaxCell(
               new Stamp(origin, version, timestamp),
@@ -117,9 +123,18 @@ class CanonicalTest {
   private static NewEntry streamEntry(JsonObject vector) {
     String id = vector.getString("id", null);
     long sequence = Long.parseLong(vector.getString("sourceSequence", "0"));
-    return new NewEntry(vector.getString("stream"), vector.getString("mediaType"), HexFormat.of().parseHex(vector.getString("payload")),
-      new EntryAttributes(vector.getString("key", null), id == null && sequence == 0 ? null : new Identity(id, vector.getString("source", null), sequence),
-        vector.getString("writer", null), vector.containsKey("fingerprint") ? hash(vector, "fingerprint") : null, null));
+    return new NewEntry(
+        vector.getString("stream"),
+        vector.getString("mediaType"),
+        HexFormat.of().parseHex(vector.getString("payload")),
+        new EntryAttributes(
+            vector.getString("key", null),
+            id == null && sequence == 0
+                ? null
+                : new Identity(id, vector.getString("source", null), sequence),
+            vector.getString("writer", null),
+            vector.containsKey("fingerprint") ? hash(vector, "fingerprint") : null,
+            null));
   }
 
   private static CheckpointCell checkpoint(

@@ -1,28 +1,34 @@
 package io.parley.replica;
 
-import io.parley.local.MemoryStore;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.stream.IntStream;
-import io.parley.merkle.Hash;
-import io.parley.crdt.VersionVector;
-import java.util.Set;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import org.junit.jupiter.api.Test;
-import java.util.HashSet;
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.lang.reflect.Proxy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.crdt.VersionVector;
+import io.parley.local.MemoryStore;
+import io.parley.merkle.Hash;
 import io.parley.replica.Deduplicator.Result;
 import io.parley.replica.Deduplicator.Status;
+import java.lang.reflect.Proxy;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class DeduplicationTest {
   private final Replica a = Replicas.open("a");
   private final Replica b = Replicas.open("b");
   private int lookups;
-  private final LogIndex index = (LogIndex) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {LogIndex.class}, (proxy, method, arguments) -> {
-    lookups += method.getName().equals("locate") ? 1 : 0;
-    return method.invoke(((MemoryStore) a.store()).index(), arguments);
-  });
+  private final LogIndex index =
+      (LogIndex)
+          Proxy.newProxyInstance(
+              getClass().getClassLoader(),
+              new Class<?>[] {LogIndex.class},
+              (proxy, method, arguments) -> {
+                lookups += method.getName().equals("locate") ? 1 : 0;
+                return method.invoke(((MemoryStore) a.store()).index(), arguments);
+              });
   private final Deduplicator deduplicator = new Deduplicator(index);
 
   private static NewEntry order(Identity identity, int size) {
@@ -51,8 +57,11 @@ class DeduplicationTest {
     List<Entry> first = List.of(stored, received, deduplicator.append(batch, order(2)).entry());
 
     for (int i = 0; i < 3; i++) {
-      assertEquals(new Result(Status.DUPLICATE, first.get(i)), deduplicator.append(batch, order(i)));
-      assertEquals(new Result(Status.CONFLICT, first.get(i)), deduplicator.append(batch, order(Identity.of("id" + i), 2)));
+      assertEquals(
+          new Result(Status.DUPLICATE, first.get(i)), deduplicator.append(batch, order(i)));
+      assertEquals(
+          new Result(Status.CONFLICT, first.get(i)),
+          deduplicator.append(batch, order(Identity.of("id" + i), 2)));
     }
     assertEquals(3, batch.result().entries());
     assertEquals(1, lookups);
@@ -62,11 +71,15 @@ class DeduplicationTest {
   void aRollbackFreesOnlyItsOwnIdentities() {
     WriteBatch batch = a.begin(Replicas.NOW);
     deduplicator.append(batch, order(0));
-    assertThrows(IllegalStateException.class, () -> batch.together(() -> {
-      deduplicator.append(batch, order(1));
-      deduplicator.append(batch, order(2));
-      throw new IllegalStateException();
-    }));
+    assertThrows(
+        IllegalStateException.class,
+        () ->
+            batch.together(
+                () -> {
+                  deduplicator.append(batch, order(1));
+                  deduplicator.append(batch, order(2));
+                  throw new IllegalStateException();
+                }));
 
     assertEquals(Status.DUPLICATE, deduplicator.append(batch, order(0)).status());
     assertEquals(Status.NEW, deduplicator.append(batch, order(1)).status());
@@ -82,7 +95,9 @@ class DeduplicationTest {
 
     assertEquals(List.of(plain), during.entries());
     assertTrue(during.behind());
-    assertEquals(new Feed(List.of(), a.state().version(), false), read(a.state(), during.next(), EntryFilter.ALL, 10));
+    assertEquals(
+        new Feed(List.of(), a.state().version(), false),
+        read(a.state(), during.next(), EntryFilter.ALL, 10));
   }
 
   @Test
@@ -101,8 +116,12 @@ class DeduplicationTest {
     ReplicaState published = a.state();
     Entry other = append(a, order(Identity.of("id0"), 2));
 
-    assertEquals(new Feed(List.of(one), published.version(), false), read(published, VersionVector.EMPTY, EntryFilter.ALL, 10));
-    assertEquals(Set.of(one.stamp(), other.stamp()), read(a.state(), VersionVector.EMPTY, EntryFilter.ALL, 10).conflicts());
+    assertEquals(
+        new Feed(List.of(one), published.version(), false),
+        read(published, VersionVector.EMPTY, EntryFilter.ALL, 10));
+    assertEquals(
+        Set.of(one.stamp(), other.stamp()),
+        read(a.state(), VersionVector.EMPTY, EntryFilter.ALL, 10).conflicts());
   }
 
   @Test
@@ -114,7 +133,10 @@ class DeduplicationTest {
     Replicas.merge(a, b, 1 << 20);
     Feed page = read(a.state(), b.state().version(), EntryFilter.ALL, 1);
 
-    assertEquals(new Feed(List.of(), b.state().version().with(a.state().current(), FeedReader.MAX_SKIPPED), true), page);
+    assertEquals(
+        new Feed(
+            List.of(), b.state().version().with(a.state().current(), FeedReader.MAX_SKIPPED), true),
+        page);
     assertTrue(lookups < 16, "lookups: " + lookups);
   }
 
@@ -128,14 +150,17 @@ class DeduplicationTest {
     index.expire(a.state().version(), Replicas.NOW, 10);
     assertEquals(identities, index.locate(identities).keySet());
     index.expire(a.state().version(), Long.MAX_VALUE, 10);
-    assertEquals(Set.of(all.get(1).identity(), all.get(3).identity()), index.locate(identities).keySet());
+    assertEquals(
+        Set.of(all.get(1).identity(), all.get(3).identity()), index.locate(identities).keySet());
   }
 
   @Test
   void aSourcesSequencesFormRangesInAnyOrderOfArrival() {
     IntStream.of(5, 2, 9, 1, 6).forEach(n -> append(a, order(Identity.of("s", n), 1)));
 
-    assertEquals(List.of(new LogIndex.SequenceRange(1, 2), new LogIndex.SequenceRange(5, 6)), index.sequences("s", 2));
+    assertEquals(
+        List.of(new LogIndex.SequenceRange(1, 2), new LogIndex.SequenceRange(5, 6)),
+        index.sequences("s", 2));
   }
 
   @Test
@@ -147,7 +172,9 @@ class DeduplicationTest {
     Replicas.merge(b, a, 1 << 20);
 
     assertEquals(order(0).attributes(), moved.attributes());
-    assertEquals(new LogIndex.StreamSummary(1, 1, Replicas.NOW + 1, Replicas.NOW + 1), index.streams().get("orders"));
+    assertEquals(
+        new LogIndex.StreamSummary(1, 1, Replicas.NOW + 1, Replicas.NOW + 1),
+        index.streams().get("orders"));
     assertEquals(a.digest(), b.digest());
   }
 }

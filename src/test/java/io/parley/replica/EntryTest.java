@@ -47,14 +47,19 @@ class EntryTest {
 
   @Test
   void aHeaderMustHaveThePartitionAndIdentityOfItsBody() {
-    Entry keyed = new NewEntry("s", "a/b", new byte[1], new EntryAttributes("k", Identity.of("i"), null)).at(STAMP, 0, new byte[16]);
+    Entry keyed =
+        new NewEntry("s", "a/b", new byte[1], new EntryAttributes("k", Identity.of("i"), null))
+            .at(STAMP, 0, new byte[16]);
     EntryHeader right = keyed.header();
 
     assertEquals(keyed, new Entry(STAMP, EntryHeader.decode(right.encode()), keyed.body()));
-    for (EntryHeader wrong : List.of(
-        new EntryHeader(0, "a/b", 1, right.digest(), "s", right.partition() ^ 1, right.identity()),
-        new EntryHeader(0, "a/b", 1, right.digest(), "s", right.partition(), null),
-        new EntryHeader(0, "a/b", 1, right.digest(), "t", right.partition(), right.identity()))) {
+    for (EntryHeader wrong :
+        List.of(
+            new EntryHeader(
+                0, "a/b", 1, right.digest(), "s", right.partition() ^ 1, right.identity()),
+            new EntryHeader(0, "a/b", 1, right.digest(), "s", right.partition(), null),
+            new EntryHeader(
+                0, "a/b", 1, right.digest(), "t", right.partition(), right.identity()))) {
       assertThrows(IllegalArgumentException.class, () -> new Entry(STAMP, wrong, keyed.body()));
     }
   }

@@ -1,9 +1,5 @@
 package io.parley.wire;
 
-import io.parley.replica.Identity;
-import io.parley.replica.StreamPattern;
-import io.parley.replica.NewEntry;
-import io.parley.replica.EntryAttributes;
 import io.parley.checkpoint.Chunk;
 import io.parley.checkpoint.TransferMessage;
 import io.parley.checkpoint.TransferMessage.ChunkAnswer;
@@ -33,12 +29,16 @@ import io.parley.replica.Cell;
 import io.parley.replica.Delta;
 import io.parley.replica.Digest;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.Identity;
 import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
+import io.parley.replica.NewEntry;
 import io.parley.replica.PageEnd;
 import io.parley.replica.RandomCells;
 import io.parley.replica.RepairStore;
 import io.parley.replica.Stamp;
+import io.parley.replica.StreamPattern;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -207,9 +207,16 @@ public final class RandomMessages {
   private NewEntry streamEntry() {
     String id = attribute();
     String source = attribute();
-    Identity identity = id == null && source == null ? null : new Identity(id, source, id == null ? atLeast(1) : 0);
-    return new NewEntry(random.nextBoolean() ? Entry.DEFAULT_STREAM : "s".repeat(1 + random.nextInt(StreamPattern.MAX_CHARS)), mediaType(), bytes(),
-      new EntryAttributes(attribute(), identity, attribute(), random.nextBoolean() ? null : hash(), attribute()));
+    Identity identity =
+        id == null && source == null ? null : new Identity(id, source, id == null ? atLeast(1) : 0);
+    return new NewEntry(
+        random.nextBoolean()
+            ? Entry.DEFAULT_STREAM
+            : "s".repeat(1 + random.nextInt(StreamPattern.MAX_CHARS)),
+        mediaType(),
+        bytes(),
+        new EntryAttributes(
+            attribute(), identity, attribute(), random.nextBoolean() ? null : hash(), attribute()));
   }
 
   private String attribute() {
@@ -229,7 +236,10 @@ public final class RandomMessages {
       if (random.nextInt(5) == 0) {
         sequence = sequence < 0 ? (random.nextBoolean() ? 0 : version - 1) : sequence + 1;
         byte[] salt = new byte[random.nextBoolean() ? Entry.SALT_BYTES : 0];
-        cells.add(random.nextBoolean() ? new Entry(stamp, sequence, mediaType(), salt, bytes()) : streamEntry().at(stamp, sequence, salt));
+        cells.add(
+            random.nextBoolean()
+                ? new Entry(stamp, sequence, mediaType(), salt, bytes())
+                : streamEntry().at(stamp, sequence, salt));
       } else {
         cells.add(named.next(stamp));
       }

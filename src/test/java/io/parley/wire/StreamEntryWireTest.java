@@ -1,26 +1,27 @@
 package io.parley.wire;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.ArrayList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.parley.replica.Identity;
-import io.parley.replica.Entry;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.gossip.Message;
+import io.parley.gossip.ProtocolVersions;
+import io.parley.gossip.PushMessage;
 import io.parley.merkle.Hash;
 import io.parley.replica.Cell;
-import io.parley.crdt.VersionVector;
 import io.parley.replica.Delta;
-import io.parley.replica.NewEntry;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import org.junit.jupiter.api.Test;
-import io.parley.replica.Limits;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
+import io.parley.replica.Identity;
+import io.parley.replica.Limits;
+import io.parley.replica.NewEntry;
 import io.parley.replica.Stamp;
 import io.parley.replica.StreamPattern;
+import java.util.ArrayList;
 import java.util.List;
-import io.parley.gossip.Message;
-import io.parley.gossip.PushMessage;
-import io.parley.gossip.ProtocolVersions;
+import org.junit.jupiter.api.Test;
 
 class StreamEntryWireTest {
   private static final Origin ORIGIN = new Origin("a", 1);
@@ -45,19 +46,38 @@ class StreamEntryWireTest {
   void theLongestFieldsFitTheirWeightAndTheSmallestMessage() throws MalformedMessageException {
     String stream = "s".repeat(StreamPattern.MAX_CHARS);
     String text = "😀".repeat(EntryAttributes.MAX_CHARS);
-    EntryAttributes all = new EntryAttributes(text, new Identity(text, text, 0), text, Hash.sha256(new byte[0]), text);
+    EntryAttributes all =
+        new EntryAttributes(
+            text, new Identity(text, text, 0), text, Hash.sha256(new byte[0]), text);
 
-    assertFits(push(new NewEntry(stream, "😀".repeat(Limits.MAX_MEDIA_TYPE_CHARS), new byte[Limits.MAX_VALUE_BYTES], all), 1, new RandomMessages(1).vector(Limits.MAX_MESSAGE_ORIGINS)));
+    assertFits(
+        push(
+            new NewEntry(
+                stream,
+                "😀".repeat(Limits.MAX_MEDIA_TYPE_CHARS),
+                new byte[Limits.MAX_VALUE_BYTES],
+                all),
+            1,
+            new RandomMessages(1).vector(Limits.MAX_MESSAGE_ORIGINS)));
     assertFits(push(new NewEntry(stream, "a", new byte[0], all), 40, VersionVector.EMPTY));
-    assertFits(push(new NewEntry(stream, "a", new byte[0], new EntryAttributes("k", Identity.of("i"), null)), 2000, VersionVector.EMPTY));
+    assertFits(
+        push(
+            new NewEntry(
+                stream, "a", new byte[0], new EntryAttributes("k", Identity.of("i"), null)),
+            2000,
+            VersionVector.EMPTY));
   }
 
   @Test
   void aNodePinnedToAnOlderProtocolRefusesTheNewFields() {
     WireCodec pinned = new WireCodec(Limits.MIN_MESSAGE_BYTES, ProtocolVersions.upTo(9));
-    for (NewEntry entry : List.of(new NewEntry("orders", "a/b", new byte[0], EntryAttributes.NONE), new NewEntry("default", "a/b", new byte[0], EntryAttributes.NONE.withWriter("ada")))) {
+    for (NewEntry entry :
+        List.of(
+            new NewEntry("orders", "a/b", new byte[0], EntryAttributes.NONE),
+            new NewEntry("default", "a/b", new byte[0], EntryAttributes.NONE.withWriter("ada")))) {
       byte[] bytes = codec.encode(push(entry, 1, VersionVector.EMPTY), 9);
-      String message = assertThrows(MalformedMessageException.class, () -> pinned.decode(bytes)).getMessage();
+      String message =
+          assertThrows(MalformedMessageException.class, () -> pinned.decode(bytes)).getMessage();
       assertTrue(message.contains("version 10"), message);
     }
   }

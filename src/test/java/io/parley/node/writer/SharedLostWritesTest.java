@@ -1,12 +1,12 @@
 package io.parley.node.writer;
 
-import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.LostWrites;
-import io.parley.crdt.Origin;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class SharedLostWritesTest {
   @Test
