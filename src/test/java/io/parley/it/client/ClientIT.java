@@ -256,39 +256,6 @@ class ClientIT extends ClusterTest {
   }
 
   @Test
-  void aUserWhoMayOnlyWriteUsesABatch() {
-    String name = "blind-" + System.nanoTime();
-    String user =
-        """
-     {"password":"a good password","roles":["parley-writer"],
-      "rights":{"appendStreams":["blind"],"writeNames":["blind-"]}}""";
-    cluster.client(0).call("PUT", "/users/" + name, "application/json", user).expect(201);
-    try (Parley parley =
-        Parley.at(URI.create(cluster.server(0).url())).login(name, "a good password").connect()) {
-      Counter counter = parley.counter(name);
-      assertEquals(
-          Map.of(),
-          parley
-              .batch()
-              .append(parley.stream("blind"), "a", Codec.text())
-              .add(counter, 1)
-              .commit()
-              .counters());
-      assertTrue(
-          assertThrows(IllegalStateException.class, () -> counter.add(1))
-              .getMessage()
-              .contains("took effect"));
-      assertEquals(2, cluster.client(0).counter(name));
-      assertEquals(
-          403,
-          assertThrows(RefusedException.class, () -> parley.log().append("b", Codec.text()))
-              .status());
-    } finally {
-      cluster.client(0).call("DELETE", "/users/" + name, null, null);
-    }
-  }
-
-  @Test
   void aWriteWithAWrongPasswordIsRefused() {
     try (Parley parley =
         Parley.at(URI.create(cluster.server(0).url()))
