@@ -52,7 +52,7 @@ final class MissingWrites implements LostWrites {
   @Override
   public boolean isLost(Origin origin, long after, long upTo) {
     Search search = searches.computeIfAbsent(new Write(origin, upTo), write -> new Search());
-    if (searches.size() > Limits.MAX_MESSAGE_ORIGINS) {
+    if (searches.size() > Limits.MAX_ORIGINS) {
       searches.remove(searches.keySet().iterator().next());
     }
     return after >= search.survived;

@@ -19,7 +19,7 @@ final class SharedLostWrites implements LostWrites {
   @Override
   public synchronized boolean isLost(Origin origin, long after, long upTo) {
     boolean lost = asked.computeIfAbsent(new Range(origin, after, upTo), range -> false);
-    if (asked.size() > Limits.MAX_MESSAGE_ORIGINS) {
+    if (asked.size() > Limits.MAX_ORIGINS) {
       asked.remove(asked.keySet().iterator().next());
     }
     return lost;
