@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code ce-} headers of a request.
@@ -48,6 +49,16 @@ public record CloudEventHeaders(SortedMap<String, List<String>> sent) {
       throw RequestException.invalid(
           "header: got %s, want no ce- header on this route; %s"
               .formatted(names(sent.keySet()), ADVICE.formatted(stream)));
+    }
+  }
+
+  /** For a route that would store a structured event or a batch without reading its identity. */
+  public static void requireNoEvent(@Nullable String contentType, String stream) {
+    if (contentType != null
+        && contentType.toLowerCase(Locale.ROOT).startsWith("application/cloudevents")) {
+      throw RequestException.invalid(
+          "Content-Type: got %s, want no CloudEvent on this route; %s"
+              .formatted(Quoted.of(contentType), ADVICE.formatted(stream)));
     }
   }
 

@@ -56,6 +56,7 @@ public class StreamResource {
   public void append(
       @PathParam("stream") String stream, InputStream body, @Context HttpServletRequest request) {
     CloudEventHeaders.of(request).requireNone(StreamPattern.requireName(stream));
+    CloudEventHeaders.requireNoEvent(request.getHeader(HttpHeaders.CONTENT_TYPE), stream);
     write(stream, body, request, Optional.empty());
   }
 

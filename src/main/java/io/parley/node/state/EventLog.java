@@ -156,9 +156,9 @@ public final class EventLog {
     String source = identity.source() == null ? "" : " of source \"" + identity.source() + "\"";
     throw new MergeConflictException(
         identity.id() == null
-            ? "sequence: got %d%s with another stream, key, media type or payload than before, want an unused one"
+            ? "sequence: got %d%s with another stream, key, media type or payload than before, want the first content again"
                 .formatted(identity.sequence(), source)
-            : "id: got \"%s\"%s with another key, media type or payload than before, want an unused one"
+            : "id: got \"%s\"%s with another key, media type or payload than before, want the first content again"
                 .formatted(identity.id(), source));
   }
 

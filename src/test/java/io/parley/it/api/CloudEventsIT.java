@@ -92,7 +92,11 @@ class CloudEventsIT extends ApiTest {
   @Test
   void theFeedPagesByAHeaderAndWrapsOtherEntries() throws IOException {
     send(path, SdkRequest.structured(ONE)).is(201);
-    api.post("/streams/" + stream + "/entries", JsonFormat.CONTENT_TYPE, "{\"id\":7}").is(201);
+    String line =
+        """
+        [{"op":"append","stream":"%s","mediaType":"%s","base64":"eyJpZCI6N30="}]"""
+            .formatted(stream, JsonFormat.CONTENT_TYPE);
+    api.post("/batch?atomic=true", JSON, line).is(200);
     Answer first = api.get(feed + "&limit=1", "Accept", BATCH);
     assertEquals(List.of(ONE), events(first));
     assertEquals("true", first.header("Parley-More"));
@@ -136,6 +140,10 @@ class CloudEventsIT extends ApiTest {
             400,
             "/streams/" + name + "/events",
             send("/streams/" + name + end, SdkRequest.binary(ONE)));
+        assertProblem(
+            400,
+            "/streams/" + name + "/events",
+            send("/streams/" + name + end, SdkRequest.structured(ONE)));
       }
       JsonObject entry = send("/log" + end, SdkRequest.binary(ONE)).is(201).json();
       assertTrue(entry.getString("warning").contains("/streams/default/events"));
