@@ -42,6 +42,7 @@ public non-sealed interface NamedCell extends Cell {
   }
 
   /** The first protocol version that knows this cell's kind and all its fields; 0: all do. */
+  @Override
   default int since() {
     return kind().since();
   }
