@@ -56,7 +56,7 @@ class StreamAppendIT extends ApiTest {
     assertEquals(name, first.json().getString("stream"));
     assertFalse(first.json().getBoolean("duplicate"));
     // The second spelling goes through JAX-RS.
-    for (String spelling : List.of(path, path + "/")) {
+    for (String spelling : List.of(path, path.replace("-", "%2D"))) {
       Answer again =
           api.post(spelling, JSON, "12", ID, "%61", KEY, "Zo%C3%AB+1", "Parley-Nodes", "1").is(200);
       assertEquals(first.text().replace("false", "true"), again.text());
