@@ -1,7 +1,5 @@
 package io.parley.access;
 
-import static org.junit.jupiter.params.provider.Arguments.arguments;
-
 import io.parley.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
