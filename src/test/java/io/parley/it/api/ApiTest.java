@@ -183,6 +183,6 @@ public abstract class ApiTest {
 
   private static boolean matches(String template, String path) {
     String pattern = template.replaceAll("\\{[a-z]+}", "[^/]+");
-    return Pattern.matches(pattern, "/parley/api/v1" + path.replaceAll("^/$", ""));
+    return Pattern.matches(pattern, "/parley/api/v1" + path.replaceAll("/$", ""));
   }
 }
