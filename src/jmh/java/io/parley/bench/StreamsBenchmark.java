@@ -132,9 +132,11 @@ public class StreamsBenchmark {
       Replica replica = GrownLog.open(GrownLog.WRITER, store);
       IndexedLog.write(replica, size);
       store.end();
-      double heap = ReplicaHeap.used() / MIB;
-      Reference.reachabilityFence(replica);
-      return heap;
+      try {
+        return ReplicaHeap.used() / MIB;
+      } finally {
+        Reference.reachabilityFence(replica);
+      }
     }
   }
 }
