@@ -1226,7 +1226,11 @@
               <newVersion><file><path>${project.build.directory}/parley-core.jar</path></file></newVersion>
               <parameter>
                 <!-- Not in the released jar. japicmp reports the methods that it inherits as added abstract ones. -->
-                <excludes combine.children="append"><exclude>io.parley.replica.UserCell</exclude></excludes>
+                <excludes combine.children="append">
+                  <exclude>io.parley.replica.UserCell</exclude>
+                  <!-- A default method, also reported as abstract. -->
+                  <exclude>io.parley.replica.NamedCell#since()</exclude>
+                </excludes>
               </parameter>
             </configuration>
           </execution>
