@@ -945,7 +945,7 @@ paths:
       tags:
       - streams
       summary: Append one entry to a stream, or one for each line
-      description: The first append creates the stream. While a registered peer is too old for streams, the response is 503. `ce-` headers are refused.
+      description: The first append creates the stream. While a registered peer is too old for streams, the response is 503. `ce-` headers and CloudEvents media types are refused.
       parameters:
       - $ref: '#/components/parameters/streamName'
       - $ref: '#/components/parameters/idempotencyKey'

@@ -70,7 +70,7 @@ final class NodeGauges {
         HazelcastTransport::versionForAll);
     metrics.gauge(
         "parley.peers.incompatible",
-        "Members that speak no version of the protocol which this node speaks",
+        "Members with no protocol version in common with this node, or too old for its data",
         writer::status,
         status -> status.incompatible().size());
     metrics.gauge(

@@ -161,7 +161,8 @@ class CloudEventsIT extends ApiTest {
     SdkRequest request = SdkRequest.binary(ONE);
     assertProblem(400, "ce-id: got 2", send(path, request, "CE-ID", "2"));
     assertProblem(400, "ce-time: got", send(path, request, "Ce-Time", "yesterday"));
-    assertProblem(400, "Parley-Key", send(path, request, "Parley-Key", "k"));
+    // Payara reports a header's name in lower case.
+    assertProblem(400, "parley-key", send(path, request, "parley-key", "k"));
     assertProblem(400, "stream: got", send("/streams/a..b/events", request));
     assertProblem(
         413, "parley.max-value", send(path, new SdkRequest(request.headers(), new byte[200_000])));

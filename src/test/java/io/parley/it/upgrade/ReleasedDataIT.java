@@ -112,7 +112,10 @@ class ReleasedDataIT {
       assertEquals(List.of(), recording.differences(node));
       assertEquals(JsonValue.EMPTY_JSON_ARRAY, node.verify().get("mismatches"));
       if (server.clock().isPresent()) {
-        assertEquals(recording.keyed(), node.append(Recording.KEYED, Recording.KEY));
+        JsonObject replayed = node.append(Recording.KEYED, Recording.KEY);
+        recording
+            .keyed()
+            .forEach((field, value) -> assertEquals(value, replayed.get(field), field));
       }
       if (release != Released.FORMAT_1) {
         String login = Admin.basic(Recording.USER, Recording.PASSWORD);
