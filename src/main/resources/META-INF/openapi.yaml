@@ -5,7 +5,7 @@ info:
   description: |
     One shared, convergent state for a group of Jakarta EE servers. Paths are under the application, at /parley.
 
-    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users and the audit; `parley-monitor` GET /metrics and /status alone; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, and submit states; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
+    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users and the audit; `parley-monitor` GET /metrics and /status alone; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, submit states, and create and join groups; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
 
     Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds. `Parley-Served-By` gives the node's origin. A route refuses a `Parley-` header that it cannot honour with 400.
 
@@ -27,6 +27,8 @@ tags:
   description: Append-only entries, and the feed for consumers
 - name: streams
   description: Named parts of the log, sources, and CloudEvents
+- name: groups
+  description: Consumer groups and their states. The caller must be able to read all streams that a group can match, and needs the right to its name
 - name: counters
   description: Named counters that go up and down
 - name: registers
@@ -1195,6 +1197,783 @@ paths:
           $ref: '#/components/responses/Internal'
         '503':
           $ref: '#/components/responses/Unavailable'
+  /api/v1/groups:
+    get:
+      operationId: listGroups
+      tags: [groups]
+      summary: The groups that the caller may read, by name
+      parameters:
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page
+          content: {application/json: {schema: {$ref: '#/components/schemas/GroupPage'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/groups/{group}:
+    get:
+      operationId: getGroup
+      tags: [groups]
+      summary: One group, with its members and partitions
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The group at this node
+          content: {application/json: {schema: {$ref: '#/components/schemas/Group'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: putGroup
+      tags: [groups]
+      summary: Create a group, or change its settings
+      description: Absent fields keep their value or take the default. `streams` and `partitions` cannot change (409). While a registered peer is too old for groups, the response is 503.
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/GroupChange'}}}
+      responses:
+        '200':
+          description: The group existed
+          content: {application/json: {schema: {$ref: '#/components/schemas/Group'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '201':
+          description: Created
+          content: {application/json: {schema: {$ref: '#/components/schemas/Group'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/Group'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+    delete:
+      operationId: deleteGroup
+      tags: [groups]
+      summary: Delete a group with its cursors and states
+      description: Needs `parley-admin`.
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '202': {description: Still replicating to `Parley-Nodes`, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '204': {description: Deleted, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/groups/{group}/members/{member}:
+    put:
+      operationId: renewLease
+      tags: [groups]
+      summary: Join a group, or renew the lease
+      description: Writes only if something has changed or a third of the lease has passed, so it can be polled.
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/member'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        content: {application/json: {schema: {$ref: '#/components/schemas/LeaseRenewal'}}}
+      responses:
+        '200':
+          description: The lease, and what the member should do
+          content: {application/json: {schema: {$ref: '#/components/schemas/Lease'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/Lease'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+    delete:
+      operationId: leaveGroup
+      tags: [groups]
+      summary: Leave a group and release all partitions
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/member'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '202': {description: Still replicating to `Parley-Nodes`, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '204': {description: Left, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/groups/{group}/members/{member}/poll:
+    post:
+      operationId: pollGroup
+      tags: [groups]
+      summary: Read the next entries of a member's partitions
+      description: Writes nothing. Without `cursors`, it reads all of the member's partitions from their stored cursors, and skips parked entries unless their replay is requested.
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/member'
+      - $ref: '#/components/parameters/limit'
+      - {name: wait, in: query, description: 'How long to wait for an entry, such as `PT5S`', schema: {type: string}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        content: {application/json: {schema: {$ref: '#/components/schemas/PollPosition'}}}
+      responses:
+        '200':
+          description: A page, which may be empty although `more` is true
+          content: {application/json: {schema: {$ref: '#/components/schemas/PollPage'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/groups/{group}/members/{member}/acks:
+    post:
+      operationId: acknowledge
+      tags: [groups]
+      summary: Store the cursors of processed entries
+      description: For groups without state; the others store checkpoints.
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/member'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/Acknowledgement'}}}
+      responses:
+        '202': {description: Still replicating to `Parley-Nodes`, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '204': {description: Stored, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/groups/{group}/members/{member}/failures:
+    post:
+      operationId: reportFailure
+      tags: [groups]
+      summary: Count a failed try, and park the entry after `maxTries`
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/member'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/EntryFailure'}}}
+      responses:
+        '200':
+          description: Counted
+          content: {application/json: {schema: {$ref: '#/components/schemas/FailureCount'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/FailureCount'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/groups/{group}/parked:
+    get:
+      operationId: listParked
+      tags: [groups]
+      summary: The parked entries and their errors
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page
+          content: {application/json: {schema: {$ref: '#/components/schemas/ParkedPage'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/groups/{group}/parked/replay:
+    post:
+      operationId: replayParked
+      tags: [groups]
+      summary: Deliver parked entries again
+      description: Needs `parley-admin`.
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/ParkedSelection'}}}
+      responses:
+        '200':
+          description: Requested
+          content: {application/json: {schema: {$ref: '#/components/schemas/ParkedCount'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/ParkedCount'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/groups/{group}/parked/discard:
+    post:
+      operationId: discardParked
+      tags: [groups]
+      summary: Give up on parked entries
+      description: Needs `parley-admin`. The entries stay in the log.
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/ParkedSelection'}}}
+      responses:
+        '200':
+          description: Discarded
+          content: {application/json: {schema: {$ref: '#/components/schemas/ParkedCount'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/ParkedCount'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/groups/{group}/rewind:
+    post:
+      operationId: rewindGroup
+      tags: [groups]
+      summary: Restart all partitions from a new start, in a new epoch
+      description: Needs `parley-admin`.
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/GroupRewind'}}}
+      responses:
+        '200':
+          description: Rewound
+          content: {application/json: {schema: {$ref: '#/components/schemas/Group'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/Group'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/groups/{group}/checkpoints:
+    post:
+      operationId: requestGroupCheckpoint
+      tags: [groups]
+      summary: Ask the members for a checkpoint
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '202':
+          description: Members learn of it when they renew their leases
+          content: {application/json: {schema: {$ref: '#/components/schemas/RequestedCheckpoint'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/groups/{group}/rebalance:
+    get:
+      operationId: previewRebalance
+      tags: [groups]
+      summary: The moves that a change would cause
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - {name: join, in: query, description: 'Members that would join', schema: {type: array, items: {type: string}}}
+      - {name: leave, in: query, description: 'Members that would leave', schema: {type: array, items: {type: string}}}
+      - {name: assign, in: query, description: 'Manual assignments, such as `3:worker-1`', schema: {type: array, items: {type: string}}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A preview; nothing has changed
+          content: {application/json: {schema: {$ref: '#/components/schemas/Rebalance'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/groups/{group}/moves:
+    get:
+      operationId: listMoves
+      tags: [groups]
+      summary: The latest moves of partitions
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Newest first
+          content: {application/json: {schema: {$ref: '#/components/schemas/PartitionMoves'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/groups/{group}/partitions/{partition}/owner:
+    put:
+      operationId: assignPartition
+      tags: [groups]
+      summary: Assign a partition manually
+      description: Needs `parley-admin`. The member gets it once no live member holds it.
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/partition'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/PartitionOwner'}}}
+      responses:
+        '202': {description: Still replicating to `Parley-Nodes`, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '204': {description: Assigned, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+    delete:
+      operationId: unassignPartition
+      tags: [groups]
+      summary: End a manual assignment
+      description: Needs `parley-admin`.
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/partition'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '202': {description: Still replicating to `Parley-Nodes`, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '204': {description: Ended, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/groups/{group}/partitions/{partition}/states:
+    post:
+      operationId: uploadPartitionState
+      tags: [groups]
+      summary: Upload a state for a checkpoint
+      description: This node keeps it for some minutes. A partition's states together may have `parley.groups.max-state` bytes.
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/partition'
+      - {name: base, in: query, description: 'The root of a state of this partition, which supplies the chunks that the body omits', schema: {$ref: '#/components/schemas/Hash'}}
+      - {name: size, in: query, description: 'With `base`: the size of the new state', schema: {type: integer, format: int64, minimum: 0}}
+      - {name: chunks, in: query, description: 'With `base`: the 64 KiB chunks in the body, such as `3,7-9`', schema: {type: string}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/octet-stream: {schema: {type: string, format: binary}}}
+      responses:
+        '200':
+          description: Uploaded
+          content: {application/json: {schema: {$ref: '#/components/schemas/UploadedState'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/groups/{group}/partitions/{partition}/states/{name}:
+    get:
+      operationId: getPartitionState
+      tags: [groups]
+      summary: Download a state of a kept checkpoint
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/partition'
+      - {name: name, in: path, required: true, schema: {type: string}}
+      - {name: root, in: query, description: 'Default: the root in the latest checkpoint', schema: {$ref: '#/components/schemas/Hash'}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The verified bytes
+          content: {application/octet-stream: {schema: {type: string, format: binary}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '422': {$ref: '#/components/responses/VerificationFailed'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/groups/{group}/partitions/{partition}/checkpoints:
+    post:
+      operationId: storePartitionCheckpoint
+      tags: [groups]
+      summary: Store a cursor, states and parked entries as one unit
+      description: Upload the states to the same node first. Writes nothing if only leases lie between the cursors and all else is equal.
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/partition'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/PartitionProgress'}}}
+      responses:
+        '200':
+          description: The latest checkpoint
+          content: {application/json: {schema: {$ref: '#/components/schemas/PartitionCheckpoint'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/PartitionCheckpoint'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/GroupConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+    get:
+      operationId: listPartitionCheckpoints
+      tags: [groups]
+      summary: A partition's kept checkpoints
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/partition'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Newest first
+          content: {application/json: {schema: {$ref: '#/components/schemas/PartitionCheckpoints'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/groups/{group}/partitions/{partition}/restore:
+    get:
+      operationId: restorePartition
+      tags: [groups]
+      summary: Find the latest checkpoint that verifies
+      description: The node briefly tries to fetch missing states from its peers, and responds 503 while they are still arriving.
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - $ref: '#/components/parameters/partition'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Where to continue
+          content: {application/json: {schema: {$ref: '#/components/schemas/PartitionRestore'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/counters:
     get:
       operationId: listCounters
@@ -3961,7 +4740,7 @@ components:
                 description: Where clients reach that node, if it advertises an address
         features:
           type: array
-          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities'
+          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups'
           items:
             type: string
         ready:
@@ -5645,6 +6424,287 @@ components:
       - log
       - replication
       - checkpoints
+    GroupEpoch:
+      type: string
+      description: Opaque. Changes when the group is rewound or created again
+    Group:
+      type: object
+      description: '`lag` is only in responses to GET; `members` and `assignments` only in that for one group'
+      required: [name, epoch, streams, partitions, start, lease, maxTries, keep, statistics]
+      properties:
+        name: {type: string}
+        epoch: {$ref: '#/components/schemas/GroupEpoch'}
+        streams: {type: array, items: {type: string}}
+        partitions: {type: integer}
+        start: {type: string, description: '`beginning` or a time'}
+        lease: {type: string}
+        maxTries: {type: integer}
+        keep: {type: integer}
+        lag: {$ref: '#/components/schemas/GroupLag'}
+        statistics: {$ref: '#/components/schemas/GroupStatistics'}
+        members: {type: array, items: {$ref: '#/components/schemas/GroupMember'}}
+        assignments: {type: array, items: {$ref: '#/components/schemas/PartitionAssignment'}}
+    GroupPage:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Group'}}
+        next: {$ref: '#/components/schemas/Next'}
+    GroupChange:
+      type: object
+      properties:
+        streams: {type: array, items: {type: string}, description: Stream patterns}
+        partitions: {type: integer, description: 16 by default}
+        start: {type: string, description: '`beginning` (the default), `now` or an RFC 3339 time. Counts only at creation'}
+        lease: {type: string, description: A duration; 15 s by default}
+        maxTries: {type: integer, description: Tries before an entry is parked; 5 by default}
+        keep: {type: integer, description: Checkpoints kept for each partition; 3 by default}
+    GroupRewind:
+      type: object
+      required: [start]
+      properties:
+        start: {type: string, description: '`beginning`, `now` or an RFC 3339 time'}
+        discardState: {type: boolean, description: Must be true if the group has state}
+    GroupLag:
+      type: object
+      required: [entries, seconds, exact]
+      properties:
+        entries: {type: integer, format: int64}
+        seconds: {type: number, format: double, description: The age of the oldest unprocessed entry}
+        exact: {type: boolean, description: False if the figures are lower limits}
+    GroupStatistics:
+      type: object
+      required: [members, moves, checkpoints, meanCheckpointMillis, stateBytes, parked]
+      properties:
+        members: {type: integer}
+        moves: {type: integer, format: int64}
+        checkpoints: {type: integer, format: int64}
+        meanCheckpointMillis: {type: number, format: double}
+        stateBytes: {type: integer, format: int64}
+        parked: {type: integer}
+    GroupMember:
+      type: object
+      required: [name, node, expires, partitions]
+      properties:
+        name: {type: string}
+        node: {$ref: '#/components/schemas/NodeId'}
+        expires: {$ref: '#/components/schemas/Time'}
+        partitions: {type: array, items: {type: integer}}
+    PartitionAssignment:
+      type: object
+      required: [partition, cursor, lag, parked]
+      properties:
+        partition: {type: integer}
+        owner: {type: string, description: The live member that holds it}
+        target: {type: string, description: The member that should hold it}
+        assigned: {type: string, description: The member that an administrator chose}
+        cursor: {type: string}
+        lag: {$ref: '#/components/schemas/GroupLag'}
+        parked: {type: integer}
+        checkpoint: {$ref: '#/components/schemas/PartitionCheckpoint'}
+    PartitionOwner:
+      type: object
+      required: [member]
+      properties:
+        member: {type: string}
+    PartitionMove:
+      type: object
+      required: [partition, to, bytes, reason]
+      properties:
+        partition: {type: integer}
+        from: {type: string}
+        to: {type: string}
+        bytes: {type: integer, format: int64, description: Of its states}
+        reason: {type: string, description: '`unowned`, `joined`, `left`, `expired`, `assigned` or `balance`'}
+        time: {$ref: '#/components/schemas/Time'}
+    PartitionMoves:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/PartitionMove'}}
+    Rebalance:
+      type: object
+      required: [moves, bytes]
+      properties:
+        moves: {type: array, items: {$ref: '#/components/schemas/PartitionMove'}}
+        bytes: {type: integer, format: int64}
+    LeaseRenewal:
+      type: object
+      properties:
+        holding: {type: array, items: {type: integer}, description: 'The partitions that the member still works on. If absent, revoked ones are released at once'}
+    Lease:
+      type: object
+      required: [epoch, lease, maxTries, expires, partitions, revoked, pending, checkpoints, replay, discard]
+      properties:
+        epoch: {$ref: '#/components/schemas/GroupEpoch'}
+        lease: {type: string}
+        maxTries: {type: integer}
+        expires: {$ref: '#/components/schemas/Time'}
+        partitions: {type: array, items: {type: integer}}
+        revoked: {type: array, items: {type: integer}, description: 'Checkpoint these, then renew without them in `holding`'}
+        pending: {type: array, items: {type: integer}, description: The member gets these once they are released}
+        checkpoints: {type: object, additionalProperties: {type: string}, description: 'The `latest` of a restore, for each partition that the member holds'}
+        replay: {type: array, items: {$ref: '#/components/schemas/ParkedOrder'}}
+        discard: {type: array, items: {$ref: '#/components/schemas/ParkedOrder'}}
+        checkpointRequested: {$ref: '#/components/schemas/Time'}
+    PollPosition:
+      type: object
+      description: '`cursors` needs `epoch`'
+      properties:
+        epoch: {$ref: '#/components/schemas/GroupEpoch'}
+        cursors: {type: object, additionalProperties: {type: string}, description: 'Read only these partitions, each from its cursor'}
+        replay: {type: array, items: {type: string}, description: 'With `cursors`: the refs of entries to deliver again'}
+    PollPage:
+      type: object
+      required: [epoch, items, cursors, replayed, more]
+      properties:
+        epoch: {$ref: '#/components/schemas/GroupEpoch'}
+        items: {type: array, items: {$ref: '#/components/schemas/PolledEntry'}}
+        cursors: {type: object, additionalProperties: {type: string}, description: By partition}
+        replayed: {type: array, items: {type: string}, description: Acknowledge these refs with the cursors}
+        more: {type: boolean}
+    PolledEntry:
+      allOf:
+      - $ref: '#/components/schemas/Entry'
+      - type: object
+        required: [partition, ref]
+        properties:
+          partition: {type: integer}
+          ref: {type: string, description: Opaque. Names the entry in failures and replays}
+          replay: {type: boolean, description: True if the entry was parked}
+    Acknowledgement:
+      type: object
+      description: Needs `cursors` or `replayed`
+      required: [epoch]
+      properties:
+        epoch: {$ref: '#/components/schemas/GroupEpoch'}
+        cursors: {type: object, additionalProperties: {type: string}, description: By partition}
+        replayed: {type: array, items: {type: string}, description: The refs of parked entries that are now processed}
+    EntryFailure:
+      type: object
+      required: [epoch, ref]
+      properties:
+        epoch: {$ref: '#/components/schemas/GroupEpoch'}
+        ref: {type: string}
+        error: {type: string}
+    FailureCount:
+      type: object
+      required: [tries, parked]
+      properties:
+        tries: {type: integer}
+        parked: {type: boolean}
+    ParkedEntry:
+      type: object
+      required: [ref, partition, tries, error, time, replay, origin]
+      properties:
+        ref: {type: string}
+        partition: {type: integer}
+        tries: {type: integer}
+        error: {type: string}
+        time: {$ref: '#/components/schemas/Time'}
+        replay: {type: boolean, description: Whether a replay is pending}
+        origin: {$ref: '#/components/schemas/Origin'}
+        sequence: {type: integer, format: int64}
+        stream: {$ref: '#/components/schemas/StreamName'}
+        key: {$ref: '#/components/schemas/EntryText'}
+    ParkedPage:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/ParkedEntry'}}
+        next: {$ref: '#/components/schemas/Next'}
+    ParkedSelection:
+      type: object
+      description: Either `refs` or `all`
+      properties:
+        refs: {type: array, items: {type: string}}
+        all: {type: boolean}
+    ParkedCount:
+      type: object
+      required: [count]
+      properties:
+        count: {type: integer}
+    ParkedOrder:
+      type: object
+      required: [partition, ref, tries]
+      properties:
+        partition: {type: integer}
+        ref: {type: string}
+        tries: {type: integer}
+    ParkedRef:
+      type: object
+      required: [ref, tries]
+      properties:
+        ref: {type: string}
+        tries: {type: integer}
+        error: {type: string}
+    RequestedCheckpoint:
+      type: object
+      required: [checkpointRequested]
+      properties:
+        checkpointRequested: {$ref: '#/components/schemas/Time'}
+    UploadedState:
+      type: object
+      required: [size]
+      properties:
+        size: {type: integer, format: int64}
+        root: {$ref: '#/components/schemas/Hash'}
+    NamedState:
+      type: object
+      description: An empty state has no root
+      required: [name, size]
+      properties:
+        name: {type: string}
+        format: {type: integer, description: The version of its encoding; 1 by default}
+        size: {type: integer, format: int64}
+        root: {$ref: '#/components/schemas/Hash'}
+    PartitionProgress:
+      type: object
+      required: [epoch, member, cursor]
+      properties:
+        epoch: {$ref: '#/components/schemas/GroupEpoch'}
+        member: {type: string}
+        cursor: {type: string, description: The cursor that the states reflect}
+        states: {type: array, items: {$ref: '#/components/schemas/NamedState'}}
+        parked: {type: array, items: {$ref: '#/components/schemas/ParkedRef'}, description: The whole list}
+        durationMillis: {type: integer, format: int64}
+    PartitionCheckpoint:
+      type: object
+      required: [id, number, time, member, cursor, bytes, states]
+      properties:
+        id: {type: string}
+        number: {type: integer, format: int64}
+        time: {$ref: '#/components/schemas/Time'}
+        member: {type: string}
+        cursor: {type: string}
+        bytes: {type: integer, format: int64}
+        states: {type: array, items: {$ref: '#/components/schemas/NamedState'}}
+    PartitionCheckpoints:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/PartitionCheckpoint'}}
+    SkippedCheckpoint:
+      type: object
+      required: [id, number, reason, detail]
+      properties:
+        id: {type: string}
+        number: {type: integer, format: int64}
+        reason: {type: string, description: '`damaged` or `unavailable`'}
+        detail: {type: string}
+    PartitionRestore:
+      type: object
+      required: [result, epoch, latest, cursor, parked, skipped, maxStateBytes, maxParked]
+      properties:
+        result: {type: string, description: '`restored`, `none`, `damaged`, or `unavailable` if the bytes never reached this node'}
+        epoch: {$ref: '#/components/schemas/GroupEpoch'}
+        latest: {type: string, description: 'The id of the latest checkpoint, even if it was skipped'}
+        cursor: {type: string, description: 'That of `checkpoint`, or else the start of the group'}
+        checkpoint: {$ref: '#/components/schemas/PartitionCheckpoint'}
+        parked: {type: array, items: {$ref: '#/components/schemas/ParkedRef'}}
+        skipped: {type: array, items: {$ref: '#/components/schemas/SkippedCheckpoint'}}
+        maxStateBytes: {type: integer, format: int64}
+        maxParked: {type: integer}
   securitySchemes:
     password:
       type: http
@@ -5726,6 +6786,10 @@ components:
         application/problem+json:
           schema:
             $ref: '#/components/schemas/Problem'
+    GroupConflict:
+      description: '`stale-epoch`: the group was rewound or created again. `not-owner`: the member is not live, or does not hold the partition.
+        `state-missing`: this node does not keep a state with that root; upload it again. `merge-conflict`: the request contradicts the group''s settings or state.'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     PreconditionFailed:
       description: '`precondition-failed`: what is stored is not what was expected, at this node.'
       content:
@@ -5969,6 +7033,9 @@ components:
       description: 'Default: the scope that the user already has, and `node` for a new one'
       schema:
         $ref: '#/components/schemas/UserScope'
+    group: {name: group, in: path, required: true, schema: {type: string}}
+    member: {name: member, in: path, required: true, schema: {type: string}}
+    partition: {name: partition, in: path, required: true, schema: {type: integer, minimum: 0}}
     streamName:
       name: stream
       in: path

@@ -199,8 +199,9 @@ class OpenApiTest {
     if (route.headers().contains(ParleyHeader.NODES)) {
       expected.add("Prefer");
       Map<String, Object> responses = map(call.get("responses"));
+      String success = Stream.of("200", "201", "204").filter(responses::containsKey).findFirst().orElseThrow();
       assertEquals(
-          resolved(responses.getOrDefault("200", responses.get("201"))).get("content"),
+          resolved(responses.get(success)).get("content"),
           resolved(responses.get("202")).get("content"),
           method + " " + path);
     }
