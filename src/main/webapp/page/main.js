@@ -7,6 +7,7 @@ import {checkpoints} from './views/checkpoints.js';
 import {cluster} from './views/cluster.js';
 import {counters} from './views/counters.js';
 import {audit, events} from './views/events.js';
+import {groups} from './views/groups.js';
 import {log} from './views/log.js';
 import {registers} from './views/registers.js';
 import {split} from './views/split.js';
@@ -22,6 +23,7 @@ const isAdmin = user => user.may('parley-admin');
 const VIEWS = [
   {id: 'cluster', title: 'Overview', open: cluster, outline: 'M3 3h5.5v7H3zM11.5 3H17v4h-5.5zM3 13h5.5v4H3zM11.5 10H17v7h-5.5z'},
   {id: 'streams', title: 'Streams', open: streams, outline: 'M3 5c5-4 9 4 14 0M3 10c5-4 9 4 14 0M3 15c5-4 9 4 14 0'},
+  {id: 'groups', title: 'Groups', open: groups, outline: 'M2 10h12M14 4H8v12h6M14 2.5h3v3h-3zM14 8.5h3v3h-3zM14 14.5h3v3h-3z'},
   {id: 'log', title: 'Log', open: log, outline: 'M3 5h1M7 5h10M3 10h1M7 10h10M3 15h1M7 15h10'},
   {id: 'counters', title: 'Counters', open: counters, outline: 'M8 3 6 17M14 3l-2 14M3.5 7.5h14M2.5 12.5h14'},
   {id: 'registers', title: 'Registers', open: registers, outline: 'M3 4h14v12H3zM8 4v12M3 10h14'},

@@ -56,6 +56,10 @@ export function filter(placeholder, changed) {
   return el('label', {class: 'filter'}, 'Filter', el('input', {type: 'search', placeholder, oninput}));
 }
 
+/** @type {(label: string, value: string, unit: string, below: HTMLElement) => HTMLElement} */
+export const stat = (label, value, unit, below) =>
+  el('div', {class: 'panel stat', 'data-key': label}, el('h2', {}, label), el('p', {}, el('strong', {}, value), ' ', unit), below);
+
 /** @param {Record<string, unknown>} values by their labels */
 export const facts = values =>
   el('dl', {class: 'facts'}, Object.entries(values).map(([label, value]) => el('div', {}, el('dt', {}, label), el('dd', {}, value))));

@@ -2,7 +2,7 @@ import {get} from '../client.js';
 import {el, own} from '../dom.js';
 import {table} from '../table.js';
 import {count, number, since, size} from '../text.js';
-import {badge, empty, footer, heading, hint, loading, notice, originName, panel} from '../ui.js';
+import {badge, empty, footer, heading, hint, loading, notice, originName, panel, stat} from '../ui.js';
 import {eventTable} from './events.js';
 import {alerts, isLagging, isReporting, isUnreachable, lag, status} from './health.js';
 import {metrics} from './metrics.js';
@@ -69,10 +69,6 @@ function health({nodes}, problems) {
   const waiting = nodes.length === 0 || nodes.some(node => node.state === 'live' && !isReporting(node));
   return waiting ? badge('neutral', 'Waiting for status') : badge('good', 'Healthy');
 }
-
-/** @type {(label: string, value: string, unit: string, below: HTMLElement) => HTMLElement} */
-const stat = (label, value, unit, below) =>
-  el('div', {class: 'panel stat', 'data-key': label}, el('h2', {}, label), el('p', {}, el('strong', {}, value), ' ', unit), below);
 
 /** @type {(label: string, used: number, max: number) => HTMLElement} */
 function gauge(label, used, max) {

@@ -199,7 +199,8 @@ class OpenApiTest {
     if (route.headers().contains(ParleyHeader.NODES)) {
       expected.add("Prefer");
       Map<String, Object> responses = map(call.get("responses"));
-      String success = Stream.of("200", "201", "204").filter(responses::containsKey).findFirst().orElseThrow();
+      String success =
+          Stream.of("200", "201", "204").filter(responses::containsKey).findFirst().orElseThrow();
       assertEquals(
           resolved(responses.get(success)).get("content"),
           resolved(responses.get("202")).get("content"),

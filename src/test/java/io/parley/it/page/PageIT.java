@@ -15,8 +15,6 @@ import io.parley.it.support.CheckpointClient;
 import io.parley.it.support.NodeClient;
 import jakarta.json.JsonObject;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,30 +30,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Tier.DEFAULT)
 @Order(0) // It expects its own data on the first page of each list.
 class PageIT extends ClusterTest {
-  private static final String AXE = "/META-INF/resources/webjars/axe-core/4.6.3/axe.min.js";
-
   /** Each part of the page, and what it shows once loaded. */
   private static final Map<String, String> VIEWS =
-      Map.of(
-          "cluster", "In sync",
-          "events", "n2 joined",
-          "streams", "for the page",
-          "log", "for the page",
-          "counters", "activity",
-          "registers", "0-of-the-page",
-          "checkpoints", "of-the-page",
-          "administration", "parley-admin",
-          "audit", "POST /checkpoints",
-          "split", "Connected");
-
-  /** Finds obstacles for screen readers and keyboards, with an example element for each. */
-  private static final String LOOK =
-      """
-      const done = arguments[0];
-      axe.run().then(result => done(result.violations
-        .filter(one => one.impact === 'serious' || one.impact === 'critical')
-        .map(one => `${one.id}: ${one.nodes[0].html}`)));\
-      """;
+      Map.ofEntries(
+          Map.entry("cluster", "In sync"),
+          Map.entry("events", "n2 joined"),
+          Map.entry("streams", "for the page"),
+          Map.entry("groups", "0-of-the-page"),
+          Map.entry("log", "for the page"),
+          Map.entry("counters", "activity"),
+          Map.entry("registers", "0-of-the-page"),
+          Map.entry("checkpoints", "of-the-page"),
+          Map.entry("administration", "parley-admin"),
+          Map.entry("audit", "POST /checkpoints"),
+          Map.entry("split", "Connected"));
 
   /** Fetches a chunk and its proof as the page does, and reports the result of tampering. */
   private static final String VERIFY =
@@ -324,35 +312,27 @@ class PageIT extends ClusterTest {
 
   @Test
   void everyViewCanBeUsedWithoutEyesOrAMouseAndFitsAPhone() throws IOException {
-    String axe;
-    try (InputStream in = PageIT.class.getResourceAsStream(AXE)) {
-      axe = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
     NodeClient node = cluster.client(0);
     node.append("{\"written\":\"for the page\"}");
+    node.call("PUT", "/groups/0-of-the-page", NodeClient.JSON, "{\"streams\":[\"default\"]}")
+        .expect(201);
     node.call("PUT", "/registers/0-of-the-page", "text/plain", "x").expect(200);
     node.call("POST", "/checkpoints", NodeClient.JSON, "{\"id\":\"of-the-page\"}").expect(201);
     page.logIn(cluster.server(0));
     awaitNode("n1", "Ready");
-    page.browser().executeScript(axe);
     for (Map.Entry<String, String> view : VIEWS.entrySet()) {
       page.open(view.getKey(), view.getValue());
-      assertEquals(List.of(), page.browser().executeAsyncScript(LOOK), view.getKey());
+      assertEquals(List.of(), page.accessibilityViolations(), view.getKey());
     }
-    page.browser()
-        .executeCdpCommand(
-            "Emulation.setDeviceMetricsOverride",
-            Map.of("width", 400, "height", 800, "deviceScaleFactor", 1, "mobile", false));
+    page.emulatePhone();
     VIEWS.forEach(
         (view, text) -> {
           page.open(view, text);
-          assertEquals(
-              true,
-              page.browser().executeScript("return document.documentElement.scrollWidth <= 400"),
-              view);
+          assertTrue(page.fitsPhone(), view);
         });
     page.open("administration", "Add user");
     page.press("Add user");
-    assertEquals(List.of(), page.browser().executeAsyncScript(LOOK), "a dialog");
+    assertEquals(List.of(), page.accessibilityViolations(), "a dialog");
+    node.call("DELETE", "/groups/0-of-the-page", null, null).expect(204);
   }
 }

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.it.server.Server;
 import io.parley.it.support.Admin;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -16,6 +20,17 @@ import org.openqa.selenium.chrome.ChromeDriver;
 
 /** Operates the web page, in a new browser for each test. Each step waits for its element. */
 final class WebPage implements BeforeEachCallback, AfterEachCallback {
+  private static final String AXE = "/META-INF/resources/webjars/axe-core/4.6.3/axe.min.js";
+
+  /** Finds obstacles for screen readers and keyboards, with an example element for each. */
+  private static final String LOOK =
+      """
+      const done = arguments[0];
+      axe.run().then(result => done(result.violations
+        .filter(one => one.impact === 'serious' || one.impact === 'critical')
+        .map(one => `${one.id}: ${one.nodes[0].html}`)));\
+      """;
+
   private NameProxy names;
   private ChromeDriver browser;
 
@@ -41,6 +56,29 @@ final class WebPage implements BeforeEachCallback, AfterEachCallback {
   /** The selector of a panel by its title, or of a row by its name. */
   static String keyed(String key) {
     return " [data-key='" + key + "']";
+  }
+
+  List<?> accessibilityViolations() throws IOException {
+    if (!isTrue("'axe' in window")) {
+      try (InputStream in = WebPage.class.getResourceAsStream(AXE)) {
+        browser.executeScript(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+      }
+    }
+    return (List<?>) browser.executeAsyncScript(LOOK);
+  }
+
+  void emulatePhone() {
+    browser.executeCdpCommand(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", 400, "height", 800, "deviceScaleFactor", 1, "mobile", false));
+  }
+
+  boolean fitsPhone() {
+    return isTrue("document.documentElement.scrollWidth <= 400");
+  }
+
+  private boolean isTrue(String expression) {
+    return Boolean.TRUE.equals(browser.executeScript("return " + expression));
   }
 
   void logIn(Server server) {

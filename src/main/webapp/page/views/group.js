@@ -1,0 +1,155 @@
+import {Refusal, get, path, send} from '../client.js';
+import {el} from '../dom.js';
+import {List} from '../list.js';
+import {table} from '../table.js';
+import {count, number, seconds, size, span} from '../text.js';
+import {button, empty, facts, field, heading, hint, input, loading, notice, panel, stat, timestamp} from '../ui.js';
+import {parkedPanel} from './parked.js';
+import {lagEntries, lagText, movePanel, partitionPanel} from './partitions.js';
+
+/** @import {View} from '../view.js' */
+/** @import {Parked} from './parked.js' */
+/** @import {Assignment, Lag, Move} from './partitions.js' */
+/** @typedef {{members: number, moves: number, checkpoints: number, meanCheckpointMillis: number, stateBytes: number, parked: number}} Statistics */
+/** @typedef {{streams: string[], partitions: number, start: string, lease: string, maxTries: number, keep: number}} Settings */
+/** @typedef {Settings & {name: string, lag: Lag, statistics: Statistics}} Summary */
+/** @typedef {{name: string, node: string, expires: string, partitions: number[]}} Member */
+/** @typedef {Summary & {members: Member[], assignments: Assignment[]}} Group */
+
+/**
+ * The API below one group.
+ * @typedef {object} GroupApi
+ * @property {(where: string) => Promise<any>} read
+ * @property {(method: string, where: string, body?: object) => Promise<any>} change also reloads the view
+ */
+
+/** Few enough to keep the partitions in sight. */
+const PARKED_PAGE_SIZE = 10;
+
+/**
+ * One consumer group.
+ * @param {View} view
+ * @param {string} name
+ */
+export function group(view, name) {
+  const base = path('groups', name);
+  /** @type {GroupApi} */
+  const api = {
+    read: where => get(base + where, {signal: view.signal}),
+    change: (method, where, body) => send(method, base + where, body).finally(() => void poll()),
+  };
+  /** @type {List<Parked>} */
+  const parked = new List(view, `${base}/parked`, draw, {pageSize: PARKED_PAGE_SIZE});
+  const renderParked = parkedPanel(view, api, parked, draw);
+  /** @type {Group | undefined} */
+  let now;
+  /** @type {Move[]} */
+  let moves = [];
+  /** @type {string | undefined} */
+  let refusal;
+
+  function draw() {
+    const head = heading(name, `Consumer group, as seen from ${view.user.node}`, el('a', {href: '#groups'}, 'All groups'), now && tools(view, api, now));
+    if (!now) {
+      view.show(head, refusal ? notice('bad', refusal) : loading());
+      return;
+    }
+    view.show(
+      head,
+      stats(now),
+      el('div', {class: 'columns', 'data-key': '/members'}, memberPanel(now.members), settingsPanel(now)),
+      renderParked(now.statistics.parked),
+      partitionPanel(view, api, now),
+      movePanel(moves),
+    );
+  }
+
+  draw();
+  const poll = view.every(2000, async () => {
+    try {
+      [now, {items: moves}] = await Promise.all([api.read(''), api.read('/moves'), parked.load()]);
+    } catch (failure) {
+      // A deleted or forbidden group is no outage, so it gets no banner.
+      if (!(failure instanceof Refusal && [400, 403, 404].includes(failure.status))) {
+        throw failure;
+      }
+      now = undefined;
+      refusal = failure.message;
+    }
+    draw();
+  });
+}
+
+/** @param {Group} group */
+function stats({lag, partitions, statistics}) {
+  const {members, moves, checkpoints, meanCheckpointMillis, stateBytes, parked} = statistics;
+  return el(
+    'div',
+    {class: 'stats', 'data-key': '/stats'},
+    stat('Lag', lagEntries(lag), lag.entries === 1 ? 'entry' : 'entries', hint(lag.entries > 0 ? `${span(lag.seconds)} behind` : lagText(lag))),
+    stat('Live members', number(members), '', hint(count(moves, 'partition move'))),
+    stat('Checkpoints', number(checkpoints), '', hint(checkpoints > 0 ? `${number(Math.round(meanCheckpointMillis))} ms on average` : 'None yet')),
+    stat('State', size(stateBytes), '', hint(`In ${count(partitions, 'partition')}`)),
+    stat('Parked', number(parked), '', hint('Entries that kept failing')),
+  );
+}
+
+/** @param {Member[]} members */
+function memberPanel(members) {
+  const rows = table(members, {
+    label: 'Members',
+    key: one => one.name,
+    stacked: true,
+    columns: [
+      ['Name', one => el('strong', {}, one.name)],
+      ['Node', one => one.node],
+      ['Partitions', one => one.partitions.join(', ') || 'None', 'fill'],
+      ['Lease expires', one => timestamp(one.expires), 'number'],
+    ],
+  });
+  return panel({title: 'Members'}, members.length > 0 ? rows : empty('No live members', 'Entries wait until a consumer joins.'));
+}
+
+/** @param {Settings} settings */
+function settingsPanel({streams, start, lease, maxTries, keep}) {
+  const search = new URLSearchParams(streams.map(pattern => ['stream', pattern]));
+  const values = {
+    Streams: el('a', {href: `#streams?${search}`}, streams.join(' ')),
+    Start: start === 'beginning' ? 'The beginning' : timestamp(start),
+    Lease: span(seconds(lease)),
+    'Tries before parking': number(maxTries),
+    'Checkpoints kept': number(keep),
+  };
+  return panel({title: 'Settings'}, el('div', {class: 'form'}, facts(values)));
+}
+
+/** @type {(view: View, api: GroupApi, group: Group) => unknown[]} */
+function tools(view, api, group) {
+  const request = view.action(async () => {
+    await api.change('POST', '/checkpoints');
+    return 'Asked the members for a checkpoint.';
+  });
+  return [
+    view.user.may('parley-writer') && button('Request checkpoint', request, {disabled: group.members.length === 0}),
+    view.user.may('parley-admin') && button('Rewind', () => rewind(view, api, group), {class: 'danger'}),
+  ];
+}
+
+/** @type {(view: View, api: GroupApi, group: Group) => void} */
+function rewind(view, api, {name, assignments, statistics}) {
+  const time = input('time', {type: 'datetime-local', step: 1, max: '9999-01-01T00:00', disabled: true});
+  const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => time.toggleAttribute('disabled', event.target.value !== 'time');
+  const starts = Object.entries({beginning: 'The beginning', time: 'A time', now: 'Now (skip all existing entries)'});
+  const consent = el('label', {}, input('discardState', {type: 'checkbox'}), `Discard the group’s state (${size(statistics.stateBytes)})`);
+  const content = [
+    el('p', {}, 'All partitions lose their cursors, checkpoints and parked entries, and start again. This cannot be undone.'),
+    field('Start from', el('select', {name: 'start', onchange}, starts.map(([value, label]) => el('option', {value}, label)))),
+    field('Time', time, 'Local time, inclusive'),
+    assignments.some(one => one.checkpoint?.states.length) && el('fieldset', {}, consent),
+  ];
+  view.dialog({title: `Rewind ${name}`, verb: 'Rewind', danger: true, content}, async form => {
+    const start = form.has('time') ? new Date(String(form.get('time'))).toISOString() : form.get('start');
+    await api.change('POST', '/rewind', {start, discardState: form.has('discardState')});
+    return `Rewound ${name}.`;
+  });
+}
