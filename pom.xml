@@ -1008,6 +1008,7 @@
                   <include name="io/parley/checkpoint/**"/>
                   <include name="io/parley/crdt/**"/>
                   <include name="io/parley/gossip/**"/>
+                  <include name="io/parley/group/**"/>
                   <include name="io/parley/limit/**"/>
                   <include name="io/parley/local/**"/>
                   <include name="io/parley/merkle/**"/>
@@ -1228,6 +1229,11 @@
                 <!-- Not in the released jar. japicmp reports the methods that it inherits as added abstract ones. -->
                 <excludes combine.children="append">
                   <exclude>io.parley.replica.UserCell</exclude>
+                  <exclude>io.parley.replica.GroupCell</exclude>
+                  <exclude>io.parley.replica.MemberCell</exclude>
+                  <exclude>io.parley.replica.MovesCell</exclude>
+                  <exclude>io.parley.replica.PartitionCell</exclude>
+                  <exclude>io.parley.replica.ReplayCell</exclude>
                   <!-- A default method, also reported as abstract. -->
                   <exclude>io.parley.replica.NamedCell#since()</exclude>
                 </excludes>
@@ -1453,6 +1459,7 @@
                 <include>io/parley/limit/**</include>
                 <include>io/parley/local/**</include>
                 <include>io/parley/checkpoint/**</include>
+                <include>io/parley/group/**</include>
               </includes>
               <testIncludes>
                 <testInclude>io/parley/crdt/**</testInclude>
@@ -1462,6 +1469,7 @@
                 <testInclude>io/parley/gossip/**</testInclude>
                 <testInclude>io/parley/local/**</testInclude>
                 <testInclude>io/parley/checkpoint/**</testInclude>
+                <testInclude>io/parley/group/**</testInclude>
               </testIncludes>
             </configuration>
           </plugin>
@@ -1486,7 +1494,7 @@
       <id>mutation</id>
       <properties>
         <mutation.threads>2</mutation.threads>
-        <mutation.packages>io.parley.crdt.*,io.parley.merkle.*,io.parley.replica.*,io.parley.gossip.*,io.parley.checkpoint.*</mutation.packages>
+        <mutation.packages>io.parley.crdt.*,io.parley.merkle.*,io.parley.replica.*,io.parley.gossip.*,io.parley.checkpoint.*,io.parley.group.*</mutation.packages>
       </properties>
       <build>
         <plugins>

@@ -3,6 +3,7 @@ module io.parley.core {
   exports io.parley.checkpoint;
   exports io.parley.crdt;
   exports io.parley.gossip;
+  exports io.parley.group;
   exports io.parley.local;
   exports io.parley.merkle;
   exports io.parley.replica;

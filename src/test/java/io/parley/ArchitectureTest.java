@@ -52,7 +52,7 @@ class ArchitectureTest {
           List.of("persistence", "hazelcast"),
           List.of("access", "wire"),
           List.of("identity", "concurrent"),
-          List.of("checkpoint", "gossip"),
+          List.of("checkpoint", "gossip", "group"),
           List.of("replica"),
           List.of("crdt", "merkle"),
           List.of("limit"));
@@ -307,6 +307,7 @@ class ArchitectureTest {
               VERIFY,
               TEXT,
               packageOf("checkpoint"),
+              packageOf("group"),
               packageOf("replica"),
               packageOf("crdt"),
               packageOf("merkle"));

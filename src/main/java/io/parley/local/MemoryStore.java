@@ -255,10 +255,7 @@ public final class MemoryStore implements Store {
     index.add(entry);
   }
 
-  /**
-   * Stores a cell. Refuses a second cell if the kind allows only one per name, or one per name and
-   * origin.
-   */
+  /** Stores a cell. Refuses one that a merge would not have left beside the stored ones. */
   private void put(NamedCell cell) {
     place(cell);
     TreeMap<Stamp, NamedCell> of =
@@ -266,6 +263,7 @@ public final class MemoryStore implements Store {
     of.values().stream()
         .filter(there -> !(cell instanceof CheckpointCell))
         .filter(there -> !cell.kind().ofEachOrigin() || there.origin().equals(cell.origin()))
+        .filter(there -> there.replaces(cell) || cell.replaces(there))
         .forEach(
             there -> {
               throw new IllegalStateException("name written twice: " + there + " and " + cell);

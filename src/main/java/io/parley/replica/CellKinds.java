@@ -18,7 +18,12 @@ public final class CellKinds {
           AbortCell.KIND,
           RemovalCell.KIND,
           MaxCell.KIND,
-          UserCell.KIND);
+          UserCell.KIND,
+          GroupCell.KIND,
+          MemberCell.KIND,
+          PartitionCell.KIND,
+          MovesCell.KIND,
+          ReplayCell.KIND);
 
   private static final Map<Long, CellKind<?>> BY_TAG =
       ALL.stream().collect(Collectors.toMap(kind -> (long) kind.tag(), Function.identity()));

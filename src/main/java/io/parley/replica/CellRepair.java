@@ -159,7 +159,9 @@ public final class CellRepair {
     return store.rows(origin, version - 1, version, 1).stream()
         .flatMap(row -> row.cell().stream())
         .filter(cell -> !(cell instanceof CheckpointCell))
-        .flatMap(cell -> new LateMerge(replica).rivals(cell).stream())
+        .flatMap(
+            cell ->
+                new LateMerge(replica).rivals(cell).stream().filter(rival -> rival.replaces(cell)))
         .anyMatch(rival -> !rival.kind().ofEachOrigin() || rival.origin().equals(origin));
   }
 

@@ -31,6 +31,13 @@ final class Checks {
     }
   }
 
+  static int range(String what, long got, int min, int max) {
+    if (got < min || got > max) {
+      throw new InvalidInputException(what + ": got " + got + ", want " + min + " to " + max);
+    }
+    return (int) got;
+  }
+
   static void present(String what, @Nullable Object value) {
     if (value == null) {
       throw new InvalidInputException(what + ": got none, want one");

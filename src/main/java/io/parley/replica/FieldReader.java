@@ -2,6 +2,7 @@ package io.parley.replica;
 
 import io.parley.merkle.Hash;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,4 +33,9 @@ public interface FieldReader {
 
   /** A list of at most {@code max} texts; empty if absent. */
   List<String> texts(int max);
+
+  /** A list of at most {@code max} records; empty if absent. */
+  default <T> List<T> records(int max, Function<FieldReader, T> fields) {
+    return Records.decode(bytes(), max, fields);
+  }
 }

@@ -2,6 +2,7 @@ package io.parley.replica;
 
 import io.parley.merkle.Hash;
 import java.util.Collection;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the fields of a cell in order. */
@@ -24,5 +25,10 @@ public interface FieldWriter {
   /** The bytes of a hash. */
   default FieldWriter hash(Hash value) {
     return bytes(value.bytes());
+  }
+
+  /** A list of records, as bytes: for each its length in 4 bytes, then its canonical fields. */
+  default <T> FieldWriter records(Collection<T> values, BiConsumer<T, FieldWriter> fields) {
+    return bytes(Records.encode(values, fields));
   }
 }

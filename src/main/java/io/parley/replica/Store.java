@@ -3,6 +3,7 @@ package io.parley.replica;
 import io.parley.crdt.Bucket;
 import io.parley.crdt.Origin;
 import io.parley.crdt.OriginMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -47,6 +48,17 @@ public interface Store {
 
   /** The cells of a kind under a name; none if it is unknown. */
   <C extends NamedCell> List<C> named(CellKind<C> kind, String name);
+
+  /** All cells of a kind that has few, tombstones included. A large store needs its own query. */
+  default <C extends NamedCell> List<C> all(CellKind<C> kind) {
+    List<C> all = new ArrayList<>();
+    for (OriginState origin : load().origins()) {
+      for (List<NamedCell> page : OriginPages.<NamedCell>of(this::named, origin)) {
+        page.stream().filter(kind.type()::isInstance).map(kind.type()::cast).forEach(all::add);
+      }
+    }
+    return all;
+  }
 
   /** The only cell with this name, for a kind that keeps one cell per name. */
   default <C extends NamedCell> Optional<C> only(CellKind<C> kind, String name) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
+import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import jakarta.json.Json;
@@ -116,7 +117,36 @@ class CanonicalTest {
               new Stamp(origin, version, timestamp),
               vector.getString("name"),
               Long.parseLong(vector.getString("value")));
+      case "group", "member", "partition", "moves", "replay" ->
+          ofGroup(vector.getString("kind"), new Stamp(origin, version, timestamp));
       default -> checkpoint(vector, origin, version, timestamp);
+    };
+  }
+
+  private static Cell ofGroup(String kind, Stamp stamp) {
+    EntryRef ref = new EntryRef(new Origin("b", 2), 7);
+    VersionVector vector = VersionVector.EMPTY.with(ref.origin(), ref.version());
+    PartitionCheckpoint checkpoint =
+        new PartitionCheckpoint(
+            4,
+            5,
+            "m",
+            vector,
+            List.of(new StateRef("s", 1, 10, Hash.sha256())),
+            List.of(new FailedEntry(ref, 3, "e", 6, true)));
+    GroupDefinition definition = new GroupDefinition(List.of("orders.*"), 4, 9, 1_000_000, 5, 3);
+    return switch (kind) {
+      case "group" ->
+          new GroupCell(
+              stamp, "g", 2, 5, 1, false, definition, List.of(new GroupCell.Assigned(1, "m")), 6);
+      case "member" -> new MemberCell(stamp, "g", "m", 8, 2, false, List.of(0, 3));
+      case "partition" ->
+          new PartitionCell(
+              stamp, "g/1", new GroupEpoch(2, 77), vector, List.of(checkpoint), 4, 20);
+      case "moves" ->
+          new MovesCell(
+              stamp, "g", 1, 9, List.of(new Move(5, 1, "k", "m", 10, Move.Reason.EXPIRED)));
+      default -> new ReplayCell(stamp, "g/1", 2, List.of(new ReplayCell.Request(ref, 3, true)));
     };
   }
 

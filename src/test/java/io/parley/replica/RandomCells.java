@@ -4,6 +4,7 @@ import io.parley.merkle.Hash;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -82,5 +83,12 @@ public final class RandomCells implements FieldReader {
             Stream.generate(() -> TEXTS.get(random.nextInt(TEXTS.size())))
                 .limit(random.nextInt(Math.min(max, 4)))
                 .toList()));
+  }
+
+  @Override
+  public <T> List<T> records(int max, Function<FieldReader, T> fields) {
+    return Stream.generate(() -> fields.apply(this))
+        .limit(random.nextInt(Math.min(max, 3)))
+        .toList();
   }
 }

@@ -1,0 +1,231 @@
+package io.parley.group;
+
+import io.parley.crdt.InvalidInputException;
+import io.parley.crdt.VersionVector;
+import io.parley.group.GroupRefusedException.Reason;
+import io.parley.replica.EntryRef;
+import io.parley.replica.FailedEntry;
+import io.parley.replica.GroupCell;
+import io.parley.replica.GroupDefinition;
+import io.parley.replica.GroupEpoch;
+import io.parley.replica.MovesCell;
+import io.parley.replica.PartitionCell;
+import io.parley.replica.Partitions;
+import io.parley.replica.ReplayCell;
+import io.parley.replica.WriteBatch;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Creating and administering groups. */
+public final class Groups {
+  public static final Duration MIN_LEASE = Duration.ofSeconds(1);
+  public static final Duration MAX_LEASE = Duration.ofHours(1);
+  public static final GroupDefinition DEFAULTS =
+      new GroupDefinition(List.of("**"), 16, 0, 15_000_000, 5, 3);
+
+  /**
+   * What a caller asks of a group. Null keeps the present value, or takes the default.
+   *
+   * @param from counts only when the group is created; 0: the beginning. For "now" use {@link
+   *     WriteBatch#nextTimestamp}
+   */
+  public record Options(
+      @Nullable List<String> streams,
+      @Nullable Integer partitions,
+      long from,
+      @Nullable Duration lease,
+      @Nullable Integer maxTries,
+      @Nullable Integer keep) {
+    /** Applies them, or throws an {@link InvalidInputException}. The start stays. */
+    public GroupDefinition applyTo(GroupDefinition base) {
+      if (lease != null && (lease.compareTo(MIN_LEASE) < 0 || lease.compareTo(MAX_LEASE) > 0)) {
+        throw new InvalidInputException(
+            "lease: got " + lease + ", want " + MIN_LEASE + " to " + MAX_LEASE);
+      }
+      return new GroupDefinition(
+          streams == null ? base.streams() : List.copyOf(new TreeSet<>(streams)),
+          partitions == null ? base.partitions() : partitions,
+          base.from(),
+          lease == null ? base.leaseMicros() : TimeUnit.MICROSECONDS.convert(lease),
+          maxTries == null ? base.maxTries() : maxTries,
+          keep == null ? base.keep() : keep);
+    }
+  }
+
+  private Groups() {}
+
+  /** Creates a group or changes its settings, and returns whether it is new. */
+  public static boolean put(WriteBatch batch, String name, Options options) {
+    Optional<Group> present = Group.find(batch::named, name, batch.now());
+    if (present.isEmpty()) {
+      GroupDefinition definition =
+          options.applyTo(DEFAULTS).startingAt(Math.max(0, options.from()));
+      long epoch =
+          1
+              + batch.named(GroupCell.KIND, name).stream()
+                  .mapToLong(GroupCell::epochNumber)
+                  .max()
+                  .orElse(0);
+      batch.write(
+          stamp ->
+              new GroupCell(
+                  stamp, name, epoch, stamp.timestamp(), epoch, false, definition, List.of(), 0));
+      return true;
+    }
+    GroupCell cell = present.get().cell();
+    GroupDefinition next = options.applyTo(cell.definition());
+    requireSame(name, "streams", next.streams(), cell.definition().streams());
+    requireSame(name, "partitions", next.partitions(), cell.definition().partitions());
+    if (!next.equals(cell.definition())) {
+      update(batch, cell, next, cell.assigned(), cell.checkpointRequested());
+    }
+    return false;
+  }
+
+  private static void requireSame(String name, String field, Object got, Object want) {
+    if (!got.equals(want)) {
+      throw new GroupRefusedException(
+          Reason.CONFLICT,
+          "%s: got %s, want %s, with which group \"%s\" was created; use another name, or delete the group"
+              .formatted(field, got, want, name));
+    }
+  }
+
+  private static void update(
+      WriteBatch batch,
+      GroupCell cell,
+      GroupDefinition definition,
+      List<GroupCell.Assigned> assigned,
+      long requested) {
+    batch.write(
+        stamp ->
+            new GroupCell(
+                stamp,
+                cell.name(),
+                cell.epochNumber(),
+                cell.began(),
+                cell.generation(),
+                false,
+                definition,
+                assigned,
+                requested));
+  }
+
+  /** Gives a partition to a live member; null returns it to automatic placement. */
+  public static void assign(WriteBatch batch, String name, int partition, @Nullable String member) {
+    Group group = Group.get(batch, name);
+    SortedMap<Integer, String> assigned = group.assigned();
+    assigned.remove(Partitions.require(partition, group.definition().partitions()));
+    if (member != null) {
+      assigned.put(partition, Moves.requireAmong("member", member, group.claims().keySet()));
+    }
+    update(
+        batch,
+        group.cell(),
+        group.definition(),
+        assigned.entrySet().stream()
+            .map(one -> new GroupCell.Assigned(one.getKey(), one.getValue()))
+            .toList(),
+        group.cell().checkpointRequested());
+  }
+
+  /** Asks the members for a checkpoint, and returns the time of the request. */
+  public static long requestCheckpoint(WriteBatch batch, String name) {
+    GroupCell cell = Group.get(batch, name).cell();
+    long time = batch.nextTimestamp();
+    update(batch, cell, cell.definition(), cell.assigned(), time);
+    return time;
+  }
+
+  /**
+   * Asks the owners to replay or discard parked entries, and returns their number.
+   *
+   * @param refs null: all
+   */
+  public static int requestReplay(
+      WriteBatch batch, String name, @Nullable Set<EntryRef> refs, boolean discard) {
+    SortedSet<EntryRef> unknown = new TreeSet<>(refs == null ? Set.of() : refs);
+    Map<Partition, List<FailedEntry>> chosen = new LinkedHashMap<>();
+    for (Partition partition : Group.get(batch, name).partitions()) {
+      for (FailedEntry entry : partition.parked()) {
+        if (refs == null || unknown.remove(entry.ref())) {
+          chosen.computeIfAbsent(partition, unused -> new ArrayList<>()).add(entry);
+        }
+      }
+    }
+    if (!unknown.isEmpty()) {
+      throw new GroupRefusedException(
+          Reason.UNKNOWN,
+          "Entry %s is not parked in group \"%s\"".formatted(unknown.first(), name));
+    }
+    batch.together(
+        () -> chosen.forEach((partition, entries) -> partition.request(batch, entries, discard)));
+    return chosen.values().stream().mapToInt(List::size).sum();
+  }
+
+  /**
+   * Starts again at a timestamp, without states and parked entries: a state that stayed would count
+   * entries twice.
+   */
+  public static void rewind(WriteBatch batch, String name, long from, boolean discardState) {
+    Group group = Group.get(batch, name);
+    if (!discardState && group.partitions().stream().anyMatch(Partition::hasState)) {
+      throw new GroupRefusedException(
+          Reason.CONFLICT,
+          "A rewind discards the %d bytes of state of group \"%s\"; confirm with discardState"
+              .formatted(group.statistics().stateBytes(), name));
+    }
+    batch.together(() -> endEpoch(batch, group.cell(), Math.max(0, from), false));
+  }
+
+  /** Deletes a group with its cursors, states, members and history. */
+  public static void delete(WriteBatch batch, String name) {
+    Group group = Group.get(batch, name);
+    batch.together(
+        () -> {
+          Members.clear(batch, group);
+          batch.write(
+              stamp -> new MovesCell(stamp, name, group.epoch().number() + 1, 0, List.of()));
+          endEpoch(batch, group.cell(), group.definition().from(), true);
+        });
+  }
+
+  private static void endEpoch(WriteBatch batch, GroupCell cell, long from, boolean deleted) {
+    // A deletion skips a number, to win against a concurrent rewind.
+    long number = cell.epochNumber() + (deleted ? 2 : 1);
+    GroupEpoch epoch =
+        batch
+            .write(
+                stamp ->
+                    new GroupCell(
+                        stamp,
+                        cell.name(),
+                        number,
+                        stamp.timestamp(),
+                        cell.generation(),
+                        deleted,
+                        cell.definition().startingAt(from),
+                        cell.assigned(),
+                        0))
+            .epoch();
+    for (int partition = 0; partition < cell.definition().partitions(); partition++) {
+      String name = PartitionCell.name(cell.name(), partition);
+      // Also where nothing is stored, since a checkpoint may still arrive from another node.
+      batch.write(
+          stamp -> new PartitionCell(stamp, name, epoch, VersionVector.EMPTY, List.of(), 0, 0));
+      if (batch.named(ReplayCell.KIND, name).stream().anyMatch(ReplayCell::live)) {
+        batch.write(stamp -> new ReplayCell(stamp, name, number, List.of()));
+      }
+    }
+  }
+}

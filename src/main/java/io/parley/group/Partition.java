@@ -1,0 +1,194 @@
+package io.parley.group;
+
+import io.parley.crdt.VersionVector;
+import io.parley.group.GroupRefusedException.Reason;
+import io.parley.replica.EntryRef;
+import io.parley.replica.FailedEntry;
+import io.parley.replica.GroupEpoch;
+import io.parley.replica.PartitionCell;
+import io.parley.replica.PartitionCheckpoint;
+import io.parley.replica.ReplayCell;
+import io.parley.replica.WriteBatch;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A partition's progress. In a split it can have two owners, whose writes are combined here: with
+ * states the latest wins whole (I16); without, cursors merge and all failed entries stay.
+ */
+public final class Partition {
+  /** Leaves room in a cell for its other fields. */
+  private static final int MAX_CHECKPOINTS_BYTES = 512 * 1024;
+
+  private static final Comparator<PartitionCell> LATEST_FIRST =
+      Comparator.comparingLong(PartitionCell::timestamp)
+          .thenComparing(PartitionCell::origin)
+          .reversed();
+
+  private final Group.Cells source;
+  private final String cellName;
+  private final int number;
+  private final GroupEpoch epoch;
+  private final List<PartitionCell> cells;
+  private final List<PartitionCheckpoint> checkpoints;
+  private @Nullable Map<EntryRef, ReplayCell.Request> requests;
+
+  Partition(Group.Cells source, String group, int number, GroupEpoch epoch) {
+    this.source = source;
+    this.cellName = PartitionCell.name(group, number);
+    this.number = number;
+    this.epoch = epoch;
+    this.cells =
+        source.named(PartitionCell.KIND, cellName).stream()
+            .filter(cell -> cell.epoch().equals(epoch))
+            .sorted(LATEST_FIRST)
+            .toList();
+    this.checkpoints =
+        combine(cells.stream().flatMap(cell -> cell.checkpoints().stream()).distinct().toList());
+  }
+
+  private static List<PartitionCheckpoint> combine(List<PartitionCheckpoint> all) {
+    List<PartitionCheckpoint> withStates =
+        all.stream().filter(one -> !one.states().isEmpty()).toList();
+    return withStates.isEmpty()
+        ? all.stream().reduce(Partition::merge).stream().toList()
+        : withStates;
+  }
+
+  private static PartitionCheckpoint merge(PartitionCheckpoint later, PartitionCheckpoint other) {
+    SortedMap<EntryRef, FailedEntry> failed = byRef(later.failed());
+    BinaryOperator<FailedEntry> further =
+        BinaryOperator.maxBy(
+            Comparator.comparing(FailedEntry::parked).thenComparing(FailedEntry::tries));
+    other.failed().forEach(one -> failed.merge(one.ref(), one, further));
+    return new PartitionCheckpoint(
+        Math.max(later.number(), other.number()),
+        later.time(),
+        later.member(),
+        later.cursor().merge(other.cursor()),
+        List.of(),
+        List.copyOf(failed.values()));
+  }
+
+  static SortedMap<EntryRef, FailedEntry> byRef(List<FailedEntry> failed) {
+    SortedMap<EntryRef, FailedEntry> map = new TreeMap<>();
+    failed.forEach(one -> map.put(one.ref(), one));
+    return map;
+  }
+
+  /** Its number in the group, from 0. */
+  public int number() {
+    return number;
+  }
+
+  /** The kept checkpoints, in the order in which to try them. At most one if there is no state. */
+  public List<PartitionCheckpoint> checkpoints() {
+    return checkpoints;
+  }
+
+  /** The first of {@link #checkpoints}, or {@link PartitionCheckpoint#START}. */
+  public PartitionCheckpoint latest() {
+    return checkpoints.isEmpty() ? PartitionCheckpoint.START : checkpoints.get(0);
+  }
+
+  /** Whether its cursor may move only together with states. */
+  public boolean hasState() {
+    return !latest().states().isEmpty();
+  }
+
+  /** The parked entries that are not discarded. A feed skips all of {@code latest().parked()}. */
+  public List<FailedEntry> parked() {
+    return latest().parked().stream().filter(one -> !isRequested(one, true)).toList();
+  }
+
+  /** The parked entries that the owner is asked to handle again. */
+  public List<FailedEntry> toReplay() {
+    return latest().parked().stream().filter(one -> isRequested(one, false)).toList();
+  }
+
+  /** The parked entries that the owner is asked to drop. */
+  public List<FailedEntry> toDiscard() {
+    return latest().parked().stream().filter(one -> isRequested(one, true)).toList();
+  }
+
+  private boolean isRequested(FailedEntry entry, boolean discard) {
+    ReplayCell.Request request = requests().get(entry.ref());
+    return request != null && request.discard() == discard && entry.tries() <= request.tries();
+  }
+
+  private Map<EntryRef, ReplayCell.Request> requests() {
+    if (requests == null) {
+      requests =
+          source.named(ReplayCell.KIND, cellName).stream()
+              .filter(cell -> cell.epochNumber() == epoch.number())
+              .limit(1)
+              .flatMap(cell -> cell.requests().stream())
+              .collect(Collectors.toMap(ReplayCell.Request::ref, one -> one));
+    }
+    return requests;
+  }
+
+  long taken() {
+    return cells.stream().mapToLong(PartitionCell::taken).max().orElse(0);
+  }
+
+  long takenMillis() {
+    return cells.stream().mapToLong(PartitionCell::takenMillis).max().orElse(0);
+  }
+
+  /** Earlier requests stay while a kept checkpoint has their entry, because it may be restored. */
+  void request(WriteBatch batch, List<FailedEntry> entries, boolean discard) {
+    SortedMap<EntryRef, ReplayCell.Request> next = new TreeMap<>(requests());
+    next.keySet()
+        .retainAll(
+            checkpoints.stream()
+                .flatMap(one -> one.failed().stream())
+                .map(FailedEntry::ref)
+                .collect(Collectors.toSet()));
+    entries.forEach(
+        one -> next.put(one.ref(), new ReplayCell.Request(one.ref(), one.tries(), discard)));
+    batch.write(
+        stamp -> new ReplayCell(stamp, cellName, epoch.number(), List.copyOf(next.values())));
+  }
+
+  /** Replaces all cells with one that starts with this checkpoint. */
+  void write(WriteBatch batch, PartitionCheckpoint next, int keep, long millis) {
+    int room = MAX_CHECKPOINTS_BYTES - next.weight();
+    if (room < 0) {
+      throw new GroupRefusedException(
+          Reason.TOO_MANY,
+          "The cursor (%d origins) and parked entries of partition %d exceed %d bytes"
+              .formatted(next.cursor().size(), number, MAX_CHECKPOINTS_BYTES));
+    }
+    List<PartitionCheckpoint> kept = new ArrayList<>(List.of(next));
+    for (PartitionCheckpoint older : checkpoints) {
+      // One with the same states would be damaged whenever the new one is.
+      if (hasState() && !older.states().equals(next.states())) {
+        room -= older.weight();
+        if (kept.size() < keep && room >= 0) {
+          kept.add(older);
+        }
+      }
+    }
+    boolean changed = !next.states().equals(latest().states());
+    VersionVector seen =
+        cells.stream().map(PartitionCell::seen).reduce(VersionVector.EMPTY, VersionVector::merge);
+    batch.write(
+        stamp ->
+            new PartitionCell(
+                stamp,
+                cellName,
+                epoch,
+                seen.with(stamp.origin(), stamp.version()),
+                kept,
+                taken() + (changed ? 1 : 0),
+                takenMillis() + (changed ? millis : 0)));
+  }
+}

@@ -1,0 +1,254 @@
+package io.parley.group;
+
+import io.parley.crdt.InvalidInputException;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.group.GroupRefusedException.Reason;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.FailedEntry;
+import io.parley.replica.GroupCell;
+import io.parley.replica.LogIndex;
+import io.parley.replica.PartitionCheckpoint;
+import io.parley.replica.Partitions;
+import io.parley.replica.StateRef;
+import io.parley.replica.WriteBatch;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * One request with which a member stores its progress. A cursor that has passed no entry of the
+ * group is not stored: each write moves the other members' cursors, so they would never be idle.
+ */
+public final class Progress {
+  private static final long MAX_MILLIS = Duration.ofDays(1).toMillis();
+
+  private final WriteBatch batch;
+  private final LogIndex index;
+  private final Group group;
+  private final EntryFilter filter;
+  private final String member;
+
+  /** A member's partitions mostly have equal cursors, so one query serves them all. */
+  private final Map<List<VersionVector>, Boolean> passed = new HashMap<>();
+
+  /** Refuses an unknown group, and another epoch than its present one. */
+  public Progress(WriteBatch batch, LogIndex index, String group, String epoch, String member) {
+    this.batch = batch;
+    this.index = index;
+    this.group = Group.get(batch, group);
+    this.filter = this.group.definition().filter();
+    this.member = GroupCell.requireName("member", member);
+    this.group.requireEpoch(epoch);
+  }
+
+  /**
+   * Advances the cursors of partitions without state. A former owner may do so too: its work is
+   * done, and cursors only move forward.
+   *
+   * @param replayed parked entries that were handled; ignored if they have failed again since
+   */
+  public void acknowledge(Map<Integer, VersionVector> cursors, Set<EntryRef> replayed) {
+    batch.together(
+        () ->
+            new TreeMap<>(cursors)
+                .forEach((number, cursor) -> acknowledge(stateless(number), cursor, replayed)));
+  }
+
+  private void acknowledge(Partition partition, VersionVector cursor, Set<EntryRef> replayed) {
+    VersionVector next = partition.latest().cursor().merge(cursor);
+    SortedMap<EntryRef, FailedEntry> failed = failed(partition, next);
+    partition.toReplay().stream()
+        .map(FailedEntry::ref)
+        .filter(replayed::contains)
+        .forEach(ref -> failed.remove(ref));
+    store(partition, next, List.of(), failed, 0);
+  }
+
+  /** The stored failures, without those that the cursor has settled. */
+  private static SortedMap<EntryRef, FailedEntry> failed(
+      Partition partition, VersionVector cursor) {
+    SortedMap<EntryRef, FailedEntry> failed = Partition.byRef(partition.latest().failed());
+    Set<FailedEntry> discarded = Set.copyOf(partition.toDiscard());
+    failed
+        .values()
+        .removeIf(
+            one -> one.ref().isCoveredBy(cursor) && (!one.parked() || discarded.contains(one)));
+    return failed;
+  }
+
+  /** Counts a failure in a partition without state, and parks the entry at the group's limit. */
+  public FailedEntry fail(EntryRef ref, String error) {
+    Partition partition = stateless(partitionOf(ref));
+    group.requireOwner(member, partition.number());
+    VersionVector cursor = partition.latest().cursor();
+    SortedMap<EntryRef, FailedEntry> failed = failed(partition, cursor);
+    FailedEntry before = failed.get(ref);
+    int tries = before == null ? 1 : before.tries() + 1;
+    // No poll would deliver an entry again that the cursor has passed.
+    boolean parked =
+        tries >= group.definition().maxTries()
+            || ref.isCoveredBy(cursor)
+            || (before != null && before.parked());
+    FailedEntry next = FailedEntry.of(ref, tries, error, batch.now(), parked);
+    failed.put(ref, next);
+    store(partition, cursor, List.of(), failed, 0);
+    return next;
+  }
+
+  /**
+   * Stores an owner's states with the cursor and the parked entries that they reflect (I16). The
+   * caller ensures that this node has the states' bytes.
+   *
+   * @param parked all of them; only ref, tries and error count
+   * @return the partition's latest checkpoint, which is the previous one if nothing has changed
+   */
+  public PartitionCheckpoint checkpoint(
+      int number,
+      VersionVector cursor,
+      List<StateRef> states,
+      List<FailedEntry> parked,
+      long durationMillis) {
+    group.requireOwner(member, number);
+    if (durationMillis < 0 || durationMillis > MAX_MILLIS) {
+      throw new InvalidInputException(
+          "durationMillis: got " + durationMillis + ", want 0 to " + MAX_MILLIS);
+    }
+    Partition partition = states.isEmpty() ? stateless(number) : group.partition(number);
+    requireRoom(partition, parked.size());
+    SortedMap<EntryRef, FailedEntry> stored = Partition.byRef(partition.latest().parked());
+    SortedMap<EntryRef, FailedEntry> failed = new TreeMap<>();
+    for (FailedEntry one : parked) {
+      FailedEntry before = stored.get(one.ref());
+      if (before == null && partitionOf(one.ref()) != number) {
+        throw new InvalidInputException(
+            "parked: got " + one.ref() + ", want an entry of partition " + number);
+      }
+      failed.put(
+          one.ref(),
+          before != null && before.tries() == one.tries()
+              ? before
+              : new FailedEntry(one.ref(), one.tries(), one.error(), batch.now(), true));
+    }
+    if (states.isEmpty()) {
+      stored.values().stream()
+          .filter(one -> !one.ref().isCoveredBy(cursor))
+          .forEach(one -> failed.putIfAbsent(one.ref(), one));
+    }
+    return store(
+        partition,
+        cursorToStore(partition, cursor, states),
+        states.stream().sorted(Comparator.comparing(StateRef::name)).toList(),
+        failed,
+        durationMillis);
+  }
+
+  /** States need their own cursor, even if the stored one is further. */
+  private static VersionVector cursorToStore(
+      Partition partition, VersionVector cursor, List<StateRef> states) {
+    return states.isEmpty() ? partition.latest().cursor().merge(cursor) : cursor;
+  }
+
+  private PartitionCheckpoint store(
+      Partition partition,
+      VersionVector cursor,
+      List<StateRef> states,
+      SortedMap<EntryRef, FailedEntry> failed,
+      long millis) {
+    PartitionCheckpoint before = partition.latest();
+    // So every node that gets this write has the entries too (I10).
+    cursor.above(before.cursor()).forEach(this::requireHere);
+    requireRoom(partition, failed.size());
+    boolean sameStates = states.equals(before.states());
+    PartitionCheckpoint next =
+        new PartitionCheckpoint(
+            before.number() + (sameStates && partition.hasState() ? 0 : 1),
+            batch.now(),
+            member,
+            cursor,
+            states,
+            List.copyOf(failed.values()));
+    if (sameStates
+        && next.failed().equals(before.failed())
+        && !passesEntries(before.cursor(), cursor)
+        && !passesEntries(cursor, before.cursor())) {
+      return before;
+    }
+    partition.write(batch, next, group.definition().keep(), millis);
+    return next;
+  }
+
+  private boolean passesEntries(VersionVector from, VersionVector to) {
+    return passed.computeIfAbsent(
+        List.of(from, to),
+        unused ->
+            to.above(from).entrySet().stream()
+                .anyMatch(
+                    end ->
+                        first(end.getKey(), from.get(end.getKey()), end.getValue()).isPresent()));
+  }
+
+  /** The group's first entry in a range of versions. It may have arrived in this batch. */
+  private Optional<Entry> first(Origin origin, long after, long upTo) {
+    return index.entries(filter, origin, after, upTo, 1, 1).stream()
+        .findFirst()
+        .or(
+            () ->
+                batch.changes().entries().stream()
+                    .filter(
+                        entry ->
+                            entry.origin().equals(origin)
+                                && entry.version() > after
+                                && entry.version() <= upTo)
+                    .filter(filter::matches)
+                    .findFirst());
+  }
+
+  private int partitionOf(EntryRef ref) {
+    requireHere(ref.origin(), ref.version());
+    Entry entry =
+        first(ref.origin(), ref.version() - 1, ref.version())
+            .orElseThrow(
+                () ->
+                    new InvalidInputException(
+                        "ref: got %s, want an entry of group \"%s\"".formatted(ref, group.name())));
+    return Partitions.of(entry, group.definition().partitions());
+  }
+
+  private Partition stateless(int number) {
+    Partition partition = group.partition(number);
+    if (partition.hasState()) {
+      throw new GroupRefusedException(
+          Reason.CONFLICT,
+          "Partition %d of group \"%s\" has state, so its progress can only be stored by a checkpoint with states"
+              .formatted(number, group.name()));
+    }
+    return partition;
+  }
+
+  private void requireHere(Origin origin, long version) {
+    if (batch.version(origin) < version) {
+      throw new GroupRefusedException(
+          Reason.BEHIND,
+          "This node has %s up to version %d, and the request needs %d; retry, or continue from the stored cursors"
+              .formatted(origin, batch.version(origin), version));
+    }
+  }
+
+  private void requireRoom(Partition partition, int failed) {
+    if (failed > Math.max(PartitionCheckpoint.MAX_FAILED, partition.latest().failed().size())) {
+      throw new GroupRefusedException(
+          Reason.TOO_MANY,
+          "Partition %d of group \"%s\" has reached the limit of %d failed entries; replay or discard parked ones"
+              .formatted(partition.number(), group.name(), PartitionCheckpoint.MAX_FAILED));
+    }
+  }
+}

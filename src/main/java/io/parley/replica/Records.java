@@ -1,0 +1,79 @@
+package io.parley.replica;
+
+import io.parley.crdt.InvalidInputException;
+import io.parley.crdt.VersionVector;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The canonical form of lists within a cell. */
+final class Records {
+  private static final int TAG = 1;
+
+  private Records() {}
+
+  static <T> byte @Nullable [] encode(Collection<T> values, BiConsumer<T, FieldWriter> fields) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    for (T value : values) {
+      CanonicalWriter one = new CanonicalWriter(TAG);
+      fields.accept(value, one);
+      byte[] bytes = one.toByteArray();
+      out.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).array());
+      out.writeBytes(bytes);
+    }
+    return values.isEmpty() ? null : out.toByteArray();
+  }
+
+  static <T> List<T> decode(byte @Nullable [] bytes, int max, Function<FieldReader, T> fields) {
+    if (bytes == null) {
+      return List.of();
+    }
+    ByteBuffer in = ByteBuffer.wrap(Checks.bytes("records", bytes, Limits.MAX_VALUE_BYTES));
+    List<T> values = new ArrayList<>();
+    do {
+      int length = in.remaining() < Integer.BYTES ? 0 : in.getInt();
+      byte[] one = new byte[Checks.range("record's length", length, 1, in.remaining())];
+      in.get(one);
+      CanonicalReader reader = new CanonicalReader(one);
+      Checks.range("record's tag", reader.number(), TAG, TAG);
+      values.add(fields.apply(reader));
+      reader.end();
+      Checks.range("records", values.size(), 1, max);
+    } while (in.hasRemaining());
+    return values;
+  }
+
+  static void writeVector(VersionVector vector, FieldWriter to) {
+    to.records(
+        vector.asMap().entrySet(),
+        (one, out) -> new EntryRef(one.getKey(), one.getValue()).write(out));
+  }
+
+  static VersionVector readVector(FieldReader in) {
+    List<EntryRef> versions = in.records(Limits.MAX_ORIGINS, EntryRef::read);
+    return VersionVector.of(
+        ascending("origins", versions, EntryRef::origin, Limits.MAX_ORIGINS).stream()
+            .collect(Collectors.toMap(EntryRef::origin, EntryRef::version)));
+  }
+
+  /** A copy of a list that stands for a set or map, and so must have one form. */
+  static <T, K extends Comparable<K>> List<T> ascending(
+      String what, List<T> values, Function<T, K> key, int max) {
+    Checks.range(what, values.size(), 0, max);
+    for (int i = 1; i < values.size(); i++) {
+      K next = key.apply(values.get(i));
+      int order = key.apply(values.get(i - 1)).compareTo(next);
+      if (order >= 0) {
+        throw new InvalidInputException(
+            what + ": got " + next + (order == 0 ? " twice, want each once" : " out of order"));
+      }
+    }
+    return List.copyOf(values);
+  }
+}
