@@ -1,6 +1,7 @@
 package io.parley.node;
 
 import io.parley.node.config.Settings;
+import io.parley.node.group.GroupService;
 import io.parley.node.state.BatchService;
 import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
@@ -9,10 +10,12 @@ import io.parley.node.state.FeedService;
 import io.parley.node.state.RegisterService;
 import io.parley.node.state.StorageLimits;
 import io.parley.node.state.StreamService;
+import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.Writes;
 import io.parley.persistence.StoredKeys;
 import io.parley.replica.LogIndex;
 import io.parley.replica.Store;
+import java.util.function.LongSupplier;
 
 /** The services of the replicated data, on a server or in the in-memory cluster. */
 public record DataServices(
@@ -23,11 +26,23 @@ public record DataServices(
     CellService cells,
     CounterService counters,
     RegisterService registers,
-    BatchService batches) {
+    BatchService batches,
+    GroupService groups) {
 
   /** Creates the services over one writer and its store. */
   public static DataServices of(
       Settings settings, Writes writer, Store store, LogIndex index, StoredKeys keys) {
+    return of(settings, writer, store, index, keys, NodeClock.system()::time);
+  }
+
+  /** Creates the services over one writer, its store, and the node's time in microseconds. */
+  public static DataServices of(
+      Settings settings,
+      Writes writer,
+      Store store,
+      LogIndex index,
+      StoredKeys keys,
+      LongSupplier time) {
     StorageLimits limits = StorageLimits.of(settings);
     CellService cells = new CellService(writer, store, limits);
     return new DataServices(
@@ -38,6 +53,7 @@ public record DataServices(
         cells,
         new CounterService(writer, cells),
         new RegisterService(store, limits),
-        new BatchService(writer));
+        new BatchService(writer),
+        new GroupService(cells, store, index, time));
   }
 }

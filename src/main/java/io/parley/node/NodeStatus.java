@@ -21,6 +21,11 @@ public interface NodeStatus {
   /** Whether every peer understands entries with a stream, key or identity. */
   boolean acceptsStreams();
 
+  /** Whether every peer understands consumer groups. */
+  default boolean acceptsGroups() {
+    return acceptsStreams();
+  }
+
   /** The state as of the last commit. */
   ReplicaState state();
 

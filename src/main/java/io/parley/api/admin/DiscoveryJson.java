@@ -20,6 +20,9 @@ public final class DiscoveryJson {
     if (node.acceptsStreams()) {
       features.add("streams");
     }
+    if (node.acceptsGroups()) {
+      features.add("groups");
+    }
     return with(addresses.getOrDefault(node.state().current().node(), ""), Json.object())
         .add("nodes", nodes)
         .add("features", features);

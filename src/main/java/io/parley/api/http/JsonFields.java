@@ -20,11 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
  * The fields of a request's JSON object. Refuses unknown fields, duplicates, trailing content, and
- * any nesting except arrays of single values and one level of objects.
+ * any nesting except arrays and one level of objects.
  *
  * <p>All errors are {@link RequestException}s that name the field, the actual value and the
  * expected one.
@@ -54,11 +55,22 @@ public final class JsonFields {
     }
 
     int count() {
-      int count = 1 + items.size();
+      int count = 1;
+      for (FieldValue item : items) {
+        count += item.count();
+      }
       for (FieldValue member : members.values()) {
         count += member.count();
       }
       return count;
+    }
+
+    FieldValue requireIn(String field, JsonParser.Event wanted, String want) {
+      if (type != wanted) {
+        throw RequestException.invalid(
+            "%s: got %s in it, want only %s".formatted(field, shown(), want));
+      }
+      return this;
     }
 
     String shown() {
@@ -148,6 +160,9 @@ public final class JsonFields {
   }
 
   private static FieldValue field(String name, JsonParser.Event type, JsonParser parser) {
+    if (type == JsonParser.Event.START_ARRAY) {
+      return array(name, parser, item -> field(name, item, parser));
+    }
     if (type != JsonParser.Event.START_OBJECT) {
       return value(name, type, parser);
     }
@@ -165,7 +180,7 @@ public final class JsonFields {
 
   private static FieldValue value(String name, JsonParser.Event type, JsonParser parser) {
     return switch (type) {
-      case START_ARRAY -> new FieldValue(type, "an array", items(name, parser), Map.of());
+      case START_ARRAY -> array(name, parser, item -> value(name, item, parser));
       case VALUE_STRING -> new FieldValue(type, parser.getString());
       case VALUE_NUMBER -> {
         String literal = parser.getString();
@@ -179,7 +194,9 @@ public final class JsonFields {
     };
   }
 
-  private static List<FieldValue> items(String name, JsonParser parser) {
+  private static FieldValue array(
+      String name, JsonParser parser, Function<JsonParser.Event, FieldValue> reader) {
+    int count = 0;
     List<FieldValue> items = new ArrayList<>();
     for (JsonParser.Event type = parser.next();
         type != JsonParser.Event.END_ARRAY;
@@ -187,10 +204,12 @@ public final class JsonFields {
       if (type == JsonParser.Event.START_ARRAY) {
         throw RequestException.invalid(name + ": got an array in an array, want single values");
       }
-      items.add(value(name, type, parser));
-      requireFew(items.size());
+      FieldValue item = reader.apply(type);
+      items.add(item);
+      count += item.count();
+      requireFew(count);
     }
-    return items;
+    return new FieldValue(JsonParser.Event.START_ARRAY, "an array", items, Map.of());
   }
 
   private static void requireFew(int values) {
@@ -280,20 +299,55 @@ public final class JsonFields {
     return object;
   }
 
+  /** An array of objects that have no fields except the known ones. */
+  public Optional<List<JsonFields>> objects(String name, List<String> known) {
+    Optional<List<JsonFields>> objects =
+        items(
+            name,
+            JsonParser.Event.START_OBJECT,
+            "objects with " + known,
+            item -> new JsonFields(item.members()));
+    objects.orElse(List.of()).forEach(fields -> fields.requireOnly(known));
+    return objects;
+  }
+
   /** An array of strings. */
   public Optional<List<String>> texts(String name, String want) {
-    FieldValue value =
-        typed(name, JsonParser.Event.START_ARRAY, "an array of " + want).orElse(null);
-    if (value == null) {
-      return Optional.empty();
-    }
-    for (FieldValue item : value.items()) {
-      if (item.type() != JsonParser.Event.VALUE_STRING) {
-        throw RequestException.invalid(
-            "%s: got %s in it, want only %s".formatted(name, item.shown(), want));
-      }
-    }
-    return Optional.of(value.items().stream().map(FieldValue::text).toList());
+    return items(name, JsonParser.Event.VALUE_STRING, want, FieldValue::text);
+  }
+
+  /** An array of whole numbers in [min, max]. */
+  public Optional<List<Long>> wholes(String name, long min, long max) {
+    return items(
+        name, JsonParser.Event.VALUE_NUMBER, "numbers", item -> number(name, item, min, max));
+  }
+
+  /** An object of strings, with any keys. */
+  public Optional<Map<String, String>> textsByKey(String name, String want) {
+    return typed(name, JsonParser.Event.START_OBJECT, "an object of " + want)
+        .map(
+            object -> {
+              Map<String, String> texts = new LinkedHashMap<>();
+              object
+                  .members()
+                  .forEach(
+                      (key, item) ->
+                          texts.put(
+                              key,
+                              item.requireIn(name, JsonParser.Event.VALUE_STRING, want).text()));
+              return texts;
+            });
+  }
+
+  private <T> Optional<List<T>> items(
+      String name, JsonParser.Event type, String want, Function<FieldValue, T> reader) {
+    return typed(name, JsonParser.Event.START_ARRAY, "an array of " + want)
+        .map(
+            array ->
+                array.items().stream()
+                    .map(item -> item.requireIn(name, type, want))
+                    .map(reader)
+                    .toList());
   }
 
   /** A duration in whole microseconds, the finest unit that is stored. */

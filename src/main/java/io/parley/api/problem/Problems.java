@@ -2,6 +2,7 @@ package io.parley.api.problem;
 
 import io.parley.access.ForbiddenException;
 import io.parley.crdt.InvalidInputException;
+import io.parley.group.GroupRefusedException;
 import io.parley.node.error.CheckpointVerificationFailedException;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
@@ -11,6 +12,7 @@ import io.parley.node.error.PreconditionFailedException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.error.SerialisationException;
 import io.parley.node.error.StaleStateException;
+import io.parley.node.error.StateMissingException;
 import io.parley.node.error.UnconfirmedException;
 import io.parley.node.error.UnknownNameException;
 import io.parley.replica.DamagedException;
@@ -38,17 +40,20 @@ public final class Problems {
       new AtomicLong(System.nanoTime() - LOG_EVERY_NANOS);
 
   private static final Map<Class<? extends ParleyException>, ProblemKind> KINDS =
-      Map.of(
-          CheckpointVerificationFailedException.class, ProblemKind.CHECKPOINT_VERIFICATION_FAILED,
-          LimitReachedException.class, ProblemKind.LIMIT_REACHED,
-          MergeConflictException.class, ProblemKind.MERGE_CONFLICT,
-          NodeNotRegisteredException.class, ProblemKind.NODE_NOT_REGISTERED,
-          PreconditionFailedException.class, ProblemKind.PRECONDITION_FAILED,
-          ReplicationException.class, ProblemKind.REPLICATION,
-          SerialisationException.class, ProblemKind.SERIALISATION,
-          StaleStateException.class, ProblemKind.STALE_STATE,
-          UnconfirmedException.class, ProblemKind.UNCONFIRMED,
-          UnknownNameException.class, ProblemKind.UNKNOWN_NAME);
+      Map.ofEntries(
+          Map.entry(
+              CheckpointVerificationFailedException.class,
+              ProblemKind.CHECKPOINT_VERIFICATION_FAILED),
+          Map.entry(LimitReachedException.class, ProblemKind.LIMIT_REACHED),
+          Map.entry(MergeConflictException.class, ProblemKind.MERGE_CONFLICT),
+          Map.entry(NodeNotRegisteredException.class, ProblemKind.NODE_NOT_REGISTERED),
+          Map.entry(PreconditionFailedException.class, ProblemKind.PRECONDITION_FAILED),
+          Map.entry(ReplicationException.class, ProblemKind.REPLICATION),
+          Map.entry(SerialisationException.class, ProblemKind.SERIALISATION),
+          Map.entry(StaleStateException.class, ProblemKind.STALE_STATE),
+          Map.entry(StateMissingException.class, ProblemKind.STATE_MISSING),
+          Map.entry(UnconfirmedException.class, ProblemKind.UNCONFIRMED),
+          Map.entry(UnknownNameException.class, ProblemKind.UNKNOWN_NAME));
 
   private Problems() {}
 
@@ -67,6 +72,9 @@ public final class Problems {
     if (cause instanceof ParleyException known) {
       return Problem.of(
           KINDS.getOrDefault(known.getClass(), ProblemKind.INTERNAL), known.getMessage());
+    }
+    if (cause instanceof GroupRefusedException refused) {
+      return Problem.of(kind(refused.reason()), String.valueOf(refused.getMessage()));
     }
     if (cause instanceof WebApplicationException http) {
       return of(http.getResponse());
@@ -94,6 +102,17 @@ public final class Problems {
     }
     LOG.log(System.Logger.Level.ERROR, "A call failed unexpectedly", cause);
     return of(500);
+  }
+
+  private static ProblemKind kind(GroupRefusedException.Reason reason) {
+    return switch (reason) {
+      case UNKNOWN -> ProblemKind.UNKNOWN_NAME;
+      case STALE_EPOCH -> ProblemKind.STALE_EPOCH;
+      case NOT_OWNER -> ProblemKind.NOT_OWNER;
+      case BEHIND -> ProblemKind.BEHIND;
+      case CONFLICT -> ProblemKind.MERGE_CONFLICT;
+      case TOO_MANY -> ProblemKind.LIMIT_REACHED;
+    };
   }
 
   private static System.Logger.Level storeLevel() {

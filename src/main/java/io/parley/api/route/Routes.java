@@ -42,6 +42,15 @@ public final class Routes {
           // An invalid name may hold slashes. A writer gets the resource's 400 for it, not a 403.
           appends("streams/**").indexed(),
           path("sources/**", READER),
+          group("groups/*/members/*/poll", "POST").readOnly(),
+          group("groups/*/members/**", "PUT", "DELETE", "POST").accepts(NODES),
+          group("groups/*/partitions/*/states", "POST")
+              .with(Trait.STREAMED_BODY, "v1/groups/*/partitions/*/states"),
+          group("groups/*/partitions/*/checkpoints", "POST").accepts(NODES),
+          // Its 202 could not tell whether a replication level was reached.
+          group("groups/*/checkpoints", "POST"),
+          group("groups/*", "PUT").accepts(NODES),
+          group("groups/**").accepts(NODES).indexed(),
           dataType("counters/**", "POST"),
           dataType("registers/**", "PUT", "DELETE").with(Trait.CONDITIONAL, "v1/registers/*"),
           dataType("maxima/**", "POST"),
@@ -92,6 +101,10 @@ public final class Routes {
 
   private static RouteRow appends(String pattern) {
     return log(pattern).accepts(KEY, ID, SOURCE, SOURCE_SEQUENCE);
+  }
+
+  private static RouteRow group(String pattern, String... writes) {
+    return path(pattern, READER).allow(WRITER, writes).cells();
   }
 
   private static RouteRow dataType(String pattern, String... writes) {

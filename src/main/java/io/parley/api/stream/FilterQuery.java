@@ -4,9 +4,9 @@ import io.parley.access.Caller;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
 import io.parley.api.text.Rfc3339;
+import io.parley.api.text.Times;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -51,10 +51,8 @@ public record FilterQuery(
     return parse().inStreams(caller.rights().readStreams());
   }
 
-  /** Rounds up, which is exact for an inclusive start and for an exclusive end. */
   private static long micros(String name, String text) {
-    Instant time = Rfc3339.parse(text).orElseThrow(() -> notATime(name, text));
-    return time.getEpochSecond() * 1_000_000 + (time.getNano() + 999) / 1000;
+    return Times.microsRoundedUp(Rfc3339.parse(text).orElseThrow(() -> notATime(name, text)));
   }
 
   private static RequestException notATime(String name, String text) {

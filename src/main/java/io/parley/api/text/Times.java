@@ -21,6 +21,11 @@ public final class Times {
         : Duration.of(micros, ChronoUnit.MICROS).toString();
   }
 
+  /** Microseconds since the epoch. Exact for an inclusive start and for an exclusive end. */
+  public static long microsRoundedUp(Instant time) {
+    return time.getEpochSecond() * 1_000_000 + (time.getNano() + 999) / 1000;
+  }
+
   /** The text of a number of microseconds since the epoch. */
   public static String rfc3339(long micros) {
     return FORMAT.format(Instant.EPOCH.plus(micros, ChronoUnit.MICROS));

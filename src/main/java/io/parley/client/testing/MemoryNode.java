@@ -31,7 +31,7 @@ final class MemoryNode implements NodeStatus {
     this.network = network;
     store.afterCommit(keys::committed);
     this.writer = new DirectWrites(network.join(id, store), network);
-    this.data = DataServices.of(DEFAULTS, writer, store, store.index(), keys);
+    this.data = DataServices.of(DEFAULTS, writer, store, store.index(), keys, network::time);
   }
 
   MemoryStore store() {
@@ -68,6 +68,11 @@ final class MemoryNode implements NodeStatus {
 
   @Override
   public boolean acceptsStreams() {
+    return true;
+  }
+
+  @Override
+  public boolean acceptsGroups() {
     return true;
   }
 

@@ -50,6 +50,7 @@ final class Routes {
     routes.put("GET checkpoints/*", checkpoints::find);
     routes.put("PUT checkpoints/*/nodes/*", checkpoints::submit);
     routes.put("GET checkpoints/*/nodes/*/state", checkpoints::state);
+    GroupRoutes.addTo(routes);
   }
 
   Reply serve(MemoryNode node, Call call) {

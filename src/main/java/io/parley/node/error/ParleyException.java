@@ -18,6 +18,7 @@ public abstract sealed class ParleyException extends RuntimeException
         ReplicationException,
         SerialisationException,
         StaleStateException,
+        StateMissingException,
         UnconfirmedException,
         UnknownNameException {
   private static final long serialVersionUID = 1;

@@ -11,6 +11,7 @@ import io.parley.access.User;
 import io.parley.checkpoint.CheckpointPolicy;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
+import io.parley.group.GroupRefusedException;
 import io.parley.node.config.ProtocolSettings;
 import io.parley.node.error.CheckpointVerificationFailedException;
 import io.parley.node.error.LimitReachedException;
@@ -20,6 +21,7 @@ import io.parley.node.error.PreconditionFailedException;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.error.SerialisationException;
 import io.parley.node.error.StaleStateException;
+import io.parley.node.error.StateMissingException;
 import io.parley.node.error.UnknownNameException;
 import io.parley.replica.BarrierCell;
 import io.parley.replica.Replicas;
@@ -53,6 +55,9 @@ class ProblemsTest {
         Arguments.of(new ReplicationException("d"), 503, "replication"),
         Arguments.of(new SerialisationException("d"), 400, "serialisation"),
         Arguments.of(new StaleStateException("d"), 409, "stale-state"),
+        Arguments.of(new StateMissingException("d"), 409, "state-missing"),
+        Arguments.of(
+            new GroupRefusedException(GroupRefusedException.Reason.BEHIND, "d"), 503, "behind"),
         Arguments.of(new UnknownNameException("d"), 404, "unknown-name"),
         Arguments.of(RequestException.tooLarge("d"), 413, "too-large"),
         Arguments.of(new InvalidInputException("d"), 400, "invalid-request"));

@@ -1,0 +1,121 @@
+package io.parley.api.group;
+
+import io.parley.access.Rights;
+import io.parley.api.http.Cursor;
+import io.parley.api.http.Paging;
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Json;
+import io.parley.api.text.Quoted;
+import io.parley.api.text.Times;
+import io.parley.group.Group;
+import io.parley.group.Moves;
+import io.parley.group.Partition;
+import io.parley.node.DataServices;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.FailedEntry;
+import io.parley.replica.Move;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Groups as a caller may see them. The methods take parameters as they were sent. */
+public record GroupReads(DataServices data, Rights rights) {
+  private static final char GROUPS = 'g';
+  private static final char PARKED = 'f';
+
+  private record Parked(Partition partition, FailedEntry entry) {}
+
+  public JsonObjectBuilder list(@Nullable String limit, @Nullable String after) {
+    String last = after == null ? "" : Cursor.decode(GROUPS, after);
+    return Paging.first(
+        Paging.limit(limit),
+        data.groups().all().stream()
+            .filter(group -> group.name().compareTo(last) > 0 && GroupRights.mayRead(rights, group))
+            .toList(),
+        GroupJson::summary,
+        group -> Cursor.encode(GROUPS, group.name()));
+  }
+
+  public JsonObjectBuilder one(String name) {
+    Group group = group(name);
+    return GroupJson.summary(group)
+        .add("members", Json.array(group.members(), lease -> GroupJson.member(group, lease)))
+        .add(
+            "assignments",
+            Json.array(group.partitions(), partition -> GroupJson.assignment(group, partition)));
+  }
+
+  /** Ordered by ref, which a further failure does not change. */
+  public JsonObjectBuilder parked(String name, @Nullable String limit, @Nullable String after) {
+    NavigableMap<EntryRef, Parked> all = new TreeMap<>();
+    for (Partition partition : group(name).partitions()) {
+      partition.parked().forEach(entry -> all.put(entry.ref(), new Parked(partition, entry)));
+    }
+    Map<EntryRef, Parked> rest =
+        after == null ? all : all.tailMap(EntryRef.parse(Cursor.decode(PARKED, after)), false);
+    return Paging.first(
+        Paging.limit(limit),
+        List.copyOf(rest.values()),
+        this::json,
+        one -> Cursor.encode(PARKED, one.entry().ref().toString()));
+  }
+
+  private JsonObjectBuilder json(Parked parked) {
+    FailedEntry failed = parked.entry();
+    JsonObjectBuilder json =
+        GroupJson.failed(failed)
+            .add("partition", parked.partition().number())
+            .add("time", Times.rfc3339(failed.time()))
+            .add("replay", parked.partition().toReplay().contains(failed))
+            .add("origin", failed.ref().origin().toString());
+    Optional<Entry> entry = data.groups().entry(failed.ref());
+    entry.ifPresent(one -> json.add("sequence", one.sequence()).add("stream", one.stream()));
+    entry.map(one -> one.attributes().key()).ifPresent(key -> json.add("key", key));
+    return json;
+  }
+
+  public JsonObjectBuilder rebalance(
+      String name, List<String> join, List<String> leave, List<String> assign) {
+    Group group = group(name);
+    List<Move> moves =
+        Moves.preview(group, new TreeSet<>(join), new TreeSet<>(leave), assignments(group, assign));
+    return Json.object()
+        .add("moves", Json.array(moves, GroupJson::move))
+        .add("bytes", moves.stream().mapToLong(Move::bytes).sum());
+  }
+
+  private static Map<Integer, String> assignments(Group group, List<String> texts) {
+    Map<Integer, String> assigned = new TreeMap<>();
+    for (String text : new TreeSet<>(texts)) {
+      String[] parts = text.split(":", 2);
+      if (parts.length < 2) {
+        throw RequestException.invalid(
+            "assign: got %s, want a partition and a member, such as 3:worker-1"
+                .formatted(Quoted.of(text)));
+      }
+      if (assigned.put(GroupFields.partition(parts[0], group.definition().partitions()), parts[1])
+          != null) {
+        throw RequestException.invalid(
+            "assign: got two members for partition %s, want one".formatted(parts[0]));
+      }
+    }
+    return assigned;
+  }
+
+  public JsonObjectBuilder moves(String name) {
+    return Paging.page(
+        group(name).moves(),
+        Optional.empty(),
+        move -> GroupJson.move(move).add("time", Times.rfc3339(move.time())));
+  }
+
+  private Group group(String name) {
+    return GroupRights.readable(data.groups(), rights, name);
+  }
+}

@@ -1,0 +1,58 @@
+package io.parley.api.group;
+
+import io.parley.access.Rights;
+import io.parley.api.http.JsonFields;
+import io.parley.api.response.DataWrite;
+import io.parley.group.Group;
+import io.parley.node.DataServices;
+import io.parley.node.writer.Operation;
+import io.parley.replica.WriteBatch;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request that changes a group, on a server or in the in-memory cluster.
+ *
+ * @param name the group's, not yet validated
+ * @param key the idempotency key, which only requests that are not idempotent use
+ */
+public record GroupRequest(
+    DataServices data, Rights rights, String name, GroupFields.Body body, @Nullable String key) {
+
+  Group group() {
+    return GroupRights.writable(data.groups(), rights, name);
+  }
+
+  JsonFields fields(String... known) {
+    return body.read(List.of(known));
+  }
+
+  <T> CompletionStage<T> commit(Group group, Operation<T> change) {
+    return data.batches().commit(data.groups().changing(group, 0, change));
+  }
+
+  /** Commits a change that has no result, and holds {@code bytes} while it waits. */
+  CompletionStage<GroupResponse> run(Group group, int bytes, Consumer<WriteBatch> change) {
+    return data.batches()
+        .commit(
+            data.groups()
+                .changing(
+                    group,
+                    bytes,
+                    batch -> {
+                      change.accept(batch);
+                      return GroupResponse.NO_CONTENT;
+                    }));
+  }
+
+  /** Commits a change under the key. For {@code request} see {@link DataWrite}. */
+  CompletionStage<GroupResponse> once(
+      Group group, List<?> request, Operation<JsonObjectBuilder> change) {
+    return new DataWrite<>(data.groups().changing(group, 0, change), json -> json, request)
+        .commit(key, data)
+        .thenApply(json -> new GroupResponse(200, json));
+  }
+}

@@ -1,0 +1,68 @@
+package io.parley.api.group;
+
+import io.parley.access.Rights;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.group.Group;
+import io.parley.node.group.GroupService;
+import io.parley.replica.GroupCell;
+import io.parley.replica.GroupDefinition;
+import io.parley.replica.StreamPattern;
+import java.util.stream.Stream;
+
+/**
+ * A caller needs the right to a group's name, and to read every stream that its patterns can match:
+ * cursors, errors and states derive from all of them. The name is checked first, so that a refusal
+ * does not reveal whether the group exists.
+ */
+public final class GroupRights {
+  private GroupRights() {}
+
+  /** The group, if the caller may read it. */
+  public static Group readable(GroupService groups, Rights rights, String name) {
+    rights.requireReadName(GroupCell.requireName("group", name));
+    return withReadableStreams(rights, groups.get(name));
+  }
+
+  /** The group, if the caller may change it or be a member. */
+  public static Group writable(GroupService groups, Rights rights, String name) {
+    rights.requireWriteName(GroupCell.requireName("group", name));
+    return withReadableStreams(rights, groups.get(name));
+  }
+
+  /** Whether a list may show the group. */
+  public static boolean mayRead(Rights rights, Group group) {
+    return rights.mayReadName(group.name()) && readsStreams(rights, group.definition());
+  }
+
+  private static Group withReadableStreams(Rights rights, Group group) {
+    requireStreams(rights, group.name(), group.definition());
+    return group;
+  }
+
+  static void requireStreams(Rights rights, String name, GroupDefinition definition) {
+    if (!readsStreams(rights, definition)) {
+      throw new RequestException(
+          ProblemKind.FORBIDDEN,
+          "Group \"%s\" can match streams that the caller's readStreams do not allow."
+              .formatted(name));
+    }
+  }
+
+  private static boolean readsStreams(Rights rights, GroupDefinition definition) {
+    return rights.readsAllStreams()
+        || definition.streams().stream().allMatch(pattern -> readsAll(rights, pattern));
+  }
+
+  /** Tries the pattern as a name, in which only a wildcard matches the token {@code *}. */
+  private static boolean readsAll(Rights rights, String pattern) {
+    if (!pattern.endsWith("**")) {
+      return rights.mayReadStream(pattern);
+    }
+    return Stream.iterate(
+            pattern.replace("**", "*"),
+            name -> name.length() <= StreamPattern.MAX_CHARS,
+            name -> name + ".*")
+        .allMatch(rights::mayReadStream);
+  }
+}

@@ -1,0 +1,154 @@
+package io.parley.api.group;
+
+import io.parley.api.http.JsonFields;
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Json;
+import io.parley.api.text.Times;
+import io.parley.group.Group;
+import io.parley.group.Groups;
+import io.parley.node.writer.Write;
+import io.parley.replica.EntryRef;
+import io.parley.replica.GroupCell;
+import io.parley.replica.GroupDefinition;
+import io.parley.replica.Partitions;
+import io.parley.replica.WriteBatch;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Creating and administering groups. */
+public final class GroupWrites {
+  private GroupWrites() {}
+
+  public static CompletionStage<GroupResponse> put(GroupRequest request) {
+    String name = GroupCell.requireName("group", request.name());
+    request.rights().requireWriteName(name);
+    JsonFields fields =
+        request.fields("streams", "partitions", "start", "lease", "maxTries", "keep");
+    Write<Boolean> write =
+        request
+            .data()
+            .groups()
+            .putting(
+                name,
+                definition -> GroupRights.requireStreams(request.rights(), name, definition),
+                options(fields));
+    return request
+        .data()
+        .batches()
+        .commit(write)
+        .thenApply(
+            created ->
+                new GroupResponse(created ? 201 : 200, () -> GroupJson.summary(request.group())));
+  }
+
+  private static Function<WriteBatch, Groups.Options> options(JsonFields fields) {
+    Groups.Options asked =
+        new Groups.Options(
+            fields.texts("streams", "stream patterns").orElse(null),
+            count(fields, "partitions", Partitions.MAX),
+            0,
+            fields.duration("lease").orElse(null),
+            count(fields, "maxTries", GroupDefinition.MAX_TRIES),
+            count(fields, "keep", GroupDefinition.MAX_KEEP));
+    // Validates them, so that only small values wait for the writer.
+    asked.applyTo(Groups.DEFAULTS);
+    ToLongFunction<WriteBatch> from =
+        GroupFields.timestamp(fields.has("start") ? GroupFields.start(fields) : "beginning");
+    return batch ->
+        new Groups.Options(
+            asked.streams(),
+            asked.partitions(),
+            from.applyAsLong(batch),
+            asked.lease(),
+            asked.maxTries(),
+            asked.keep());
+  }
+
+  private static @Nullable Integer count(JsonFields fields, String name, int max) {
+    return fields.whole(name, 1, max).map(Long::intValue).orElse(null);
+  }
+
+  public static CompletionStage<GroupResponse> delete(GroupRequest request) {
+    Group group = request.group();
+    request.fields();
+    return request.run(group, 0, batch -> Groups.delete(batch, group.name()));
+  }
+
+  public static CompletionStage<GroupResponse> rewind(GroupRequest request) {
+    Group group = request.group();
+    JsonFields fields = request.fields("start", "discardState");
+    String start = GroupFields.start(fields);
+    ToLongFunction<WriteBatch> from = GroupFields.timestamp(start);
+    boolean discardState = fields.flag("discardState").orElse(false);
+    return request.once(
+        group,
+        List.of("group-rewind", group.name(), start, discardState),
+        batch -> {
+          Groups.rewind(batch, group.name(), from.applyAsLong(batch), discardState);
+          return GroupJson.summary(Group.get(batch, group.name()));
+        });
+  }
+
+  public static CompletionStage<GroupResponse> assign(GroupRequest request, String partition) {
+    Group group = request.group();
+    return assign(
+        request,
+        group,
+        partition,
+        GroupFields.text(request.fields("member"), "member", "a live member's name"));
+  }
+
+  public static CompletionStage<GroupResponse> unassign(GroupRequest request, String partition) {
+    Group group = request.group();
+    request.fields();
+    return assign(request, group, partition, null);
+  }
+
+  private static CompletionStage<GroupResponse> assign(
+      GroupRequest request, Group group, String partition, @Nullable String member) {
+    int number = GroupFields.partition(partition, group.definition().partitions());
+    return request.run(group, 0, batch -> Groups.assign(batch, group.name(), number, member));
+  }
+
+  public static CompletionStage<GroupResponse> requestCheckpoint(GroupRequest request) {
+    Group group = request.group();
+    request.fields();
+    return request
+        .commit(group, batch -> Groups.requestCheckpoint(batch, group.name()))
+        .thenApply(
+            time ->
+                new GroupResponse(
+                    202, () -> Json.object().add("checkpointRequested", Times.rfc3339(time))));
+  }
+
+  public static CompletionStage<GroupResponse> replay(GroupRequest request) {
+    return settle(request, false);
+  }
+
+  public static CompletionStage<GroupResponse> discard(GroupRequest request) {
+    return settle(request, true);
+  }
+
+  private static CompletionStage<GroupResponse> settle(GroupRequest request, boolean discard) {
+    Group group = request.group();
+    JsonFields fields = request.fields("refs", "all");
+    boolean all = fields.flag("all").orElse(false);
+    Set<EntryRef> refs = GroupFields.refs(fields, "refs");
+    if (all == fields.has("refs")) {
+      throw RequestException.invalid(
+          "body: got %s, want either refs or \"all\":true".formatted(all ? "both" : "neither"));
+    }
+    return request.once(
+        group,
+        List.of("group-parked", group.name(), discard, all, refs),
+        batch ->
+            Json.object()
+                .add(
+                    "count",
+                    Groups.requestReplay(batch, group.name(), all ? null : refs, discard)));
+  }
+}

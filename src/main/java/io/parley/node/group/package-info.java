@@ -1,0 +1,5 @@
+/** The services of consumer groups. */
+@NullMarked
+package io.parley.node.group;
+
+import org.jspecify.annotations.NullMarked;
