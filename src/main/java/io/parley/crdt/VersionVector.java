@@ -100,6 +100,19 @@ public final class VersionVector {
     return higher.isEmpty() ? this : new VersionVector(versions.withAll(higher));
   }
 
+  /** The greatest vector that both cover. */
+  public VersionVector minimum(VersionVector other) {
+    if (other.covers(this)) {
+      return this;
+    }
+    if (covers(other)) {
+      return other;
+    }
+    Map<Origin, Long> least = new HashMap<>(asMap());
+    above(other).keySet().forEach(origin -> least.put(origin, other.get(origin)));
+    return of(least);
+  }
+
   /** The versions that are higher here than in the other vector, as a new map. */
   public SortedMap<Origin, Long> above(VersionVector other) {
     SortedMap<Origin, Long> higher = new TreeMap<>();

@@ -43,7 +43,7 @@ final class Stability {
     VersionVector least = here;
     for (String peer : peers) {
       advance(peer, here);
-      least = minimum(least, reached.getOrDefault(peer, VersionVector.EMPTY));
+      least = least.minimum(reached.getOrDefault(peer, VersionVector.EMPTY));
     }
     stable = least;
   }
@@ -54,17 +54,5 @@ final class Stability {
       awaited.remove(peer);
       reached.put(peer, next);
     }
-  }
-
-  private static VersionVector minimum(VersionVector a, VersionVector b) {
-    if (b.covers(a)) {
-      return a;
-    }
-    if (a.covers(b)) {
-      return b;
-    }
-    Map<Origin, Long> least = new HashMap<>(a.asMap());
-    a.above(b).keySet().forEach(origin -> least.put(origin, b.get(origin)));
-    return VersionVector.of(least);
   }
 }

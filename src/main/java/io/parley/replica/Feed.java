@@ -61,11 +61,7 @@ public record Feed(
       LostWrites lost,
       int max,
       long bytes) {
-    return new FeedReader(store, state, after, max, bytes)
-        .read(
-            (origin, from, upTo, count, weight) ->
-                index.entries(filter, origin, from, upTo, count, weight),
-            new FeedDuplicates(index, state, after, filter, lost));
+    return new FeedReader(store, state, after, max, bytes).read(index, filter, lost);
   }
 
   /** Whether another selected entry has the identity of this one, with other content. */

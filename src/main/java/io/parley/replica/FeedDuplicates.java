@@ -3,8 +3,10 @@ package io.parley.replica;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
-import java.util.List;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Decides which entries of one page a consumer already has (I15). The cursor decides, not the order
@@ -22,47 +24,45 @@ final class FeedDuplicates {
 
   private final LogIndex index;
   private final ReplicaState state;
-  private final VersionVector after;
   private final EntryFilter filter;
   private final LostWrites lost;
   private final IdentityCache identities = new IdentityCache();
-  private boolean caughtUp;
+
+  /** The cursors of which this node has all. By identity, since a hash reads every origin. */
+  private final Set<VersionVector> caughtUp = Collections.newSetFromMap(new IdentityHashMap<>());
 
   FeedDuplicates(
       LogIndex index,
       ReplicaState state,
-      VersionVector after,
       EntryFilter filter,
       LostWrites lost) {
     this.index = index;
     this.state = state;
-    this.after = after;
     this.filter = filter;
     this.lost = lost;
   }
 
-  /** Announces entries that may be checked, so that one query finds the copies of all. */
-  void expect(List<Entry> entries) {
-    for (Entry entry : entries) {
+  /** Announces an entry that may be checked, so that one query finds the copies of all. */
+  void expect(Entry entry) {
       Hash identity = entry.header().identity();
       if (identity != null) {
         identities.expect(identity);
-      }
     }
   }
 
   /**
+   * @param after the cursor of the entry's partition, which all its equal copies share
    * @param passed how far this page has moved the cursor
    */
-  Verdict check(Entry entry, Map<Origin, Long> passed) {
+  Verdict check(Entry entry, VersionVector after, Map<Origin, Long> passed) {
     Hash identity = entry.header().identity();
     if (identity == null) {
       return Verdict.NEW;
     }
-    caughtUp = caughtUp || hasAllOfCursor();
-    if (!caughtUp) {
+    if (!caughtUp.contains(after) && !hasAllOf(after)) {
       return Verdict.UNKNOWN;
     }
+    caughtUp.add(after);
     Verdict verdict = Verdict.NEW;
     for (LogIndex.Location location : identities.locate(index, identity)) {
       Origin origin = location.origin();
@@ -77,7 +77,7 @@ final class FeedDuplicates {
       }
       if (!sameContent(entry, copy)) {
         verdict = Verdict.CONFLICT;
-      } else if (precedes(copy, entry, passed)) {
+      } else if (precedes(copy, entry, after, passed)) {
         return Verdict.DUPLICATE;
       }
     }
@@ -85,14 +85,14 @@ final class FeedDuplicates {
   }
 
   /** Whether the consumer has passed the copy by the time that it reaches the entry. */
-  private boolean precedes(Entry copy, Entry entry, Map<Origin, Long> passed) {
+  private static boolean precedes(Entry copy, Entry entry, VersionVector after, Map<Origin, Long> passed) {
     Origin origin = copy.origin();
     return origin.equals(entry.origin())
         ? copy.version() < entry.version()
-        : copy.version() <= passed.getOrDefault(origin, after.get(origin));
+        : copy.version() <= Math.max(passed.getOrDefault(origin, 0L), after.get(origin));
   }
 
-  private boolean hasAllOfCursor() {
+  private boolean hasAllOf(VersionVector after) {
     boolean all = true;
     // Asks about every origin, so that they are searched for together.
     for (Map.Entry<Origin, Long> missing : after.above(state.version()).entrySet()) {

@@ -17,22 +17,48 @@ final class FeedReader {
    */
   static final int MAX_SKIPPED = 1024;
 
+  /** A page ends after this many entries that are not for its consumer (I8). */
+  static final int MAX_IGNORED = 8192;
+
+  /** Where a consumer is. With partitions, that depends on the entry. */
+  interface Position {
+    /** The cursor that decides about an entry; null if the entry is for another consumer. */
+    @Nullable VersionVector cursorFor(Entry entry);
+  }
+
   private static final int MAX_CHUNK = 256;
 
   private final Store store;
   private final ReplicaState state;
   private final VersionVector after;
+  private final Position position;
   private final int max;
   private final long bytes;
   private final Map<Origin, Long> passed = new HashMap<>();
   private int skipped;
+  private int ignored;
 
   FeedReader(Store store, ReplicaState state, VersionVector after, int max, long bytes) {
+    this(store, state, after, entry -> after, max, bytes);
+  }
+
+  /**
+   * @param after covered by every cursor of {@code position}
+   */
+  FeedReader(Store store, ReplicaState state, VersionVector after, Position position, int max, long bytes) {
     this.store = store;
     this.state = state;
     this.after = after;
+    this.position = position;
     this.max = max;
     this.bytes = bytes;
+  }
+
+  /** The selected entries, with each identity once. */
+  Feed read(LogIndex index, EntryFilter filter, LostWrites lost) {
+    return read(
+        (origin, from, upTo, count, weight) -> index.entries(filter, origin, from, upTo, count, weight),
+        new FeedDuplicates(index, state, filter, lost));
   }
 
   /**
@@ -45,15 +71,18 @@ final class FeedReader {
     boolean behind = false;
     long weight = 0;
     for (Entry entry = merge.peek();
-        entry != null && entries.size() < max && weight < bytes && skipped < MAX_SKIPPED;
+        entry != null && entries.size() < max && weight < bytes && skipped < MAX_SKIPPED && ignored < MAX_IGNORED;
         entry = merge.peek()) {
+      VersionVector cursor = cursorBefore(entry);
       FeedDuplicates.Verdict verdict =
-          duplicates == null ? FeedDuplicates.Verdict.NEW : duplicates.check(entry, passed);
+          duplicates == null || cursor == null ? FeedDuplicates.Verdict.NEW : duplicates.check(entry, cursor, passed);
       if (verdict == FeedDuplicates.Verdict.UNKNOWN) {
         behind = true;
         break;
       }
-      if (verdict == FeedDuplicates.Verdict.DUPLICATE) {
+      if (cursor == null) {
+ ignored++;
+ } else if (verdict == FeedDuplicates.Verdict.DUPLICATE) {
         skipped++;
       } else {
         entries.add(entry);
@@ -72,17 +101,23 @@ final class FeedReader {
     return new Feed(entries, after.merge(VersionVector.of(passed)), true, behind, conflicts);
   }
 
+  /** The cursor that has yet to pass an entry; null if the consumer has none. */
+  private @Nullable VersionVector cursorBefore(Entry entry) {
+    VersionVector cursor = position.cursorFor(entry);
+    return cursor != null && cursor.get(entry.origin()) < entry.version() ? cursor : null;
+  }
+
   private CellMerge<Entry> merge(
       CellMerge.Source<Entry> source, @Nullable FeedDuplicates duplicates) {
     Map<Origin, Long> ahead = state.version().above(after);
     CellMerge<Entry> merge =
         new CellMerge<>(
             (origin, from, upTo, limit, weight) -> {
-              // Chunks grow while duplicates are skipped, so that a small page needs few queries.
-              int count = (int) Math.min(limit, max + 1L + skipped);
+              // Chunks grow while entries are skipped, so that a small page needs few queries.
+              int count = (int) Math.min(limit, max + 1L + skipped + ignored);
               List<Entry> chunk = source.read(origin, from, upTo, count, weight);
               if (duplicates != null) {
-                duplicates.expect(chunk);
+                chunk.stream().filter(entry -> cursorBefore(entry) != null).forEach(duplicates::expect);
               }
               return chunk;
             },
