@@ -1,6 +1,5 @@
 package io.parley.gossip;
 
-import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import java.util.Collection;
 import java.util.HashMap;

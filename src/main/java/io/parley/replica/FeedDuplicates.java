@@ -31,11 +31,7 @@ final class FeedDuplicates {
   /** The cursors of which this node has all. By identity, since a hash reads every origin. */
   private final Set<VersionVector> caughtUp = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  FeedDuplicates(
-      LogIndex index,
-      ReplicaState state,
-      EntryFilter filter,
-      LostWrites lost) {
+  FeedDuplicates(LogIndex index, ReplicaState state, EntryFilter filter, LostWrites lost) {
     this.index = index;
     this.state = state;
     this.filter = filter;
@@ -44,9 +40,9 @@ final class FeedDuplicates {
 
   /** Announces an entry that may be checked, so that one query finds the copies of all. */
   void expect(Entry entry) {
-      Hash identity = entry.header().identity();
-      if (identity != null) {
-        identities.expect(identity);
+    Hash identity = entry.header().identity();
+    if (identity != null) {
+      identities.expect(identity);
     }
   }
 
@@ -85,7 +81,8 @@ final class FeedDuplicates {
   }
 
   /** Whether the consumer has passed the copy by the time that it reaches the entry. */
-  private static boolean precedes(Entry copy, Entry entry, VersionVector after, Map<Origin, Long> passed) {
+  private static boolean precedes(
+      Entry copy, Entry entry, VersionVector after, Map<Origin, Long> passed) {
     Origin origin = copy.origin();
     return origin.equals(entry.origin())
         ? copy.version() < entry.version()

@@ -45,7 +45,13 @@ final class FeedReader {
   /**
    * @param after covered by every cursor of {@code position}
    */
-  FeedReader(Store store, ReplicaState state, VersionVector after, Position position, int max, long bytes) {
+  FeedReader(
+      Store store,
+      ReplicaState state,
+      VersionVector after,
+      Position position,
+      int max,
+      long bytes) {
     this.store = store;
     this.state = state;
     this.after = after;
@@ -57,7 +63,8 @@ final class FeedReader {
   /** The selected entries, with each identity once. */
   Feed read(LogIndex index, EntryFilter filter, LostWrites lost) {
     return read(
-        (origin, from, upTo, count, weight) -> index.entries(filter, origin, from, upTo, count, weight),
+        (origin, from, upTo, count, weight) ->
+            index.entries(filter, origin, from, upTo, count, weight),
         new FeedDuplicates(index, state, filter, lost));
   }
 
@@ -71,18 +78,24 @@ final class FeedReader {
     boolean behind = false;
     long weight = 0;
     for (Entry entry = merge.peek();
-        entry != null && entries.size() < max && weight < bytes && skipped < MAX_SKIPPED && ignored < MAX_IGNORED;
+        entry != null
+            && entries.size() < max
+            && weight < bytes
+            && skipped < MAX_SKIPPED
+            && ignored < MAX_IGNORED;
         entry = merge.peek()) {
       VersionVector cursor = cursorBefore(entry);
       FeedDuplicates.Verdict verdict =
-          duplicates == null || cursor == null ? FeedDuplicates.Verdict.NEW : duplicates.check(entry, cursor, passed);
+          duplicates == null || cursor == null
+              ? FeedDuplicates.Verdict.NEW
+              : duplicates.check(entry, cursor, passed);
       if (verdict == FeedDuplicates.Verdict.UNKNOWN) {
         behind = true;
         break;
       }
       if (cursor == null) {
- ignored++;
- } else if (verdict == FeedDuplicates.Verdict.DUPLICATE) {
+        ignored++;
+      } else if (verdict == FeedDuplicates.Verdict.DUPLICATE) {
         skipped++;
       } else {
         entries.add(entry);
@@ -117,7 +130,9 @@ final class FeedReader {
               int count = (int) Math.min(limit, max + 1L + skipped + ignored);
               List<Entry> chunk = source.read(origin, from, upTo, count, weight);
               if (duplicates != null) {
-                chunk.stream().filter(entry -> cursorBefore(entry) != null).forEach(duplicates::expect);
+                chunk.stream()
+                    .filter(entry -> cursorBefore(entry) != null)
+                    .forEach(duplicates::expect);
               }
               return chunk;
             },

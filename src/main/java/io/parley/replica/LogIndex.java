@@ -32,6 +32,14 @@ public interface LogIndex {
   List<Entry> entries(
       EntryFilter filter, Origin origin, long after, long upTo, int max, long bytes);
 
+  /**
+   * The first {@code max} of {@link #entries}, for statistics. They may lack their bodies, and need
+   * not be checked against the log's tree.
+   */
+  default List<Entry> headers(EntryFilter filter, Origin origin, long after, long upTo, int max) {
+    return entries(filter, origin, after, upTo, max, Long.MAX_VALUE);
+  }
+
   /** The entries with each of these identities. Unknown identities are left out. */
   Map<Hash, List<Location>> locate(Set<Hash> identities);
 

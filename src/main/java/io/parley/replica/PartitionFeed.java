@@ -1,6 +1,12 @@
 package io.parley.replica;
 
 import io.parley.crdt.VersionVector;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * A {@link Feed} of several partitions, each after its own cursor. Cursors move past the entries of
@@ -9,7 +15,12 @@ import io.parley.crdt.VersionVector;
  * @param cursors of the same partitions, after this page
  * @param behind as {@link Feed#behind}, for the cursor of the next entry's partition
  */
-public record PartitionFeed(List<Entry> entries, SortedMap<Integer, VersionVector> cursors, boolean more, boolean behind, Set<Stamp> conflicts) {
+public record PartitionFeed(
+    List<Entry> entries,
+    SortedMap<Integer, VersionVector> cursors,
+    boolean more,
+    boolean behind,
+    Set<Stamp> conflicts) {
   /** Copies the collections. */
   public PartitionFeed {
     entries = List.copyOf(entries);
@@ -25,13 +36,39 @@ public record PartitionFeed(List<Entry> entries, SortedMap<Integer, VersionVecto
    * @param max the maximum number of entries, at least 1
    * @param bytes stops once the entries that were read, delivered or not, weigh this much
    */
-  public static PartitionFeed read(Store store, LogIndex index, ReplicaState state, Map<Integer, VersionVector> cursors, int partitions, EntryFilter filter, LostWrites lost, int max, long bytes) {
+  public static PartitionFeed read(
+      Store store,
+      LogIndex index,
+      ReplicaState state,
+      Map<Integer, VersionVector> cursors,
+      int partitions,
+      EntryFilter filter,
+      LostWrites lost,
+      int max,
+      long bytes) {
     cursors.keySet().forEach(partition -> Partitions.require(partition, partitions));
-    VersionVector least = cursors.values().stream().reduce(VersionVector::minimum).orElseGet(state::version);
-    Feed page = new FeedReader(store, state, least, entry -> cursors.get(Partitions.of(entry, partitions)), max, bytes).read(index, filter, lost);
+    VersionVector least =
+        cursors.values().stream().reduce(VersionVector::minimum).orElseGet(state::version);
+    Feed page =
+        new FeedReader(
+                store,
+                state,
+                least,
+                entry -> cursors.get(Partitions.of(entry, partitions)),
+                max,
+                bytes)
+            .read(index, filter, lost);
     SortedMap<Integer, VersionVector> next = new TreeMap<>();
     cursors.forEach((partition, cursor) -> next.put(partition, cursor.merge(page.next())));
     return new PartitionFeed(page.entries(), next, page.more(), page.behind(), page.conflicts());
+  }
+
+  /** As {@link #isConflict}, for an entry that is delivered again outside a page. */
+  public static boolean hasConflict(
+      LogIndex index, ReplicaState state, EntryFilter filter, Entry entry) {
+    return new FeedDuplicates(index, state, filter, LostWrites.NONE)
+            .check(entry, VersionVector.EMPTY, Map.of())
+        == FeedDuplicates.Verdict.CONFLICT;
   }
 
   /** See {@link Feed#isConflict}. */

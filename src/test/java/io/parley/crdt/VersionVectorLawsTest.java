@@ -16,6 +16,12 @@ class VersionVectorLawsTest implements SemilatticeLaws<VersionVector> {
   }
 
   @Property
+  void theMinimumHasTheLesserVersionOfEachOrigin(
+      @ForAll VersionVector a, @ForAll VersionVector b, @ForAll Origin origin) {
+    assertEquals(Math.min(a.get(origin), b.get(origin)), a.minimum(b).get(origin));
+  }
+
+  @Property
   void coveringIsTheOrderOfTheMerge(@ForAll VersionVector a, @ForAll VersionVector b) {
     assertEquals(a.covers(b), a.merge(b).equals(a));
     assertEquals(a.covers(b) && b.covers(a), a.equals(b));

@@ -464,6 +464,14 @@ class LogIndexTest {
     List<Entry> unread = only(matching, e -> e.version() > cursor.get(e.origin()));
     assertEquals(unread.size(), log.countAfter(state, filter, cursor), what);
     assertEquals(
+        unread.stream()
+            .filter(e -> e.origin().equals(origin))
+            .limit(max)
+            .map(e -> new Entry(e.stamp(), e.header(), null))
+            .toList(),
+        store.index().headers(filter, origin, cursor.get(origin), state.version(origin), max),
+        what);
+    assertEquals(
         page(only(unread, e -> e.origin().equals(origin)), max, bytes, Entry::weight).entries(),
         store
             .index()

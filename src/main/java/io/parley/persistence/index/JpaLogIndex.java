@@ -76,10 +76,51 @@ public final class JpaLogIndex implements LogIndex {
   private List<Entry> entries(
       Selection selection, EntryTable table, long after, long upTo, int max, long bytes) {
     LogTree tree = new LogTree(table);
+    List<EntryRow> chosen = choose(selection, table, tree, after, upTo, max, bytes);
+    return CellReader.within(
+        selection.load(tree, chosen.stream().map(EntryRow::sequence).toList()), bytes);
+  }
+
+  @Override
+  public List<Entry> headers(EntryFilter filter, Origin origin, long after, long upTo, int max) {
+    return reads.read(
+        "headers",
+        em -> {
+          requireVersion.accept(origin, upTo);
+          return origins
+              .entries(em, origin)
+              .map(table -> headers(select(em, filter), table, after, upTo, max))
+              .orElse(List.of());
+        });
+  }
+
+  private List<Entry> headers(
+      Selection selection, EntryTable table, long after, long upTo, int max) {
+    LogTree tree = new LogTree(table);
+    List<EntryRow> rows = choose(selection, table, tree, after, upTo, max, Long.MAX_VALUE);
+    if (!rows.isEmpty()) {
+      // The caller continues after its version.
+      tree.check(rows.get(rows.size() - 1));
+    }
+    return rows.stream()
+        .map(
+            row -> row.withoutBody(table.origin()).orElseThrow(() -> table.damaged(row.sequence())))
+        .toList();
+  }
+
+  /** The first selected rows in a range of versions, without their bodies. */
+  private List<EntryRow> choose(
+      Selection selection,
+      EntryTable table,
+      LogTree tree,
+      long after,
+      long upTo,
+      int max,
+      long bytes) {
     // A version is greater than its sequence.
     SelectedLog log =
         selection.in(table, sequenceAfter(table, tree, after), Math.min(tree.size(), upTo));
-    List<Long> chosen = new ArrayList<>();
+    List<EntryRow> chosen = new ArrayList<>();
     // An entry weighs more than its payload, so this chooses enough.
     for (long sum = 0; chosen.size() < max && (chosen.isEmpty() || sum < bytes); ) {
       EntryRow row = log.peek(max - chosen.size());
@@ -91,10 +132,10 @@ public final class JpaLogIndex implements LogIndex {
         break;
       }
       log.advance();
-      chosen.add(row.sequence());
+      chosen.add(row);
       sum += row.sizeBytes;
     }
-    return CellReader.within(selection.load(tree, chosen), bytes);
+    return chosen;
   }
 
   /** Checks the rows on either side, because a damaged one would mislead the search. */

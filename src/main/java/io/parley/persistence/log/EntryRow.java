@@ -87,6 +87,15 @@ public class EntryRow {
     }
   }
 
+  /** The entry without its body, if the header is readable. Nothing else is checked. */
+  public Optional<Entry> withoutBody(Origin origin) {
+    try {
+      return Optional.of(new Entry(new Stamp(origin, version, stamp), header(), null));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
   /** The entry, if the columns agree with each other. {@link LogTree} checks the rest. */
   Optional<Entry> unchecked(Origin origin) {
     try {

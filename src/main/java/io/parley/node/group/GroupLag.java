@@ -1,0 +1,84 @@
+package io.parley.node.group;
+
+import io.parley.crdt.VersionVector;
+import io.parley.group.Group;
+import io.parley.node.writer.Writes;
+import io.parley.replica.GroupEpoch;
+import io.parley.replica.LogIndex;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * How far the stored cursors of groups are behind this node's log. Every stored copy of an identity
+ * counts. Thread-safe.
+ */
+public final class GroupLag {
+  /** A larger backlog is counted over several requests. */
+  private static final int BLOCKS_PER_REQUEST = 128;
+
+  /** Longer than any usual interval between scrapes. */
+  private static final long FORGET_MICROS = TimeUnit.MINUTES.toMicros(10);
+
+  /**
+   * The lag of a partition or a group.
+   *
+   * @param seconds the age of the oldest of those entries; 0 if there is none
+   * @param exact otherwise the figures are lower limits
+   */
+  public record Lag(long entries, double seconds, boolean exact) {
+    private Lag plus(Lag other) {
+      return new Lag(
+          entries + other.entries, Math.max(seconds, other.seconds), exact && other.exact);
+    }
+  }
+
+  /** The lag of a group, and of its partitions in order. */
+  public record Report(Lag total, List<Lag> partitions) {}
+
+  private record Known(GroupEpoch epoch, Backlog backlog, long used) {}
+
+  private final Writes writer;
+  private final LogIndex index;
+  private final Map<String, Known> byGroup = new HashMap<>();
+
+  public GroupLag(Writes writer, LogIndex index) {
+    this.writer = writer;
+    this.index = index;
+  }
+
+  public Report of(Group group) {
+    return of(List.of(group)).get(0);
+  }
+
+  /** The reports in the same order. They share one limit on reads. */
+  public List<Report> of(List<Group> groups) {
+    Backlog.Budget budget = new Backlog.Budget(BLOCKS_PER_REQUEST);
+    return groups.stream().map(group -> report(group, budget)).toList();
+  }
+
+  private Report report(Group group, Backlog.Budget budget) {
+    List<VersionVector> cursors =
+        group.partitions().stream().map(partition -> partition.latest().cursor()).toList();
+    Backlog.Result counted = backlog(group).count(writer.state(), cursors, budget);
+    List<Lag> lags = new ArrayList<>();
+    for (int partition = 0; partition < cursors.size(); partition++) {
+      long millis = Math.max(0, group.now() - counted.counts().oldest()[partition]) / 1000;
+      lags.add(new Lag(counted.counts().entries()[partition], millis / 1000.0, counted.exact()));
+    }
+    return new Report(lags.stream().reduce(Lag::plus).orElseThrow(), List.copyOf(lags));
+  }
+
+  private synchronized Backlog backlog(Group group) {
+    Known known = byGroup.get(group.name());
+    Backlog backlog =
+        known != null && known.epoch().equals(group.epoch())
+            ? known.backlog()
+            : new Backlog(index, group.definition());
+    byGroup.put(group.name(), new Known(group.epoch(), backlog, group.now()));
+    byGroup.values().removeIf(other -> group.now() - other.used() > FORGET_MICROS);
+    return backlog;
+  }
+}

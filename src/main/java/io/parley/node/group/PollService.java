@@ -1,0 +1,241 @@
+package io.parley.node.group;
+
+import io.parley.crdt.InvalidInputException;
+import io.parley.crdt.VersionVector;
+import io.parley.group.Group;
+import io.parley.group.Partition;
+import io.parley.group.Placement;
+import io.parley.node.state.EventLog;
+import io.parley.node.writer.Writes;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.FailedEntry;
+import io.parley.replica.GroupDefinition;
+import io.parley.replica.GroupEpoch;
+import io.parley.replica.LogIndex;
+import io.parley.replica.PartitionCell;
+import io.parley.replica.PartitionFeed;
+import io.parley.replica.Partitions;
+import io.parley.replica.ReplayCell;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
+import io.parley.replica.Store;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the entries of a member's partitions. It writes nothing. Thread-safe. */
+public final class PollService {
+  /**
+   * What a member asks for.
+   *
+   * @param epoch null: the present one
+   * @param cursors null: all its partitions from their stored cursors, with the requested replays
+   * @param replay entries to deliver again; only with {@code cursors}
+   * @param maxWait how long to wait if there is nothing
+   */
+  public record Request(
+      String member,
+      @Nullable String epoch,
+      @Nullable SortedMap<Integer, VersionVector> cursors,
+      List<EntryRef> replay,
+      int max,
+      Duration maxWait) {}
+
+  /** An entry for the member. */
+  public record Item(Entry entry, int partition, boolean conflict, boolean replay) {}
+
+  /** A page; see {@link PartitionFeed}. */
+  public record Result(
+      GroupEpoch epoch,
+      List<Item> items,
+      SortedMap<Integer, VersionVector> cursors,
+      boolean more,
+      boolean behind) {}
+
+  /**
+   * Where a poll begins.
+   *
+   * @param replay the entries to deliver first
+   * @param ahead parked entries after the cursors, and whether to replay each when its turn comes
+   */
+  record Start(
+      GroupEpoch epoch,
+      GroupDefinition definition,
+      SortedMap<Integer, VersionVector> cursors,
+      List<EntryRef> replay,
+      Map<EntryRef, Boolean> ahead) {}
+
+  /**
+   * What a member must hear of while it waits. A plain renewal changes none of it.
+   *
+   * @param free those of its targets that have no owner
+   */
+  record Assignment(
+      Stamp group,
+      List<Integer> owned,
+      List<Integer> targets,
+      List<Integer> free,
+      Set<Stamp> replayRequests) {}
+
+  private final Writes writer;
+  private final Store store;
+  private final LogIndex index;
+
+  public PollService(Writes writer, Store store, LogIndex index) {
+    this.writer = writer;
+    this.store = store;
+    this.index = index;
+  }
+
+  /**
+   * Begins a poll.
+   *
+   * @param groups reads the group and checks the caller's rights, since it can change during a wait
+   * @param time the node's, in microseconds
+   */
+  public Poll open(Supplier<Group> groups, Request request, LongSupplier time) {
+    return new Poll(
+        this,
+        request,
+        time,
+        () -> {
+          Group group = groups.get();
+          if (request.epoch() != null) {
+            group.requireEpoch(request.epoch());
+          }
+          return group;
+        });
+  }
+
+  ReplicaState state() {
+    return writer.state();
+  }
+
+  Assignment assignment(Group group, String member) {
+    List<Integer> owned = group.ownedBy(member);
+    Placement placement = group.placement();
+    List<Integer> targets =
+        IntStream.range(0, group.definition().partitions())
+            .filter(partition -> placement.target(partition).equals(Optional.of(member)))
+            .boxed()
+            .toList();
+    Set<String> names =
+        owned.stream()
+            .map(partition -> PartitionCell.name(group.name(), partition))
+            .collect(Collectors.toSet());
+    return new Assignment(
+        group.cell().stamp(),
+        owned,
+        targets,
+        targets.stream().filter(partition -> placement.owner(partition).isEmpty()).toList(),
+        store.all(ReplayCell.KIND).stream()
+            .filter(cell -> names.contains(cell.name()))
+            .map(ReplayCell::stamp)
+            .collect(Collectors.toSet()));
+  }
+
+  /** Refuses partitions that are not the member's. */
+  static Start start(Group group, Request request) {
+    List<Integer> owned = group.ownedBy(request.member());
+    SortedMap<Integer, VersionVector> cursors = request.cursors();
+    if (cursors == null) {
+      return stored(group, owned);
+    }
+    cursors.keySet().forEach(partition -> group.requireOwner(request.member(), partition));
+    return new Start(group.epoch(), group.definition(), cursors, request.replay(), Map.of());
+  }
+
+  private static Start stored(Group group, List<Integer> owned) {
+    SortedMap<Integer, VersionVector> cursors = new TreeMap<>();
+    List<EntryRef> replay = new ArrayList<>();
+    Map<EntryRef, Boolean> ahead = new HashMap<>();
+    for (int number : owned) {
+      Partition partition = group.partition(number);
+      VersionVector cursor = partition.latest().cursor();
+      cursors.put(number, cursor);
+      Set<FailedEntry> requested = Set.copyOf(partition.toReplay());
+      for (FailedEntry parked : partition.latest().parked()) {
+        if (!parked.ref().isCoveredBy(cursor)) {
+          ahead.put(parked.ref(), requested.contains(parked));
+        } else if (requested.contains(parked)) {
+          replay.add(parked.ref());
+        }
+      }
+    }
+    return new Start(group.epoch(), group.definition(), cursors, replay, ahead);
+  }
+
+  /**
+   * Reads the replays, and fills the page with the entries after the cursors.
+   *
+   * @param cursors those of {@code start}, or later ones with nothing to deliver in between
+   */
+  Result read(Start start, SortedMap<Integer, VersionVector> cursors, int max) {
+    ReplicaState state = writer.state();
+    int partitions = start.definition().partitions();
+    EntryFilter filter = start.definition().filter();
+    List<Item> items = new ArrayList<>();
+    long bytes = EventLog.PAGE_BYTES;
+    for (EntryRef ref : start.replay()) {
+      if (!ref.isCoveredBy(state.version())) {
+        return new Result(start.epoch(), items, cursors, true, true);
+      }
+      Item item = replay(start, filter, ref);
+      items.add(item);
+      bytes -= item.entry().weight();
+      if (items.size() == max || bytes <= 0) {
+        return new Result(start.epoch(), items, cursors, true, false);
+      }
+    }
+    PartitionFeed page =
+        PartitionFeed.read(
+            store,
+            index,
+            state,
+            cursors,
+            partitions,
+            filter,
+            writer.lostWrites(),
+            max - items.size(),
+            bytes);
+    for (Entry entry : page.entries()) {
+      Boolean replay = start.ahead().get(EntryRef.of(entry));
+      if (replay == null || replay) {
+        items.add(
+            new Item(
+                entry, Partitions.of(entry, partitions), page.isConflict(entry), replay != null));
+      }
+    }
+    return new Result(start.epoch(), items, page.cursors(), page.more(), page.behind());
+  }
+
+  private Item replay(Start start, EntryFilter filter, EntryRef ref) {
+    return index.entries(filter, ref.origin(), ref.version() - 1, ref.version(), 1, 1).stream()
+        .map(
+            entry ->
+                new Item(
+                    entry,
+                    Partitions.of(entry, start.definition().partitions()),
+                    PartitionFeed.hasConflict(index, writer.state(), filter, entry),
+                    true))
+        .filter(item -> start.cursors().containsKey(item.partition()))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new InvalidInputException(
+                    "replay: got " + ref + ", want an entry of a partition in cursors"));
+  }
+}
