@@ -1,10 +1,17 @@
 package io.parley.checkpoint;
 
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import java.util.Deque;
+import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.merkle.SetHash;
 import io.parley.replica.CanonicalWriter;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.LogHead;
+import io.parley.replica.MemberCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginPages;
 import io.parley.replica.OriginState;
@@ -36,7 +43,7 @@ public final class Snapshot {
   private Snapshot() {}
 
   /**
-   * Writes the snapshot of a replica in constant memory, piece by piece.
+   * Writes the snapshot of a replica piece by piece. Only the leases of groups are in memory together.
    *
    * <p>A store returns what is committed at the moment of each read; so the cells of each origin
    * are checked against the hash that {@code state} has of them. Cells of checkpoints, which come
@@ -49,10 +56,16 @@ public final class Snapshot {
    * @throws io.parley.replica.StoreException if the store cannot be read now
    */
   public static void write(ReplicaState state, Store store, Consumer<byte[]> out) {
+    // Read first, because even an idle group would replace them during any long snapshot.
+    Map<Origin, List<MemberCell>> leases =
+        store.all(MemberCell.KIND).stream()
+            .filter(lease -> lease.version() <= state.version(lease.origin()))
+            .sorted(Comparator.comparingLong(MemberCell::version))
+            .collect(Collectors.groupingBy(MemberCell::origin));
     out.accept(MAGIC.clone());
     for (OriginState origin : state.origins().values()) {
       out.accept(origin(origin));
-      writeCells(origin, store, state.checkpoints().hash(origin.origin()), out);
+      writeCells(origin, store, state.checkpoints().hash(origin.origin()), new ArrayDeque<>(leases.getOrDefault(origin.origin(), List.of())), out);
     }
   }
 
@@ -67,20 +80,30 @@ public final class Snapshot {
         .toByteArray();
   }
 
+  private static void writeCell(NamedCell cell, SetHash.Accumulator read, Consumer<byte[]> out) {
+    if (cell.live()) {
+      byte[] canonical = cell.canonical();
+      read.add(canonical);
+      if (!cell.confidential()) {
+        out.accept(canonical);
+      }
+    }
+  }
+
   private static void writeCells(
-      OriginState of, Store store, SetHash checkpoints, Consumer<byte[]> out) {
+      OriginState of, Store store, SetHash checkpoints, Deque<MemberCell> leases, Consumer<byte[]> out) {
     SetHash.Accumulator read = checkpoints.accumulate();
     for (List<NamedCell> page : OriginPages.of(store::named, of)) {
       for (NamedCell cell : page) {
-        if (cell.live() && !(cell instanceof CheckpointCell)) {
-          byte[] canonical = cell.canonical();
-          read.add(canonical);
-          if (!cell.confidential()) {
-            out.accept(canonical);
-          }
+        while (!leases.isEmpty() && leases.getFirst().version() < cell.version()) {
+          writeCell(leases.remove(), read, out);
+        }
+        if (!(cell instanceof CheckpointCell || cell instanceof MemberCell)) {
+          writeCell(cell, read, out);
         }
       }
     }
+    leases.forEach(lease -> writeCell(lease, read, out));
     Hash got = read.toSetHash().digest();
     Hash want = of.cells().digest();
     if (!got.equals(want)) {

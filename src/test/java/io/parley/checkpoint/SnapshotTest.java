@@ -1,5 +1,6 @@
 package io.parley.checkpoint;
 
+import java.util.ArrayList;
 import static io.parley.checkpoint.SnapshotLawsTest.bytes;
 import static io.parley.checkpoint.SnapshotLawsTest.hex;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -8,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.replica.MemberCell;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Replicas;
@@ -84,6 +86,31 @@ class SnapshotTest {
 
     assertEquals(wanted, hex(out.toByteArray()));
     assertNotEquals(wanted, hex(of));
+  }
+
+  @Test
+  void leasesThatAreRenewedMeanwhileKeepTheirPlace() {
+    Replica of = Replicas.open("a");
+    renew(of, "first");
+    Replicas.write(of, batch -> batch.put("name", "text/plain", bytes("value")));
+    renew(of, "last");
+    List<String> cells = of.store().named(of.state().current(), 0, 3, 3, 1 << 20).stream().map(cell -> hex(cell.canonical())).toList();
+    List<String> pieces = new ArrayList<>();
+
+    Snapshot.write(
+        of.state(),
+        of.store(),
+        piece -> {
+          pieces.add(hex(piece));
+          renew(of, "first");
+          renew(of, "last");
+        });
+
+    assertEquals(cells, pieces.subList(2, pieces.size()));
+  }
+
+  private static void renew(Replica at, String member) {
+    Replicas.write(at, batch -> batch.write(stamp -> new MemberCell(stamp, "g", member, stamp.version(), 1, false, List.of())));
   }
 
   @Test
