@@ -1,5 +1,7 @@
 package io.parley.node;
 
+import io.parley.node.group.GroupLag;
+import io.parley.node.group.PollService;
 import io.parley.node.config.Settings;
 import io.parley.node.group.GroupService;
 import io.parley.node.state.BatchService;
@@ -27,7 +29,7 @@ public record DataServices(
     CounterService counters,
     RegisterService registers,
     BatchService batches,
-    GroupService groups) {
+    GroupService groups, PollService polls, GroupLag groupLag) {
 
   /** Creates the services over one writer and its store. */
   public static DataServices of(
@@ -54,6 +56,6 @@ public record DataServices(
         new CounterService(writer, cells),
         new RegisterService(store, limits),
         new BatchService(writer),
-        new GroupService(cells, store, index, time));
+        new GroupService(cells, store, index, time), new PollService(writer, store, index), new GroupLag(writer, index));
   }
 }

@@ -36,8 +36,12 @@ public final class EntryJson {
   }
 
   private static byte[] of(Entry entry, boolean conflict) {
-    JsonObjectBuilder json =
-        Json.object()
+    return of(entry, conflict, Json.object());
+  }
+
+  /** An item that begins with the fields of {@code json}. */
+  public static byte[] of(Entry entry, boolean conflict, JsonObjectBuilder json) {
+    json
             .add("origin", entry.origin().toString())
             .add("sequence", entry.sequence())
             .add("timestamp", Times.rfc3339(entry.timestamp()))
@@ -92,8 +96,8 @@ public final class EntryJson {
   }
 
   /** The array of these entries, and the fields after it. */
-  private static byte[] page(
-      List<Entry> entries, Function<Entry, byte[]> item, JsonObjectBuilder behind) {
+  public static <T> byte[] page(
+      List<T> entries, Function<T, byte[]> item, JsonObjectBuilder behind) {
     ByteArrayOutputStream page = new ByteArrayOutputStream();
     page.writeBytes(ITEMS);
     for (int i = 0; i < entries.size(); i++) {

@@ -1,11 +1,13 @@
 package io.parley.client.testing;
 
+import java.util.function.Supplier;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
 import io.parley.api.session.ReplicationLevel;
 import io.parley.api.session.Target;
 import io.parley.local.LocalNetwork;
+import io.parley.node.group.Poll;
 import io.parley.node.writer.NodeClock;
 import java.net.ConnectException;
 import java.net.URI;
@@ -26,6 +28,9 @@ final class MemoryNodes {
 
   /** More than a node needs to find out that no peer has a write. */
   private static final int MAX_ROUNDS_BEHIND = 10;
+
+  /** How soon a waiting poll notices its timeout, or that a lease has ended. */
+  private static final long POLL_TICK_MILLIS = 20;
 
   private final NodeClock system = NodeClock.system();
   private final LocalNetwork network;
@@ -90,16 +95,34 @@ final class MemoryNodes {
   private Reply serve(MemoryNode node, Call call) {
     Optional<ReplicationLevel> level =
         ReplicationLevel.of(call.header(ReplicationLevel.HEADER), null);
-    Reply reply = serveOnceCaughtUp(node, call);
+    Reply reply = serveOnceCaughtUp(() -> routes.serve(node, call));
+    Poll poll = reply.poll();
+    if (poll != null) {
+      await(poll);
+      reply = serveOnceCaughtUp(() -> PollRoutes.page(poll));
+    }
     replicate();
     return level.map(asked -> withHolders(reply, node, asked)).orElse(reply);
   }
 
+  /** Lets other requests run meanwhile. Advancing the clock shortens the wait. */
+  private synchronized void await(Poll poll) {
+    long end = system.elapsed() + advanced + TimeUnit.MICROSECONDS.convert(poll.timeout());
+    try {
+      while (system.elapsed() + advanced < end && !poll.hasEntries() && !poll.isReassigned()) {
+        wait(POLL_TICK_MILLIS);
+        network.advanceTo(system.time() + advanced);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
   /** A cursor left by another test covers writes that only gossip rounds show to be lost. */
-  private Reply serveOnceCaughtUp(MemoryNode node, Call call) {
+  private Reply serveOnceCaughtUp(Supplier<Reply> route) {
     for (int rounds = 0; ; rounds++) {
       try {
-        return routes.serve(node, call);
+        return route.get();
       } catch (RequestException e) {
         if (e.kind() != ProblemKind.BEHIND || !connected || rounds == MAX_ROUNDS_BEHIND) {
           throw e;
@@ -126,9 +149,10 @@ final class MemoryNodes {
     stream.send();
   }
 
-  private void replicate() {
+  private synchronized void replicate() {
     network.settle();
     streams.removeIf(OpenStream::isClosed);
     streams.forEach(OpenStream::send);
+    notifyAll();
   }
 }

@@ -5,6 +5,7 @@ import io.parley.api.problem.Problem;
 import io.parley.api.stream.EventSource;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
+import io.parley.node.group.Poll;
 import io.parley.node.state.Precondition;
 import io.parley.replica.Cell;
 import jakarta.json.JsonObjectBuilder;
@@ -20,12 +21,13 @@ import org.jspecify.annotations.Nullable;
  * A node's response.
  *
  * @param events takes the place of the body in a stream
+ * @param poll has found nothing, and is to be read again after its wait
  */
 record Reply(
-    int statusCode, Map<String, List<String>> fields, byte[] body, @Nullable EventSource events)
+    int statusCode, Map<String, List<String>> fields, byte[] body, @Nullable EventSource events, @Nullable Poll poll)
     implements HttpResponse.ResponseInfo {
   static Reply of(String mediaType, byte[] body) {
-    return new Reply(200, Map.of(), body, null).with("Content-Type", mediaType);
+    return new Reply(200, Map.of(), body, null, null).with("Content-Type", mediaType);
   }
 
   static Reply of(Problem problem, Call call) {
@@ -41,7 +43,7 @@ record Reply(
   }
 
   static Reply stream(EventSource events) {
-    return new Reply(200, Map.of(), new byte[0], events).with("Content-Type", "text/event-stream");
+    return new Reply(200, Map.of(), new byte[0], events, null).with("Content-Type", "text/event-stream");
   }
 
   /** The bytes of an entry or a register. */
@@ -55,11 +57,15 @@ record Reply(
   Reply with(String header, String value) {
     Map<String, List<String>> all = new HashMap<>(fields);
     all.put(header, List.of(value));
-    return new Reply(statusCode, all, body, events);
+    return new Reply(statusCode, all, body, events, poll);
   }
 
   Reply withStatus(int status) {
-    return new Reply(status, fields, body, events);
+    return new Reply(status, fields, body, events, poll);
+  }
+
+  Reply waitingFor(Poll idle) {
+    return new Reply(statusCode, fields, body, events, idle);
   }
 
   @Override

@@ -50,6 +50,7 @@ final class Routes {
     routes.put("GET checkpoints/*", checkpoints::find);
     routes.put("PUT checkpoints/*/nodes/*", checkpoints::submit);
     routes.put("GET checkpoints/*/nodes/*/state", checkpoints::state);
+    routes.put("POST groups/*/members/*/poll", PollRoutes::poll);
     GroupRoutes.addTo(routes);
   }
 

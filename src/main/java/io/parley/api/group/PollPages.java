@@ -1,0 +1,95 @@
+package io.parley.api.group;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+import jakarta.json.JsonObjectBuilder;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.time.Duration;
+import java.util.List;
+import java.time.format.DateTimeParseException;
+import io.parley.access.Rights;
+import io.parley.api.http.JsonFields;
+import io.parley.api.http.Paging;
+import io.parley.api.log.EntryJson;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.api.stream.FeedCursor;
+import io.parley.api.text.Json;
+import io.parley.api.text.Quoted;
+import io.parley.crdt.VersionVector;
+import io.parley.group.Group;
+import io.parley.node.DataServices;
+import io.parley.node.group.Poll;
+import io.parley.node.group.PollService;
+import io.parley.replica.EntryRef;
+import io.parley.text.Durations;
+
+/** The request and the response of a poll, on a server or in the in-memory cluster. */
+public final class PollPages {
+  private PollPages() {}
+
+  /** Checks the rights, and then the request. */
+  public static Poll open(DataServices data, LongSupplier time, Rights rights, String name, String member, Query query, GroupFields.Body body) {
+    Supplier<Group> group = () -> GroupRights.writable(data.groups(), rights, name);
+    var unused = group.get();
+    return data.polls().open(group, request(member, query, body), time);
+  }
+
+  /** The parameters {@code limit} and {@code wait}. */
+  public record Query(@Nullable String limit, @Nullable String maxWait) {}
+
+  private static PollService.Request request(String member, Query query, GroupFields.Body body) {
+    JsonFields fields = body.read(List.of("epoch", "cursors", "replay"));
+    SortedMap<Integer, VersionVector> cursors = GroupFields.cursors(fields).orElse(null);
+    List<EntryRef> replay = List.copyOf(GroupFields.refs(fields, "replay"));
+    if (cursors == null && !replay.isEmpty()) {
+      throw GroupFields.missing("cursors", "them together with replay");
+    }
+    // Cursors without their epoch would undo a rewind.
+    String epoch = cursors != null || fields.has("epoch") ? GroupFields.epoch(fields) : null;
+    return new PollService.Request(member, epoch, cursors, replay, Paging.limit(query.limit()), maxWait(query.maxWait()));
+  }
+
+  private static Duration maxWait(@Nullable String text) {
+    if (text == null) {
+      return Duration.ZERO;
+    }
+    try {
+      Duration wait = Durations.parse(text);
+      if (wait.isNegative()) {
+        throw RequestException.invalid("wait: got %s, want zero or more".formatted(Quoted.of(text)));
+      }
+      return wait;
+    } catch (DateTimeParseException e) {
+      throw RequestException.invalid("wait: got %s, want %s".formatted(Quoted.of(text), Durations.FORMS));
+    }
+  }
+
+  /** Reads a page. Fails with {@link ProblemKind#BEHIND} if this node can deliver nothing yet. */
+  public static byte[] read(Poll poll) {
+    PollService.Result page = poll.read();
+    if (page.behind() && page.items().isEmpty()) {
+      throw new RequestException(ProblemKind.BEHIND, "This node has not received all writes that the cursors or replays need; retry, or ask another node");
+    }
+    Map<VersionVector, String> encoded = new HashMap<>();
+    JsonObjectBuilder cursors = Json.object();
+    page.cursors().forEach((partition, cursor) -> cursors.add(partition.toString(), encoded.computeIfAbsent(cursor, FeedCursor::encode)));
+    List<String> replayed = page.items().stream().filter(PollService.Item::replay).map(PollPages::ref).toList();
+    return EntryJson.page(
+        page.items(),
+        PollPages::item,
+        Json.object().add("epoch", page.epoch().toString()).add("cursors", cursors).add("replayed", Json.strings(replayed)).add("more", page.more()));
+  }
+
+  private static byte[] item(PollService.Item item) {
+    JsonObjectBuilder json = Json.object().add("partition", item.partition()).add("ref", ref(item));
+    return EntryJson.of(item.entry(), item.conflict(), item.replay() ? json.add("replay", true) : json);
+  }
+
+  private static String ref(PollService.Item item) {
+    return EntryRef.of(item.entry()).toString();
+  }
+}

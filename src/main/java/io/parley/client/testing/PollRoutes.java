@@ -1,0 +1,21 @@
+package io.parley.client.testing;
+
+import io.parley.api.group.GroupFields;
+import io.parley.access.Rights;
+import io.parley.api.group.PollPages;
+import io.parley.node.group.Poll;
+
+/** A member's poll. {@link MemoryNodes} does the waiting, because it must release its lock. */
+final class PollRoutes {
+  private PollRoutes() {}
+
+  static Reply poll(MemoryNode node, Call call) {
+    Poll poll = PollPages.open(node.data(), node::time, Rights.ALL, call.segment(1), call.segment(3), new PollPages.Query(call.parameter("limit"), call.parameter("wait")), GroupFields.body(call.body()));
+    Reply first = page(poll);
+    return poll.shouldWait() ? first.waitingFor(poll) : first;
+  }
+
+  static Reply page(Poll poll) {
+    return Reply.json(PollPages.read(poll));
+  }
+}
