@@ -130,6 +130,21 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has used 80 % of parley.max-bytes, parley.max-names or parley.max-log-streams. Beyond it new writes get 507."
 
+      # Every node reports every group. A node that is cut off has old cursors, so the least lag counts.
+      - alert: ParleyGroupLag
+        expr: min by (group) (parley_group_lag_seconds) > 300
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Group {{ $labels.group }} lags by {{ $value | humanizeDuration }}."
+
+      - alert: ParleyGroupParked
+        expr: max by (group) (parley_group_parked) > 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Group {{ $labels.group }} has {{ $value }} parked entries. Replay or discard them."
+
       # By node_exporter. The log of entries only grows.
       - alert: ParleyDisk
         expr: node_filesystem_avail_bytes{mountpoint=~"/|/var|/var/lib|/var/lib/.*"} / node_filesystem_size_bytes < 0.2

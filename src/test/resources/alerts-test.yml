@@ -100,3 +100,34 @@ tests:
     alert_rule_test:
       - {eval_time: 90m, alertname: ParleyNewIncarnation, exp_alerts: []}
       - {eval_time: 95m, alertname: ParleyNewIncarnation, exp_alerts: []}
+
+  - name: a group that lags, one that lags briefly, and one that lags only at a node that is cut off
+    interval: 1m
+    input_series:
+      - {series: 'parley_group_lag_seconds{instance="n1",group="billing"}', values: 0+60x15 0x5}
+      - {series: 'parley_group_lag_seconds{instance="n2",group="billing"}', values: 0+60x15 0x5}
+      - {series: 'parley_group_lag_seconds{instance="n1",group="rewound"}', values: 0x8 86400x3 0x8}
+      - {series: 'parley_group_lag_seconds{instance="n1",group="mail"}', values: 2x20}
+      - {series: 'parley_group_lag_seconds{instance="n2",group="mail"}', values: 0+60x20}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: ParleyGroupLag, exp_alerts: []}
+      - eval_time: 11m
+        alertname: ParleyGroupLag
+        exp_alerts:
+          - exp_labels: {severity: ticket, group: billing}
+            exp_annotations: {summary: "Group billing lags by 11m 0s."}
+      - {eval_time: 16m, alertname: ParleyGroupLag, exp_alerts: []}
+
+  - name: entries that are parked and then replayed
+    interval: 1m
+    input_series:
+      - {series: 'parley_group_parked{instance="n1",group="billing"}', values: 0x4 3x4 0x4}
+      - {series: 'parley_group_parked{instance="n2",group="billing"}', values: 0x4 2x4 0x4}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: ParleyGroupParked, exp_alerts: []}
+      - eval_time: 6m
+        alertname: ParleyGroupParked
+        exp_alerts:
+          - exp_labels: {severity: ticket, group: billing}
+            exp_annotations: {summary: "Group billing has 3 parked entries. Replay or discard them."}
+      - {eval_time: 10m, alertname: ParleyGroupParked, exp_alerts: []}

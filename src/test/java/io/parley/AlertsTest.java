@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @Tag(Tier.FULL)
 class AlertsTest {
   @Test
-  void aNewIncarnationFiresAfterAnyOutageButANewNodeDoesNot() throws Exception {
+  void alertsFireOnlyInTheirCases() throws Exception {
     assumeTrue(Program.works("promtool", "--version"), "promtool is not on the path");
     String report =
         Program.output(

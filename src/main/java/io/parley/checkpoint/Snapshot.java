@@ -1,10 +1,5 @@
 package io.parley.checkpoint;
 
-import java.util.ArrayDeque;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.Deque;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.merkle.SetHash;
@@ -18,8 +13,13 @@ import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The canonical snapshot of a replica: what a node submits to an automatic checkpoint. Equal
@@ -43,7 +43,8 @@ public final class Snapshot {
   private Snapshot() {}
 
   /**
-   * Writes the snapshot of a replica piece by piece. Only the leases of groups are in memory together.
+   * Writes the snapshot of a replica piece by piece. Only the leases of groups are in memory
+   * together.
    *
    * <p>A store returns what is committed at the moment of each read; so the cells of each origin
    * are checked against the hash that {@code state} has of them. Cells of checkpoints, which come
@@ -65,7 +66,12 @@ public final class Snapshot {
     out.accept(MAGIC.clone());
     for (OriginState origin : state.origins().values()) {
       out.accept(origin(origin));
-      writeCells(origin, store, state.checkpoints().hash(origin.origin()), new ArrayDeque<>(leases.getOrDefault(origin.origin(), List.of())), out);
+      writeCells(
+          origin,
+          store,
+          state.checkpoints().hash(origin.origin()),
+          new ArrayDeque<>(leases.getOrDefault(origin.origin(), List.of())),
+          out);
     }
   }
 
@@ -91,7 +97,11 @@ public final class Snapshot {
   }
 
   private static void writeCells(
-      OriginState of, Store store, SetHash checkpoints, Deque<MemberCell> leases, Consumer<byte[]> out) {
+      OriginState of,
+      Store store,
+      SetHash checkpoints,
+      Deque<MemberCell> leases,
+      Consumer<byte[]> out) {
     SetHash.Accumulator read = checkpoints.accumulate();
     for (List<NamedCell> page : OriginPages.of(store::named, of)) {
       for (NamedCell cell : page) {

@@ -1,9 +1,9 @@
 package io.parley.node;
 
-import io.parley.node.group.GroupLag;
-import io.parley.node.group.PollService;
 import io.parley.node.config.Settings;
+import io.parley.node.group.GroupLag;
 import io.parley.node.group.GroupService;
+import io.parley.node.group.PollService;
 import io.parley.node.state.BatchService;
 import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
@@ -29,7 +29,9 @@ public record DataServices(
     CounterService counters,
     RegisterService registers,
     BatchService batches,
-    GroupService groups, PollService polls, GroupLag groupLag) {
+    GroupService groups,
+    PollService polls,
+    GroupLag groupLag) {
 
   /** Creates the services over one writer and its store. */
   public static DataServices of(
@@ -56,6 +58,8 @@ public record DataServices(
         new CounterService(writer, cells),
         new RegisterService(store, limits),
         new BatchService(writer),
-        new GroupService(cells, store, index, time), new PollService(writer, store, index), new GroupLag(writer, index));
+        new GroupService(cells, store, index, time),
+        new PollService(writer, store, index),
+        new GroupLag(writer, index));
   }
 }

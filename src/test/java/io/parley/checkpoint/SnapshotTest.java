@@ -1,6 +1,5 @@
 package io.parley.checkpoint;
 
-import java.util.ArrayList;
 import static io.parley.checkpoint.SnapshotLawsTest.bytes;
 import static io.parley.checkpoint.SnapshotLawsTest.hex;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -16,6 +15,7 @@ import io.parley.replica.Replicas;
 import io.parley.replica.UserCell;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -94,7 +94,10 @@ class SnapshotTest {
     renew(of, "first");
     Replicas.write(of, batch -> batch.put("name", "text/plain", bytes("value")));
     renew(of, "last");
-    List<String> cells = of.store().named(of.state().current(), 0, 3, 3, 1 << 20).stream().map(cell -> hex(cell.canonical())).toList();
+    List<String> cells =
+        of.store().named(of.state().current(), 0, 3, 3, 1 << 20).stream()
+            .map(cell -> hex(cell.canonical()))
+            .toList();
     List<String> pieces = new ArrayList<>();
 
     Snapshot.write(
@@ -110,7 +113,11 @@ class SnapshotTest {
   }
 
   private static void renew(Replica at, String member) {
-    Replicas.write(at, batch -> batch.write(stamp -> new MemberCell(stamp, "g", member, stamp.version(), 1, false, List.of())));
+    Replicas.write(
+        at,
+        batch ->
+            batch.write(
+                stamp -> new MemberCell(stamp, "g", member, stamp.version(), 1, false, List.of())));
   }
 
   @Test

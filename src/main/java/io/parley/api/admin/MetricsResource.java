@@ -4,8 +4,10 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.parley.access.Rights;
+import io.parley.api.group.GroupMetrics;
 import io.parley.api.route.RequestContext;
 import io.parley.node.DataServices;
+import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -30,6 +32,7 @@ public class MetricsResource {
   /** Callers make streams, so only the largest get time series of their own. */
   private static final int MAX_STREAMS = 100;
 
+  @Inject private NodeStatus node;
   @Inject private Service<DataServices> data;
   @Inject private Service<PrometheusMeterRegistry> nodeMetrics;
 
@@ -39,12 +42,12 @@ public class MetricsResource {
   public Response scrape(@Context HttpServletRequest request) {
     String text =
         nodeMetrics.get().scrape(SCRAPE_FORMAT)
-            + streams(RequestContext.of(request).caller().rights());
+            + visibleTo(RequestContext.of(request).caller().rights());
     return Response.ok(text.getBytes(StandardCharsets.UTF_8), TEXT_FORMAT).build();
   }
 
   /** These gauges depend on the caller, so they are not in the node's registry. */
-  private String streams(Rights rights) {
+  private String visibleTo(Rights rights) {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     data.get().streams().all().entrySet().stream()
         .filter(stream -> rights.mayReadStream(stream.getKey()))
@@ -61,6 +64,10 @@ public class MetricsResource {
                   .tag("stream", stream.getKey())
                   .register(registry);
             });
+    // Groups are read from the database, and a scrape must not wait for one that is down.
+    if (node.ready()) {
+      GroupMetrics.register(registry, data.get(), rights);
+    }
     return registry.scrape(SCRAPE_FORMAT);
   }
 }

@@ -1,15 +1,5 @@
 package io.parley.api.group;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.util.SortedMap;
-import org.jspecify.annotations.Nullable;
-import jakarta.json.JsonObjectBuilder;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
-import java.time.Duration;
-import java.util.List;
-import java.time.format.DateTimeParseException;
 import io.parley.access.Rights;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.Paging;
@@ -26,13 +16,30 @@ import io.parley.node.group.Poll;
 import io.parley.node.group.PollService;
 import io.parley.replica.EntryRef;
 import io.parley.text.Durations;
+import jakarta.json.JsonObjectBuilder;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The request and the response of a poll, on a server or in the in-memory cluster. */
 public final class PollPages {
   private PollPages() {}
 
   /** Checks the rights, and then the request. */
-  public static Poll open(DataServices data, LongSupplier time, Rights rights, String name, String member, Query query, GroupFields.Body body) {
+  public static Poll open(
+      DataServices data,
+      LongSupplier time,
+      Rights rights,
+      String name,
+      String member,
+      Query query,
+      GroupFields.Body body) {
     Supplier<Group> group = () -> GroupRights.writable(data.groups(), rights, name);
     var unused = group.get();
     return data.polls().open(group, request(member, query, body), time);
@@ -50,7 +57,8 @@ public final class PollPages {
     }
     // Cursors without their epoch would undo a rewind.
     String epoch = cursors != null || fields.has("epoch") ? GroupFields.epoch(fields) : null;
-    return new PollService.Request(member, epoch, cursors, replay, Paging.limit(query.limit()), maxWait(query.maxWait()));
+    return new PollService.Request(
+        member, epoch, cursors, replay, Paging.limit(query.limit()), maxWait(query.maxWait()));
   }
 
   private static Duration maxWait(@Nullable String text) {
@@ -60,11 +68,13 @@ public final class PollPages {
     try {
       Duration wait = Durations.parse(text);
       if (wait.isNegative()) {
-        throw RequestException.invalid("wait: got %s, want zero or more".formatted(Quoted.of(text)));
+        throw RequestException.invalid(
+            "wait: got %s, want zero or more".formatted(Quoted.of(text)));
       }
       return wait;
     } catch (DateTimeParseException e) {
-      throw RequestException.invalid("wait: got %s, want %s".formatted(Quoted.of(text), Durations.FORMS));
+      throw RequestException.invalid(
+          "wait: got %s, want %s".formatted(Quoted.of(text), Durations.FORMS));
     }
   }
 
@@ -72,21 +82,33 @@ public final class PollPages {
   public static byte[] read(Poll poll) {
     PollService.Result page = poll.read();
     if (page.behind() && page.items().isEmpty()) {
-      throw new RequestException(ProblemKind.BEHIND, "This node has not received all writes that the cursors or replays need; retry, or ask another node");
+      throw new RequestException(
+          ProblemKind.BEHIND,
+          "This node has not received all writes that the cursors or replays need; retry, or ask another node");
     }
     Map<VersionVector, String> encoded = new HashMap<>();
     JsonObjectBuilder cursors = Json.object();
-    page.cursors().forEach((partition, cursor) -> cursors.add(partition.toString(), encoded.computeIfAbsent(cursor, FeedCursor::encode)));
-    List<String> replayed = page.items().stream().filter(PollService.Item::replay).map(PollPages::ref).toList();
+    page.cursors()
+        .forEach(
+            (partition, cursor) ->
+                cursors.add(
+                    partition.toString(), encoded.computeIfAbsent(cursor, FeedCursor::encode)));
+    List<String> replayed =
+        page.items().stream().filter(PollService.Item::replay).map(PollPages::ref).toList();
     return EntryJson.page(
         page.items(),
         PollPages::item,
-        Json.object().add("epoch", page.epoch().toString()).add("cursors", cursors).add("replayed", Json.strings(replayed)).add("more", page.more()));
+        Json.object()
+            .add("epoch", page.epoch().toString())
+            .add("cursors", cursors)
+            .add("replayed", Json.strings(replayed))
+            .add("more", page.more()));
   }
 
   private static byte[] item(PollService.Item item) {
     JsonObjectBuilder json = Json.object().add("partition", item.partition()).add("ref", ref(item));
-    return EntryJson.of(item.entry(), item.conflict(), item.replay() ? json.add("replay", true) : json);
+    return EntryJson.of(
+        item.entry(), item.conflict(), item.replay() ? json.add("replay", true) : json);
   }
 
   private static String ref(PollService.Item item) {

@@ -1,13 +1,5 @@
 package io.parley.api.group;
 
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.ws.rs.PathParam;
-import jakarta.inject.Inject;
-import jakarta.servlet.http.HttpServletRequest;
-import org.jspecify.annotations.Nullable;
-import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MediaType;
-import java.io.InputStream;
 import io.parley.access.Caller;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
@@ -19,12 +11,20 @@ import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.group.Poll;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
 
 /** The entries of a member's partitions. */
 @Path("groups/{group}/members/{member}/poll")
@@ -50,19 +50,29 @@ public class PollResource {
       @Context HttpServletRequest request) {
     RequestContext call = RequestContext.of(request);
     Caller caller = call.caller();
-    Poll poll = PollPages.open(data.get(), node::time, caller.rights(), group, member, new PollPages.Query(limit, wait), GroupFields.body(body, headers));
+    Poll poll =
+        PollPages.open(
+            data.get(),
+            node::time,
+            caller.rights(),
+            group,
+            member,
+            new PollPages.Query(limit, wait),
+            GroupFields.body(body, headers));
     try {
       Response first = page(call, poll);
       if (!poll.shouldWait()) {
         return first;
       }
       // A caller whose login has ended meanwhile gets the empty page.
-      responses.when(waiting.add(poll), request, due -> caller.isCurrent() ? laterPage(call, poll) : first);
+      responses.when(
+          waiting.add(poll), request, due -> caller.isCurrent() ? laterPage(call, poll) : first);
     } catch (RequestException e) {
       if (e.kind() != ProblemKind.BEHIND) {
         throw e;
       }
-      responses.when(sessions.catchUp(poll.needed(), caller.name()), request, waited -> laterPage(call, poll));
+      responses.when(
+          sessions.catchUp(poll.needed(), caller.name()), request, waited -> laterPage(call, poll));
     }
     return null;
   }

@@ -1,25 +1,25 @@
 package io.parley.api.group;
 
-import java.util.concurrent.Future;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CompletableFuture;
-import jakarta.enterprise.context.ApplicationScoped;
-import java.util.Set;
-import jakarta.inject.Inject;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.atomic.AtomicBoolean;
-import jakarta.annotation.PreDestroy;
-import java.util.concurrent.RejectedExecutionException;
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CompletionStage;
-import java.util.ArrayList;
 import io.parley.api.server.Scheduler;
 import io.parley.api.stream.StreamReaders;
 import io.parley.concurrent.SerialTask;
 import io.parley.node.CommitEvents;
 import io.parley.node.Service;
 import io.parley.node.group.Poll;
+import jakarta.annotation.PreDestroy;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The polls that wait, without a thread each. They check for entries after each commit, and for
@@ -57,7 +57,8 @@ public class WaitingPolls {
     }
 
     private void check() {
-      if (!ended.isDone() && (poll.hasEntries() || (ticked.getAndSet(false) && poll.isReassigned()))) {
+      if (!ended.isDone()
+          && (poll.hasEntries() || (ticked.getAndSet(false) && poll.isReassigned()))) {
         end();
       }
     }

@@ -41,11 +41,10 @@ public final class EntryJson {
 
   /** An item that begins with the fields of {@code json}. */
   public static byte[] of(Entry entry, boolean conflict, JsonObjectBuilder json) {
-    json
-            .add("origin", entry.origin().toString())
-            .add("sequence", entry.sequence())
-            .add("timestamp", Times.rfc3339(entry.timestamp()))
-            .add("stream", entry.stream());
+    json.add("origin", entry.origin().toString())
+        .add("sequence", entry.sequence())
+        .add("timestamp", Times.rfc3339(entry.timestamp()))
+        .add("stream", entry.stream());
     EntryAttributes attributes = entry.attributes();
     addIfPresent(json, "key", attributes.key());
     addIfPresent(json, "writer", attributes.writer());

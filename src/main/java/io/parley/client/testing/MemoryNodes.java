@@ -1,6 +1,5 @@
 package io.parley.client.testing;
 
-import java.util.function.Supplier;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Serves one request at a time, and replicates its writes before it responds. Thread-safe. */
 final class MemoryNodes {
@@ -95,18 +95,15 @@ final class MemoryNodes {
   private Reply serve(MemoryNode node, Call call) {
     Optional<ReplicationLevel> level =
         ReplicationLevel.of(call.header(ReplicationLevel.HEADER), null);
-    Reply reply = serveOnceCaughtUp(() -> routes.serve(node, call));
-    Poll poll = reply.poll();
-    if (poll != null) {
-      await(poll);
-      reply = serveOnceCaughtUp(() -> PollRoutes.page(poll));
-    }
+    Reply first = serveOnceCaughtUp(() -> routes.serve(node, call));
+    Poll poll = first.poll();
+    Reply reply = poll == null ? first : await(poll);
     replicate();
     return level.map(asked -> withHolders(reply, node, asked)).orElse(reply);
   }
 
   /** Lets other requests run meanwhile. Advancing the clock shortens the wait. */
-  private synchronized void await(Poll poll) {
+  private synchronized Reply await(Poll poll) {
     long end = system.elapsed() + advanced + TimeUnit.MICROSECONDS.convert(poll.timeout());
     try {
       while (system.elapsed() + advanced < end && !poll.hasEntries() && !poll.isReassigned()) {
@@ -116,6 +113,7 @@ final class MemoryNodes {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    return serveOnceCaughtUp(() -> PollRoutes.page(poll));
   }
 
   /** A cursor left by another test covers writes that only gossip rounds show to be lost. */

@@ -1,7 +1,7 @@
 package io.parley.client.testing;
 
-import io.parley.api.group.GroupFields;
 import io.parley.access.Rights;
+import io.parley.api.group.GroupFields;
 import io.parley.api.group.PollPages;
 import io.parley.node.group.Poll;
 
@@ -10,7 +10,15 @@ final class PollRoutes {
   private PollRoutes() {}
 
   static Reply poll(MemoryNode node, Call call) {
-    Poll poll = PollPages.open(node.data(), node::time, Rights.ALL, call.segment(1), call.segment(3), new PollPages.Query(call.parameter("limit"), call.parameter("wait")), GroupFields.body(call.body()));
+    Poll poll =
+        PollPages.open(
+            node.data(),
+            node::time,
+            Rights.ALL,
+            call.segment(1),
+            call.segment(3),
+            new PollPages.Query(call.parameter("limit"), call.parameter("wait")),
+            GroupFields.body(call.body()));
     Reply first = page(poll);
     return poll.shouldWait() ? first.waitingFor(poll) : first;
   }

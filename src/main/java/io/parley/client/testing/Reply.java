@@ -24,7 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param poll has found nothing, and is to be read again after its wait
  */
 record Reply(
-    int statusCode, Map<String, List<String>> fields, byte[] body, @Nullable EventSource events, @Nullable Poll poll)
+    int statusCode,
+    Map<String, List<String>> fields,
+    byte[] body,
+    @Nullable EventSource events,
+    @Nullable Poll poll)
     implements HttpResponse.ResponseInfo {
   static Reply of(String mediaType, byte[] body) {
     return new Reply(200, Map.of(), body, null, null).with("Content-Type", mediaType);
@@ -43,7 +47,8 @@ record Reply(
   }
 
   static Reply stream(EventSource events) {
-    return new Reply(200, Map.of(), new byte[0], events, null).with("Content-Type", "text/event-stream");
+    return new Reply(200, Map.of(), new byte[0], events, null)
+        .with("Content-Type", "text/event-stream");
   }
 
   /** The bytes of an entry or a register. */

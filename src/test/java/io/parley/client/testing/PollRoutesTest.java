@@ -1,23 +1,21 @@
 package io.parley.client.testing;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
-import java.time.Duration;
-import java.net.http.HttpRequest;
-import java.util.List;
-import java.io.ByteArrayInputStream;
-import org.junit.jupiter.api.Test;
-import java.net.URI;
-import java.net.ConnectException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
+import java.io.ByteArrayInputStream;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 class PollRoutesTest {
   private static final String POLL = "groups/g/members/m/poll";
@@ -25,8 +23,14 @@ class PollRoutesTest {
   private final MemoryNodes nodes = new MemoryNodes(List.of("n1", "n2"));
 
   private JsonObject call(String node, String method, String path, String body) {
-    HttpRequest request = HttpRequest.newBuilder(URI.create(MemoryNodes.address(node) + "/parley/api/v1/" + path)).method(method, HttpRequest.BodyPublishers.noBody()).build();
-    try (var reader = Json.createReader(new ByteArrayInputStream(nodes.serve(new Call(request, body.replace('\'', '"').getBytes(UTF_8))).body()))) {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(MemoryNodes.address(node) + "/parley/api/v1/" + path))
+            .method(method, HttpRequest.BodyPublishers.noBody())
+            .build();
+    try (var reader =
+        Json.createReader(
+            new ByteArrayInputStream(
+                nodes.serve(new Call(request, body.replace('\'', '"').getBytes(UTF_8))).body()))) {
       return reader.readObject();
     } catch (ConnectException e) {
       throw new AssertionError(e);
@@ -60,8 +64,11 @@ class PollRoutesTest {
 
   @Test
   void aWaitEndsWithItsTimeOrItsLease() {
-    assertEquals(List.of(), pollDuring(() -> nodes.advance(Duration.ofMinutes(1))).getJsonArray("items"));
-    assertEquals("urn:parley:problem:not-owner", pollDuring(() -> nodes.advance(Duration.ofHours(1))).getString("type"));
+    assertEquals(
+        List.of(), pollDuring(() -> nodes.advance(Duration.ofMinutes(1))).getJsonArray("items"));
+    assertEquals(
+        "urn:parley:problem:not-owner",
+        pollDuring(() -> nodes.advance(Duration.ofHours(1))).getString("type"));
   }
 
   @Test

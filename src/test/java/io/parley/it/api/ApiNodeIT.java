@@ -33,7 +33,10 @@ class ApiNodeIT extends ApiTest {
   /** An alert on a missing metric never fires. */
   @Test
   void everyMetricThatAnAlertOrTheDashboardNamesIsThere() throws IOException {
+    String group = "/groups/" + RUN + "-metrics";
+    api.call("PUT", group, bytes("{\"streams\":[\"none\"]}"), "Content-Type", JSON).is(201);
     String metrics = api.get("/metrics").is(200).text();
+    api.call("DELETE", group, null).is(204);
     for (String file : List.of("alerts.yml", "dashboard.json")) {
       Set<String> named =
           METRIC
