@@ -1403,7 +1403,7 @@ paths:
       - $ref: '#/components/parameters/group'
       - $ref: '#/components/parameters/member'
       - $ref: '#/components/parameters/limit'
-      - {name: wait, in: query, description: 'How long to wait for an entry, such as `PT5S`', schema: {type: string}}
+      - {name: wait, in: query, description: 'How long to wait for an entry, such as `PT5S`. Cut to 25 s, and to a third of the lease', schema: {type: string}}
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       requestBody:
@@ -1753,7 +1753,7 @@ paths:
       operationId: assignPartition
       tags: [groups]
       summary: Assign a partition manually
-      description: Needs `parley-admin`. The member gets it once no live member holds it.
+      description: Needs `parley-admin`. The member must be live, and gets it once the owner has released it.
       parameters:
       - $ref: '#/components/parameters/group'
       - $ref: '#/components/parameters/partition'
@@ -6424,6 +6424,10 @@ components:
       - log
       - replication
       - checkpoints
+    GroupName:
+      type: string
+      description: The name of a group, a member or a state
+      pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,127}$
     GroupEpoch:
       type: string
       description: Opaque. Changes when the group is rewound or created again
@@ -6453,12 +6457,12 @@ components:
     GroupChange:
       type: object
       properties:
-        streams: {type: array, items: {type: string}, description: Stream patterns}
-        partitions: {type: integer, description: 16 by default}
+        streams: {type: array, items: {type: string}, description: '1 to 64 patterns; `**` by default'}
+        partitions: {type: integer, description: 1 to 256; 16 by default}
         start: {type: string, description: '`beginning` (the default), `now` or an RFC 3339 time. Counts only at creation'}
-        lease: {type: string, description: A duration; 15 s by default}
+        lease: {type: string, description: A duration of 1 s to 1 h; 15 s by default}
         maxTries: {type: integer, description: Tries before an entry is parked; 5 by default}
-        keep: {type: integer, description: Checkpoints kept for each partition; 3 by default}
+        keep: {type: integer, description: 'Checkpoints kept for each partition, 1 to 10; 3 by default'}
     GroupRewind:
       type: object
       required: [start]
@@ -6654,7 +6658,7 @@ components:
       description: An empty state has no root
       required: [name, size]
       properties:
-        name: {type: string}
+        name: {$ref: '#/components/schemas/GroupName'}
         format: {type: integer, description: The version of its encoding; 1 by default}
         size: {type: integer, format: int64}
         root: {$ref: '#/components/schemas/Hash'}
@@ -7033,8 +7037,8 @@ components:
       description: 'Default: the scope that the user already has, and `node` for a new one'
       schema:
         $ref: '#/components/schemas/UserScope'
-    group: {name: group, in: path, required: true, schema: {type: string}}
-    member: {name: member, in: path, required: true, schema: {type: string}}
+    group: {name: group, in: path, required: true, schema: {$ref: '#/components/schemas/GroupName'}}
+    member: {name: member, in: path, required: true, schema: {$ref: '#/components/schemas/GroupName'}}
     partition: {name: partition, in: path, required: true, schema: {type: integer, minimum: 0}}
     streamName:
       name: stream
