@@ -6,6 +6,7 @@ import io.parley.crdt.Bucket;
 import io.parley.crdt.Origin;
 import io.parley.crdt.OriginMap;
 import io.parley.crdt.VersionVector;
+import io.parley.group.Partition;
 import io.parley.merkle.Hash;
 import io.parley.replica.BriefDigest;
 import io.parley.replica.CanonicalBytes;
@@ -154,6 +155,21 @@ public final class Breakages {
         @Argument(0) String peer,
         @Argument(1) VersionVector versions) {
       reached.put(peer, versions);
+    }
+  }
+
+  /** A state is stored, but the cursor stays where it was. */
+  public static final class StateWithoutCursor {
+    public static VersionVector cursorToStore(@Argument(0) Partition partition) {
+      return partition.latest().cursor();
+    }
+  }
+
+  /** The cursor merges by maximum, apart from its state. */
+  public static final class CursorMergedApart {
+    public static VersionVector cursorToStore(
+        @Argument(0) Partition partition, @Argument(1) VersionVector cursor) {
+      return partition.latest().cursor().merge(cursor);
     }
   }
 }

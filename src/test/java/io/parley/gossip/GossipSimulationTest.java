@@ -42,6 +42,11 @@ class GossipSimulationTest {
     simulate(seed -> new StreamWorld(seed).run(), StreamWorld.REACHED);
   }
 
+  @Test
+  void i16EachEntryAffectsAProcessorsStateOnce() {
+    simulate(seed -> new ProcessorWorld(seed).run(), ProcessorWorld.PROCESSORS_REACHED);
+  }
+
   private static void simulate(LongFunction<SimulatedWorld.Outcome> world, List<String> reached) {
     Long one = Long.getLong("parley.sim.seed");
     long seeds = Long.getLong("parley.sim.seeds", 500);
@@ -81,6 +86,7 @@ class GossipSimulationTest {
       SimulatedWorld.Outcome once = new SimulatedWorld(seed).run();
       assertEquals(once, new SimulatedWorld(seed).run());
       assertEquals(new StreamWorld(seed).run(), new StreamWorld(seed).run());
+      assertEquals(new ProcessorWorld(seed).run(), new ProcessorWorld(seed).run());
       assertNotEquals(once.trace(), new SimulatedWorld(seed + 1).run().trace());
     }
   }

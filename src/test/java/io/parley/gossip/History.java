@@ -6,6 +6,7 @@ import io.parley.replica.Cell;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Entry;
+import io.parley.replica.GroupCell;
 import io.parley.replica.Identity;
 import io.parley.replica.MaxCell;
 import io.parley.replica.RegisterCell;
@@ -110,12 +111,12 @@ final class History {
   /**
    * Returns the last cell of an origin that a writer may have seen. The writer never received cells
    * of an already removed checkpoint, and the removal may be older than those cells. The same
-   * applies to a maximum below another one.
+   * applies to the kinds in which an older cell can win.
    */
   private Cell lastSeen(Write write, Origin origin, long version) {
     Cell seen = write(origin, version).cell();
     if (seen.timestamp() < write.cell().timestamp()
-        || !(seen instanceof CheckpointCell || seen instanceof MaxCell)) {
+        || !(seen instanceof CheckpointCell || losesToOlder(seen))) {
       return seen;
     }
     Cell by = write.cell();
@@ -123,12 +124,16 @@ final class History {
     List<CheckpointCell> known = checkpoints.covered(write.seen().merge(own));
     for (long v = version; v > 0; v--) {
       seen = write(origin, v).cell();
-      if (!(seen instanceof MaxCell)
+      if (!losesToOlder(seen)
           && !(seen instanceof CheckpointCell cell && CheckpointHistory.removed(known, cell))) {
         return seen;
       }
     }
     return null;
+  }
+
+  private static boolean losesToOlder(Cell cell) {
+    return cell instanceof MaxCell || cell.since() == GroupCell.SINCE;
   }
 
   private static String name(Cell cell) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.checkpoint.Checkpoint;
 import io.parley.checkpoint.Checkpoints;
 import io.parley.checkpoint.NodeHeader;
+import io.parley.group.Progress;
 import io.parley.replica.BriefDigest;
 import io.parley.replica.CheckpointCells;
 import io.parley.replica.Delta;
@@ -23,7 +24,7 @@ class SimulatorCanFailTest {
   @Test
   void aMergeThatIgnoresTiesIsNoticed() throws Exception {
     core.replace(RegisterCell.class, "replaces", Breakages.TiesIgnored.class);
-    assertNoticed("name written twice: Register", 7);
+    assertNoticed("I3/I4 register", 7);
   }
 
   @Test
@@ -141,6 +142,24 @@ class SimulatorCanFailTest {
   void anIdThatExpiresBeforeItsCopiesArriveIsNoticed() throws Exception {
     core.replace(Stability.class, "reported", Breakages.StableTooSoon.class);
     assertNoticed(StreamWorld.class, "I15 (delivered twice|conflict)", 104);
+  }
+
+  @Test
+  void aStateThatIsStoredWithoutItsCursorIsNoticed() throws Exception {
+    core.replace(Progress.class, "cursorToStore", Breakages.StateWithoutCursor.class);
+    assertNoticed(ProcessorWorld.class, "I16 the state does not reflect", 0);
+  }
+
+  @Test
+  void aCursorThatMergesApartFromItsStateIsNoticed() throws Exception {
+    core.replace(Progress.class, "cursorToStore", Breakages.CursorMergedApart.class);
+    assertNoticed(ProcessorWorld.class, "I16 the state does not reflect", 0);
+  }
+
+  @Test
+  void membersThatKeepEachOtherBusyAreNoticed() throws Exception {
+    core.returns(Progress.class, "passesEntries", true);
+    assertNoticed(ProcessorWorld.class, "idle group keeps writing", 0);
   }
 
   private void assertNoticed(String violation) throws Exception {

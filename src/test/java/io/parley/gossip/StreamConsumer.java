@@ -19,7 +19,7 @@ import java.util.Set;
  */
 final class StreamConsumer {
   /** What must arrive once: an identity with one payload, or an entry without an identity. */
-  private record Event(Object id, int size) {
+  record Event(Object id, int size) {
     static Event of(Entry entry) {
       Identity identity = entry.attributes().identity();
       return new Event(identity == null ? entry.stamp() : identity, entry.payload().length);

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * nodes that forget ids as soon as they may (I15). It has no lying member, which would keep
  * everything from becoming stable.
  */
-final class StreamWorld {
+class StreamWorld {
   static final List<String> REACHED =
       List.of(
           "append DUPLICATE",
@@ -28,10 +28,10 @@ final class StreamWorld {
           "too old for the data");
 
   /** With a fanout of 1, it takes many rounds until each node has heard from each. */
-  private static final int MAX_ROUNDS = 200;
+  static final int MAX_ROUNDS = 200;
 
-  private final SimulatedWorld world;
-  private final Random random;
+  final SimulatedWorld world;
+  final Random random;
   private final StreamProducer producer;
   private final List<StreamConsumer> consumers;
   private boolean diskLost;
@@ -132,7 +132,7 @@ final class StreamWorld {
         all);
   }
 
-  private <T> T any(List<T> some) {
+  <T> T any(List<T> some) {
     return some.get(random.nextInt(some.size()));
   }
 }
