@@ -9,8 +9,27 @@ final class Arguments {
   private static final int MAX_ATTRIBUTE = 512;
   private static final Pattern NAME = Pattern.compile("([\\w-]+\\.)*[\\w-]+");
   private static final Pattern PATTERN = Pattern.compile("(([\\w-]+|\\*)\\.)*([\\w-]+|\\*\\*?)");
+  private static final Pattern GROUP_NAME = Pattern.compile("[A-Za-z0-9][\\w.-]{0,127}");
 
   private Arguments() {}
+
+  /** The name of a group, a member or a state. */
+  static String name(String field, String name) {
+    if (!GROUP_NAME.matcher(Objects.requireNonNull(name, field)).matches()) {
+      throw new IllegalArgumentException(
+          "%s: got \"%s\", want up to 128 of A-Z a-z 0-9 . _ -, the first a letter or digit"
+              .formatted(field, name));
+    }
+    return name;
+  }
+
+  static <T extends Comparable<T>> T range(String field, T value, T min, T max) {
+    if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
+      throw new IllegalArgumentException(
+          "%s: got %s, want %s to %s".formatted(field, value, min, max));
+    }
+    return value;
+  }
 
   static String stream(String name) {
     return matching(name, NAME, "");

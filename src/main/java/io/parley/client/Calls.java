@@ -165,6 +165,17 @@ final class Calls {
     return inSession(request, patience);
   }
 
+  /** Sends a request that is safe to repeat to one node, even if that is behind this session. */
+  CompletableFuture<HttpResponse<byte[]>> direct(
+      Route.Target target, SingleCall.Request call, Duration timeout) {
+    return within(
+        timeout,
+        send(
+            only(target.name(), request(target.address(), call.path(), timeout))
+                .header("Content-Type", call.mediaType())
+                .method(call.method(), call.body())));
+  }
+
   private CompletableFuture<HttpResponse<byte[]>> inSession(
       HttpRequest.Builder request, Duration patience) {
     String seen = session.text();

@@ -45,6 +45,14 @@ public interface Codec<T> {
     }
   }
 
+  /** Whole numbers, as JSON. */
+  static Codec<Long> longs() {
+    return of(
+        "application/json",
+        number -> number.toString().getBytes(StandardCharsets.UTF_8),
+        bytes -> Long.valueOf(new String(bytes, StandardCharsets.UTF_8).strip()));
+  }
+
   /** Any bytes. */
   static Codec<byte[]> bytes() {
     return of("application/octet-stream", byte[]::clone, byte[]::clone);

@@ -42,7 +42,10 @@ public record Entry(
   }
 
   static Entry of(String json) {
-    JsonObject entry = Json.members(json);
+    return from(Json.members(json));
+  }
+
+  static Entry from(JsonObject entry) {
     return new Entry(
         Appended.of(entry, false),
         entry.text("mediaType"),

@@ -1,9 +1,12 @@
 package io.parley.client;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Parses the answers of nodes one level at a time (RFC 8259). Nested values stay as raw text. Nodes
@@ -78,6 +81,18 @@ final class Json {
       }
     }
     return string.append('"').toString();
+  }
+
+  /** An array of these items, each converted to JSON. */
+  static <T> String array(Collection<T> items, Function<T, String> json) {
+    return items.stream().map(json).collect(Collectors.joining(",", "[", "]"));
+  }
+
+  /** An object of these members, whose values print as JSON. */
+  static String object(Map<?, ?> members) {
+    return members.entrySet().stream()
+        .map(member -> quoted(member.getKey().toString()) + ":" + member.getValue())
+        .collect(Collectors.joining(",", "{", "}"));
   }
 
   /** The index after the value that starts at {@code begin}, however deeply it nests. */

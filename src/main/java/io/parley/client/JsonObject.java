@@ -3,10 +3,12 @@ package io.parley.client;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -55,6 +57,21 @@ final class JsonObject {
   /** A whole number, which may be in a string. */
   long number(String name) {
     return Long.parseLong(json(name).replace("\"", ""));
+  }
+
+  /** A nested object; an empty one if the member is absent. */
+  JsonObject object(String name) {
+    return Json.members(values.getOrDefault(name, "{}"));
+  }
+
+  /** An array's items as they are written; none if the member is absent. */
+  List<String> items(String name) {
+    return Json.items(values.getOrDefault(name, "[]"));
+  }
+
+  /** Converts the objects of an array; none if the member is absent. */
+  <T> List<T> objects(String name, Function<JsonObject, T> convert) {
+    return items(name).stream().map(Json::members).map(convert).toList();
   }
 
   boolean isTrue(String name) {

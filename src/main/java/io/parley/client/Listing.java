@@ -14,21 +14,26 @@ record Listing(Nodes nodes, String path) {
 
   /** The items by name, in the node's order. The function gets each item's JSON. */
   <T> CompletableFuture<Map<String, T>> read(Function<String, T> value) {
-    return readFrom("", value, new LinkedHashMap<>());
+    return readBy("name", value);
+  }
+
+  /** As {@link #read}, for items that another field identifies. */
+  <T> CompletableFuture<Map<String, T>> readBy(String field, Function<String, T> value) {
+    return readFrom(field, "", value, new LinkedHashMap<>());
   }
 
   private <T> CompletableFuture<Map<String, T>> readFrom(
-      String position, Function<String, T> value, Map<String, T> items) {
+      String field, String position, Function<String, T> value, Map<String, T> items) {
     return nodes
         .read(Nodes.withParameter(path, "limit", "1000") + position)
         .thenApply(Calls::object)
         .thenCompose(
             page -> {
               for (String item : Json.items(page.json("items"))) {
-                items.put(Json.members(item).text("name"), value.apply(item));
+                items.put(Json.members(item).text(field), value.apply(item));
               }
               return page.has("next")
-                  ? readFrom("&after=" + Nodes.segment(page.text("next")), value, items)
+                  ? readFrom(field, "&after=" + Nodes.segment(page.text("next")), value, items)
                   : CompletableFuture.completedFuture(Collections.unmodifiableMap(items));
             });
   }

@@ -88,6 +88,14 @@ final class Nodes {
     return new Nodes(this, ofLevel);
   }
 
+  Calls calls() {
+    return calls;
+  }
+
+  Duration timeout() {
+    return timeout;
+  }
+
   /** What the application watches. */
   Watches watches() {
     return watches;
@@ -121,7 +129,7 @@ final class Nodes {
         search, Lanes.only(node, search, calls, lanes.level()), calls, timeout, capacity);
   }
 
-  private List<Lane> choice() {
+  List<Lane> choice() {
     return lanes.choice();
   }
 

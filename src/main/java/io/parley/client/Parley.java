@@ -90,6 +90,16 @@ public final class Parley implements AutoCloseable {
         .thenApply(SourceStatus::of);
   }
 
+  /** Starts building a {@link Processor}: a member of this consumer group. */
+  public ProcessorBuilder processor(String group) {
+    return new ProcessorBuilder(nodes, group);
+  }
+
+  /** A consumer group's stored state, status and parked entries. */
+  public ConsumerGroup group(String name) {
+    return new ConsumerGroup(nodes, name);
+  }
+
   /** A counter. Its first change creates it. */
   public Counter counter(String name) {
     return new Counter(nodes, name);
@@ -145,7 +155,10 @@ public final class Parley implements AutoCloseable {
     return nodes.read("replica").thenApply(Calls::object).thenApply(ReplicaSummary::of);
   }
 
-  /** Stops accepting writes. Open calls finish or time out. */
+  /**
+   * Stops accepting writes. Open calls finish or time out. Processors end without a checkpoint, so
+   * close them first.
+   */
   @Override
   public void close() {
     nodes.close();

@@ -1,0 +1,206 @@
+package io.parley.client;
+
+import java.net.http.HttpResponse;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+
+/**
+ * Reads and administers a consumer group without joining it. All methods block, and throw a {@link
+ * RefusedException} with status 404 if the group does not exist. Replaying, discarding, rewinding
+ * and deleting need the role {@code parley-admin}. Thread-safe.
+ */
+public final class ConsumerGroup {
+  static final String NO_SUCH_PATH = "urn:parley:problem:no-such-path";
+
+  private static final System.Logger LOG = System.getLogger(ConsumerGroup.class.getName());
+
+  private final Nodes nodes;
+  private final String name;
+  private final String path;
+
+  ConsumerGroup(Nodes nodes, String name) {
+    this.nodes = nodes;
+    this.name = Arguments.name("group", name);
+    this.path = "groups/" + name;
+  }
+
+  /**
+   * Downloads a state from each partition's latest checkpoint that verifies, sorted by key.
+   * Partitions are checkpointed independently, so they may reflect different times.
+   *
+   * @throws IllegalStateException if two partitions have the same key, or the stored format differs
+   * @throws ProcessorException if all checkpoints of a partition are damaged
+   */
+  public <T> Map<String, T> read(State<T> state) {
+    return read(
+        state,
+        (one, other) -> {
+          throw new IllegalStateException(
+              "State \""
+                  + state.name()
+                  + "\" has the same key in two partitions; use read(state, merge)");
+        });
+  }
+
+  /** As {@link #read(State)}, and merges the values of a key that is in several partitions. */
+  public <T> Map<String, T> read(State<T> state, BinaryOperator<T> merge) {
+    Map<String, T> all = new TreeMap<>();
+    for (GroupStatus.Assignment one : status().partitions()) {
+      if (one.stateBytes() > 0) {
+        read(state, one.partition()).forEach((key, value) -> all.merge(key, value, merge));
+      }
+    }
+    return Collections.unmodifiableMap(all);
+  }
+
+  /** As {@link #read(State)}, of one partition. */
+  public <T> Map<String, T> read(State<T> state, int partition) {
+    StoredPartition stored = fetch(state, partition);
+    Restore restore = stored.restore();
+    if (!restore.isUsable()) {
+      throw new ProcessorException(
+          name, partition, "No checkpoint verifies: " + restore.problems(), null);
+    }
+    if (!restore.skipped().isEmpty()) {
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "Read an earlier checkpoint of partition {0} of group {1}: {2}",
+          partition,
+          name,
+          restore.problems());
+    }
+    Map<String, T> values = new TreeMap<>();
+    StoredPartition.Ref ref = stored.states().get(state.name());
+    if (ref != null) {
+      Function<byte[], T> decode = state.decoder(ref.format());
+      stored.table(state.name()).forEach((key, value) -> values.put(key, decode.apply(value)));
+    }
+    return Collections.unmodifiableMap(values);
+  }
+
+  /** Waits for bytes that are on their way, because the caller may have seen that checkpoint. */
+  private StoredPartition fetch(State<?> state, int partition) {
+    long end = System.nanoTime() + nodes.timeout().toNanos();
+    while (true) {
+      UnavailableException failure;
+      try {
+        StoredPartition stored =
+            StoredPartition.fetch(
+                partition, state.name()::equals, below -> await(nodes.download(path + below)));
+        List<Restore.Skipped> skipped = stored.restore().skipped();
+        if (skipped.isEmpty() || skipped.get(0).reason() == Restore.Result.DAMAGED) {
+          return stored;
+        }
+        failure =
+            new UnavailableException(
+                "Partition %d of group \"%s\": %s"
+                    .formatted(partition, name, stored.restore().problems()),
+                null);
+      } catch (UnavailableException e) {
+        failure = e;
+      }
+      if (System.nanoTime() - end > 0) {
+        throw failure;
+      }
+      nodes.calls().after(Nodes.PAUSE).join();
+    }
+  }
+
+  /** Its members, partitions and statistics. */
+  public GroupStatus status() {
+    return GroupStatus.of(Calls.object(await(nodes.read(path))));
+  }
+
+  /** See {@link GroupStatus#lag}. */
+  public Lag lag() {
+    return status().lag();
+  }
+
+  /** The parked entries of all partitions. */
+  public List<ParkedEntry> parked() {
+    return List.copyOf(
+        await(new Listing(nodes, path + "/parked").readBy("ref", ParkedEntry::of)).values());
+  }
+
+  /** Asks the owners to try these parked entries once more. Returns their number. */
+  public long replay(String... refs) {
+    return request("replay", refs);
+  }
+
+  /** As {@link #replay}, for all parked entries. */
+  public long replayAll() {
+    return count("replay", Map.of("all", true));
+  }
+
+  /** Gives up these parked entries, which stay in the log. Returns their number. */
+  public long discard(String... refs) {
+    return request("discard", refs);
+  }
+
+  /** As {@link #discard}, for all parked entries. */
+  public long discardAll() {
+    return count("discard", Map.of("all", true));
+  }
+
+  private long request(String action, String[] refs) {
+    return refs.length == 0
+        ? 0
+        : count(action, Map.of("refs", Json.array(List.of(refs), Json::quoted)));
+  }
+
+  private long count(String action, Map<String, ?> body) {
+    return Calls.object(call("POST", "/parked/" + action, Json.object(body))).number("count");
+  }
+
+  /** Asks all members for a checkpoint, without waiting for it. */
+  public void requestCheckpoint() {
+    call("POST", "/checkpoints", "");
+  }
+
+  /** Discards all states and parked entries, and starts again at the beginning of the log. */
+  public void rewind() {
+    rewindTo("beginning");
+  }
+
+  /** Discards all states and parked entries, and starts again at this time. */
+  public void rewind(Instant time) {
+    rewindTo(time.toString());
+  }
+
+  private void rewindTo(String start) {
+    call("POST", "/rewind", Json.object(Map.of("start", Json.quoted(start), "discardState", true)));
+  }
+
+  /** Deletes the group with its states. Its processors end with an error. */
+  public void delete() {
+    call("DELETE", "", "");
+  }
+
+  private HttpResponse<byte[]> call(String method, String below, String json) {
+    return await(nodes.call(MemberCalls.request(method, path + below, json)));
+  }
+
+  private static <T> T await(CompletableFuture<T> request) {
+    try {
+      return Outcome.of(request);
+    } catch (RefusedException e) {
+      throw explained(e);
+    }
+  }
+
+  /** A node from before groups only says that it has no such route. */
+  static RuntimeException explained(RefusedException refusal) {
+    return refusal.type().equals(NO_SUCH_PATH)
+        ? new IllegalStateException(
+            "The node does not have the feature \"groups\"; upgrade all nodes. "
+                + refusal.getMessage(),
+            refusal)
+        : refusal;
+  }
+}

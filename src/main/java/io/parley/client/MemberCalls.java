@@ -1,0 +1,244 @@
+package io.parley.client;
+
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+
+/** The requests of one member of a group. Each makes one attempt. Thread-safe. */
+final class MemberCalls {
+  static final String STALE_EPOCH = "urn:parley:problem:stale-epoch";
+  static final String NOT_OWNER = "urn:parley:problem:not-owner";
+  static final String STATE_MISSING = "urn:parley:problem:state-missing";
+
+  private static final Duration POLL_WAIT = Duration.ofSeconds(5);
+
+  /** Servers limit the length of a URL. */
+  private static final int MAX_RANGES_CHARS = 2000;
+
+  record Item(int partition, String ref, boolean replay, Entry entry) {
+    static Item of(JsonObject json) {
+      return new Item(
+          (int) json.number("partition"),
+          json.text("ref"),
+          json.isTrue("replay"),
+          Entry.from(json));
+    }
+  }
+
+  /**
+   * @param replayed the requested refs that this page settles; one without an item is no longer in
+   *     the log
+   */
+  record Page(
+      Map<Integer, List<Item>> items, JsonObject cursors, Set<String> replayed, boolean more) {
+    static Page of(JsonObject json) {
+      return new Page(
+          json.objects("items", Item::of).stream().collect(Collectors.groupingBy(Item::partition)),
+          json.object("cursors"),
+          json.items("replayed").stream().map(Json::text).collect(Collectors.toSet()),
+          json.isTrue("more"));
+    }
+  }
+
+  private final Nodes nodes;
+  private final StickyNode node;
+  private final ProcessorOptions options;
+  private final String group;
+  private final String member;
+
+  /** The origins that have had the group. Any other may just not have received it yet. */
+  private final Set<String> knowGroup = ConcurrentHashMap.newKeySet();
+
+  MemberCalls(Nodes nodes, ProcessorOptions options) {
+    this.nodes = nodes;
+    this.node = new StickyNode(nodes);
+    this.options = options;
+    this.group = "groups/" + options.group();
+    this.member = group + "/members/" + options.member();
+  }
+
+  static boolean is(Throwable failure, String type) {
+    return failure instanceof RefusedException refusal && refusal.type().equals(type);
+  }
+
+  /** Whether the same request may succeed later. */
+  static boolean isTemporary(Throwable failure) {
+    return failure instanceof UnavailableException
+        || (failure instanceof RefusedException refusal
+            && (Calls.isPassing(refusal)
+                || refusal.status() == 408
+                || refusal.status() == Calls.LIMIT_REACHED
+                || is(refusal, STATE_MISSING)));
+  }
+
+  /** Whether only a renewal can tell how to go on. */
+  static boolean needsRenewal(Throwable failure) {
+    return is(failure, STALE_EPOCH)
+        || is(failure, NOT_OWNER)
+        || is(failure, Calls.UNKNOWN_NAME)
+        || is(failure, ConsumerGroup.NO_SUCH_PATH);
+  }
+
+  static SingleCall.Request request(String method, String path, String json) {
+    return new SingleCall.Request(
+        method,
+        path,
+        "application/json",
+        json.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json));
+  }
+
+  /** Unlike {@link Outcome#of}, it ends when the thread is interrupted. */
+  static <T> T await(CompletableFuture<T> future) throws InterruptedException {
+    try {
+      return future.get();
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException cause
+          ? cause
+          : new CompletionException(e.getCause());
+    }
+  }
+
+  void create(Duration timeout) throws InterruptedException {
+    Lane lane = node.current();
+    try {
+      nodes.calls().shown(await(node.send(request("PUT", group, options.definition()), timeout)));
+    } catch (RefusedException e) {
+      throw Calls.isPassing(e) ? node.failOver(lane, e) : ConsumerGroup.explained(e);
+    }
+  }
+
+  Lease renew(Set<Integer> holding, Duration timeout) throws InterruptedException {
+    long sentAt = System.nanoTime();
+    Lane lane = node.current();
+    String body = Json.object(Map.of("holding", Json.array(holding, Object::toString)));
+    try {
+      HttpResponse<byte[]> response = await(node.send(request("PUT", member, body), timeout));
+      Route.servedBy(response).ifPresent(knowGroup::add);
+      return Lease.of(sentAt, Calls.object(response));
+    } catch (RefusedException e) {
+      Route.Target target = lane.route().target();
+      boolean deleted =
+          is(e, Calls.UNKNOWN_NAME) && target != null && knowGroup.contains(target.name());
+      throw Calls.isPassing(e) || (needsRenewal(e) && !deleted) ? node.failOver(lane, e) : e;
+    }
+  }
+
+  void leave(Duration timeout) throws InterruptedException {
+    nodes.calls().shown(await(node.send(request("DELETE", member, ""), timeout)));
+  }
+
+  CompletableFuture<Page> poll(
+      String epoch,
+      Map<Integer, String> cursors,
+      Collection<String> replay,
+      int limit,
+      boolean wait) {
+    Map<Integer, String> quoted = new TreeMap<>(cursors);
+    quoted.replaceAll((partition, cursor) -> Json.quoted(cursor));
+    String body =
+        Json.object(
+            Map.of(
+                "epoch",
+                Json.quoted(epoch),
+                "cursors",
+                Json.object(quoted),
+                "replay",
+                Json.array(replay, Json::quoted)));
+    String path = member + "/poll?limit=" + limit + (wait ? "&wait=" + POLL_WAIT : "");
+    return node.send(request("POST", path, body), nodes.timeout().plus(POLL_WAIT))
+        .thenApply(Calls::object)
+        .thenApply(Page::of);
+  }
+
+  CompletableFuture<StoredPartition> restore(int partition) {
+    // The node may wait for its peers first.
+    Duration timeout = nodes.timeout().plus(POLL_WAIT);
+    return CompletableFuture.supplyAsync(
+        () ->
+            StoredPartition.fetch(
+                partition,
+                options.states()::containsKey,
+                path -> Outcome.of(node.send(request("GET", group + path, ""), timeout))),
+        nodes.calls().threads());
+  }
+
+  /**
+   * @param base the root at {@link StateBytes#markStored}; empty to send all chunks
+   */
+  void upload(int partition, StateBytes bytes, String base) throws InterruptedException {
+    BitSet chunks = bytes.changedChunks();
+    int count = (bytes.size() - 1) / StateBytes.CHUNK + 1;
+    String ranges = ranges(chunks);
+    String path = group + "/partitions/" + partition + "/states";
+    if (base.isEmpty() || chunks.cardinality() == count || ranges.length() > MAX_RANGES_CHARS) {
+      chunks.set(0, count);
+    } else {
+      path +=
+          "?base=" + base + "&size=" + bytes.size() + (ranges.isEmpty() ? "" : "&chunks=" + ranges);
+    }
+    // The checkpoint names the root computed here, so a damaged upload makes it fail as missing.
+    await(
+        node.send(
+            new SingleCall.Request(
+                "POST",
+                path,
+                "application/octet-stream",
+                BodyPublishers.ofByteArray(bytes.copy(chunks))),
+            nodes.timeout()));
+  }
+
+  private static String ranges(BitSet chunks) {
+    StringJoiner ranges = new StringJoiner(",");
+    for (int first = chunks.nextSetBit(0); first >= 0; ) {
+      int last = chunks.nextClearBit(first) - 1;
+      ranges.add(first == last ? Integer.toString(first) : first + "-" + last);
+      first = chunks.nextSetBit(last + 1);
+    }
+    return ranges.toString();
+  }
+
+  /** Returns the id of the partition's latest checkpoint. */
+  String checkpoint(
+      int partition,
+      String epoch,
+      String cursor,
+      List<StoredPartition.Ref> states,
+      Collection<StoredPartition.Parked> parked,
+      long millis)
+      throws InterruptedException {
+    String body =
+        Json.object(
+            Map.of(
+                "epoch",
+                Json.quoted(epoch),
+                "member",
+                Json.quoted(options.member()),
+                "cursor",
+                Json.quoted(cursor),
+                "states",
+                Json.array(states, StoredPartition.Ref::json),
+                "parked",
+                Json.array(parked, StoredPartition.Parked::json),
+                "durationMillis",
+                millis));
+    HttpResponse<byte[]> response =
+        await(
+            node.send(
+                request("POST", group + "/partitions/" + partition + "/checkpoints", body),
+                nodes.timeout()));
+    nodes.calls().shown(response);
+    return Calls.object(response).text("id");
+  }
+}

@@ -1,0 +1,151 @@
+package io.parley.client;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.jspecify.annotations.Nullable;
+
+/** Joins a group, renews the lease in a thread of its own, and leaves. Thread-safe. */
+final class Membership implements Runnable {
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  private static final Duration MAX_TIMEOUT = Duration.ofSeconds(5);
+
+  private final Nodes nodes;
+  private final MemberCalls calls;
+  private final ProcessorEvents events;
+  private final Wakeup worker;
+  private final Wakeup wakeup = new Wakeup();
+  private final Set<Integer> holding = new ConcurrentSkipListSet<>();
+  private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+  private volatile @Nullable Lease lease;
+  private volatile boolean leaving;
+
+  Membership(Nodes nodes, MemberCalls calls, ProcessorEvents events, Wakeup worker) {
+    this.nodes = nodes;
+    this.calls = calls;
+    this.events = events;
+    this.worker = worker;
+  }
+
+  /** Null until it has joined. */
+  @Nullable Lease lease() {
+    return lease;
+  }
+
+  /** Fails if the node has refused a renewal for good. */
+  CompletableFuture<Boolean> ended() {
+    return ended;
+  }
+
+  /** Keeps a partition through a revocation, until {@link #release}. */
+  void hold(int partition) {
+    holding.add(partition);
+  }
+
+  void release(int partition) {
+    holding.remove(partition);
+    renewNow();
+  }
+
+  void renewNow() {
+    wakeup.signal();
+  }
+
+  /** Makes {@link #run} leave, so that no renewal can follow and join again. */
+  void leave() {
+    leaving = true;
+    wakeup.signal();
+  }
+
+  /** Joins within the client's timeout. Call it before {@link #run}, if at all. */
+  void join() throws InterruptedException {
+    long end = System.nanoTime() + nodes.timeout().toNanos();
+    while (true) {
+      try {
+        renew();
+        return;
+      } catch (ParleyException e) {
+        if (!MemberCalls.isTemporary(e) || nodes.isClosed() || System.nanoTime() - end > 0) {
+          throw e;
+        }
+        wakeup.await(Nodes.PAUSE);
+      }
+    }
+  }
+
+  private void renew() throws InterruptedException {
+    if (lease == null) {
+      calls.create(timeout());
+    }
+    lease = calls.renew(holding, timeout());
+    worker.signal();
+  }
+
+  /** Leaves time to renew at another node. */
+  private Duration timeout() {
+    Lease last = lease;
+    Duration share =
+        last == null
+            ? nodes.timeout()
+            : Collections.max(List.of(Health.SILENT, last.duration().dividedBy(4)));
+    return Collections.min(List.of(MAX_TIMEOUT, share));
+  }
+
+  private Duration interval() {
+    Lease last = lease;
+    if (last == null) {
+      return INTERVAL;
+    }
+    return last.isSettled()
+        ? Collections.min(List.of(INTERVAL, last.duration().dividedBy(6)))
+        : Nodes.PAUSE;
+  }
+
+  @Override
+  public void run() {
+    try {
+      renewUntilLeaving();
+      sendLeave();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException | Error e) {
+      ended.completeExceptionally(e);
+    } finally {
+      ended.complete(true);
+      worker.signal();
+    }
+  }
+
+  private void renewUntilLeaving() throws InterruptedException {
+    int failures = 0;
+    while (!leaving && !nodes.isClosed()) {
+      try {
+        renew();
+        failures = 0;
+        wakeup.await(interval());
+      } catch (ParleyException e) {
+        if (!MemberCalls.isTemporary(e)) {
+          throw e;
+        }
+        events.retrying(e);
+        wakeup.await(Duration.ofNanos(Retries.backoffNanos(Nodes.PAUSE, ++failures, INTERVAL)));
+      }
+    }
+  }
+
+  private void sendLeave() throws InterruptedException {
+    try {
+      if (lease != null && !nodes.isClosed()) {
+        calls.leave(timeout());
+      }
+    } catch (ParleyException e) {
+      if (!MemberCalls.is(e, Calls.UNKNOWN_NAME)) {
+        events.warn(
+            "could not leave, so its partitions move when the lease ends: " + e.getMessage(), null);
+      }
+    }
+  }
+}

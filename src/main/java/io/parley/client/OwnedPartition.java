@@ -1,0 +1,219 @@
+package io.parley.client;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** One spell of owning a partition: it is restored, runs, and may stop. For one thread. */
+final class OwnedPartition {
+  /** How long a hand-over waits for the rest of a page, before it undoes the page. */
+  private static final Duration FINISH_PAGE = Duration.ofSeconds(1);
+
+  /** How long a hand-over retries its checkpoint, before it leaves the work to the next owner. */
+  static final Duration HAND_OVER = Duration.ofSeconds(5);
+
+  private final int number;
+  private final ProcessorContext context;
+  private final Retries retries = new Retries();
+  private @Nullable CompletableFuture<StoredPartition> restoring;
+  private @Nullable PartitionUnit unit;
+  private @Nullable ProcessorException stopped;
+  private boolean reportedUnavailable;
+  private OptionalLong leavingSince = OptionalLong.empty();
+
+  /** What the node had at {@link #syncedAt}. An earlier renewal says nothing against it. */
+  private String epoch;
+
+  private String storedId;
+  private long syncedAt;
+
+  OwnedPartition(int number, Lease lease, ProcessorContext context) {
+    this.number = number;
+    this.context = context;
+    this.epoch = lease.epoch();
+    this.storedId = lease.checkpoint(number);
+    this.syncedAt = lease.sentAt();
+  }
+
+  int number() {
+    return number;
+  }
+
+  /** Null before the restore and after a stop. */
+  @Nullable PartitionUnit unit() {
+    return unit;
+  }
+
+  @Nullable ProcessorException failure() {
+    return unit == null ? stopped : unit.full();
+  }
+
+  boolean needsRestore() {
+    return unit == null && stopped == null;
+  }
+
+  boolean isDownloading() {
+    return restoring != null;
+  }
+
+  /** Whether it has moved away, or the cluster has gone on from another checkpoint. */
+  boolean isOutdated(Lease lease) {
+    return !lease.holds(number)
+        || retries.staysBehind()
+        || (!needsRestore()
+            && lease.isAfter(syncedAt)
+            && !(lease.epoch().equals(epoch) && lease.checkpoint(number).equals(storedId)));
+  }
+
+  /** A restore may already have seen a rewind that the lease has not. */
+  boolean hasEpochOf(Lease lease) {
+    return epoch.equals(lease.epoch());
+  }
+
+  long nextAttempt() {
+    return retries.next();
+  }
+
+  void startRestore() {
+    if (needsRestore() && restoring == null && context.wakeup().isDue(retries.next())) {
+      restoring = context.signalling(context.calls().restore(number));
+    }
+  }
+
+  void finishRestore() throws InterruptedException {
+    CompletableFuture<StoredPartition> download = restoring;
+    if (download != null && download.isDone()) {
+      restoring = null;
+      try {
+        open(MemberCalls.await(download));
+      } catch (RuntimeException e) {
+        retryOrStop(e);
+      }
+    }
+  }
+
+  private void open(StoredPartition stored) {
+    Restore restore = stored.restore();
+    boolean lost = !restore.isUsable() && !context.options().rebuild();
+    if (lost && restore.result() == Restore.Result.UNAVAILABLE) {
+      if (!reportedUnavailable) {
+        reportedUnavailable = true;
+        context.events().restored(restore);
+      }
+      throw new UnavailableException(
+          "Partition " + number + " waits for its state: " + restore.problems(), null);
+    }
+    epoch = stored.epoch();
+    synced(stored.latest());
+    if (lost) {
+      context.events().restored(restore);
+      throw new IllegalStateException(
+          "No checkpoint verifies: "
+              + restore.problems()
+              + ". Use rebuildLostState() or rewind the group");
+    }
+    unit = new PartitionUnit(stored, context.options(), context.events());
+    context.membership().hold(number);
+    context.events().restored(restore);
+  }
+
+  private void synced(String id) {
+    storedId = id;
+    syncedAt = System.nanoTime();
+    retries.reset();
+  }
+
+  /** Handles one entry, and returns whether there was one ready. */
+  boolean handleNext(Lease lease, BooleanSupplier stopping) throws InterruptedException {
+    if (unit == null || unit.isBetweenPages() || !context.wakeup().isDue(unit.retryAt())) {
+      return false;
+    }
+    try {
+      unit.handleNext(lease, stopping);
+    } catch (RuntimeException e) {
+      stop(e);
+    }
+    return true;
+  }
+
+  void checkpointIfDue() throws InterruptedException {
+    if (unit != null && unit.hasMoved() && context.wakeup().isDue(unit.checkpointAt())) {
+      checkpoint();
+    }
+  }
+
+  /** Stores a checkpoint if it can now. Returns whether nothing is left to store. */
+  boolean checkpoint() throws InterruptedException {
+    if (unit == null || (unit.isBetweenPages() && !unit.hasMoved())) {
+      return true;
+    }
+    if (!unit.isBetweenPages() || !context.wakeup().isDue(retries.next())) {
+      return false;
+    }
+    try {
+      synced(unit.checkpoint(context.calls(), storedId));
+      return true;
+    } catch (RuntimeException e) {
+      retryOrStop(e);
+      return false;
+    }
+  }
+
+  /** Takes the next step of a hand-over, and returns whether the partition can be released. */
+  boolean handOver() throws InterruptedException {
+    long since = leavingSince.orElseGet(System::nanoTime);
+    leavingSince = OptionalLong.of(since);
+    PartitionUnit running = unit;
+    if (running == null) {
+      return true;
+    }
+    if (!running.isBetweenPages() && !mayFinishPage()) {
+      running.undoPage();
+    }
+    return running.isBetweenPages()
+        && (checkpoint()
+            || !running.hasChanged()
+            || context.wakeup().isDue(since + HAND_OVER.toNanos()));
+  }
+
+  /** Whether a hand-over has begun and still has time for entries. */
+  boolean mayFinishPage() {
+    return leavingSince.isPresent()
+        && !context.wakeup().isDue(leavingSince.getAsLong() + FINISH_PAGE.toNanos());
+  }
+
+  /** Ends a hand-over whose revocation was withdrawn. */
+  void keep() {
+    leavingSince = OptionalLong.empty();
+  }
+
+  private void retryOrStop(RuntimeException failure) {
+    if (!context.retries(failure, retries)) {
+      stop(failure);
+    }
+  }
+
+  private void stop(RuntimeException cause) {
+    release();
+    stopped =
+        new ProcessorException(
+            context.options().group(),
+            number,
+            "Stopped. " + Objects.toString(cause.getMessage(), cause.toString()),
+            cause);
+    context.events().failed(stopped);
+  }
+
+  /** Drops what is in memory. */
+  void release() {
+    if (unit != null) {
+      unit = null;
+      context.events().released(number);
+      context.membership().release(number);
+    }
+    context.wakeup().signal();
+  }
+}

@@ -1,0 +1,172 @@
+package io.parley.client;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A partition's states in memory, with undo logs for the present entry and page. For one thread.
+ */
+final class PartitionStates implements Partition {
+  private record Place(StateTable table, String key) {}
+
+  /**
+   * @param storedRoot in the last checkpoint; empty if that has no bytes to build on
+   */
+  private record Held(State<?> state, StateTable table, String storedRoot) {}
+
+  /** The program is wrong and not the entry, so it must not be parked. */
+  static final class UndeclaredException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1;
+
+    UndeclaredException(State<?> state) {
+      super("The handler uses state " + state + ", which is not declared with states(...)");
+    }
+  }
+
+  private final int number;
+  private final long maxBytes;
+  private final Map<String, Held> states = new TreeMap<>();
+  private final Map<Place, Optional<byte[]>> beforePage = new HashMap<>();
+  private Map<Place, Optional<byte[]>> beforeEntry = new HashMap<>();
+  private @Nullable Thread handling;
+
+  /** Throws if the stored states do not fit the declared ones. */
+  PartitionStates(StoredPartition stored, ProcessorOptions options) {
+    this.number = stored.restore().partition();
+    this.maxBytes = stored.maxStateBytes();
+    for (String name : stored.states().keySet()) {
+      if (!options.states().containsKey(name) && !options.dropped().contains(name)) {
+        throw new IllegalStateException(
+            "State \""
+                + name
+                + "\" is stored but not declared; add it to states(...) or dropStates(...)");
+      }
+    }
+    options.states().forEach((name, state) -> states.put(name, open(state, stored)));
+  }
+
+  private static <T> Held open(State<T> state, StoredPartition stored) {
+    StoredPartition.Ref ref = stored.states().get(state.name());
+    StateTable table = stored.table(state.name());
+    if (ref == null || ref.format() == state.format()) {
+      return new Held(state, table, table.bytes().root());
+    }
+    Function<byte[], T> decode = state.decoder(ref.format());
+    StateTable migrated = new StateTable();
+    try {
+      table.forEach((key, value) -> migrated.set(key, state.codec().encode(decode.apply(value))));
+    } catch (RuntimeException e) {
+      throw new IllegalStateException(
+          "The migration of state \"%s\" from format %d failed: %s"
+              .formatted(state.name(), ref.format(), e),
+          e);
+    }
+    return new Held(state, migrated, "");
+  }
+
+  @Override
+  public int number() {
+    return number;
+  }
+
+  @Override
+  public <T> Map<String, T> state(State<T> state) {
+    requireHandling();
+    Held held = states.get(state.name());
+    if (held == null || held.state().format() != state.format()) {
+      throw new UndeclaredException(state);
+    }
+    return new StateMap<>(this, held.table(), state.codec());
+  }
+
+  void requireHandling() {
+    if (!Thread.currentThread().equals(handling)) {
+      throw new IllegalStateException(
+          "A partition's state can be used only by the handler's thread, while it handles an entry of that partition");
+    }
+  }
+
+  void set(StateTable table, String key, byte @Nullable [] value) {
+    beforeEntry.computeIfAbsent(
+        new Place(table, key), unused -> Optional.ofNullable(table.get(key)));
+    table.set(key, value);
+  }
+
+  /** Calls the handler. If that fails, undoes its changes and returns the failure. */
+  @Nullable Throwable handle(Processor.Handler handler, Entry entry) {
+    handling = Thread.currentThread();
+    beforeEntry = new HashMap<>();
+    try {
+      handler.handle(entry, this);
+      beforeEntry.forEach(beforePage::putIfAbsent);
+      return null;
+    } catch (Exception | AssertionError | StackOverflowError e) {
+      undo(beforeEntry);
+      return e;
+    } finally {
+      handling = null;
+    }
+  }
+
+  void commitPage() {
+    beforePage.clear();
+  }
+
+  void undoPage() {
+    undo(beforePage);
+  }
+
+  private static void undo(Map<Place, Optional<byte[]>> log) {
+    log.forEach((place, value) -> place.table().set(place.key(), value.orElse(null)));
+    log.clear();
+  }
+
+  void requireWithinLimit() {
+    long used = 0;
+    for (Held held : states.values()) {
+      used += held.table().usedBytes();
+    }
+    if (used > maxBytes) {
+      throw new IllegalStateException(
+          "Its states have %d bytes, over the limit of %d (parley.groups.max-state)"
+              .formatted(used, maxBytes));
+    }
+  }
+
+  /**
+   * Uploads what has changed, and lists all states for a checkpoint.
+   *
+   * @param whole whether to assume that the node has none of the bytes
+   */
+  List<StoredPartition.Ref> upload(MemberCalls calls, boolean whole) throws InterruptedException {
+    boolean tight =
+        states.values().stream().mapToLong(held -> held.table().bytes().size()).sum() > maxBytes;
+    List<StoredPartition.Ref> refs = new ArrayList<>();
+    for (Held held : states.values()) {
+      if (tight || held.table().isSparse()) {
+        held.table().compact();
+      }
+      StateBytes bytes = held.table().bytes();
+      String root = bytes.root();
+      String base = whole ? "" : held.storedRoot();
+      if (!root.isEmpty() && !root.equals(base)) {
+        calls.upload(number, bytes, base);
+      }
+      refs.add(
+          new StoredPartition.Ref(held.state().name(), held.state().format(), bytes.size(), root));
+    }
+    return refs;
+  }
+
+  void markStored() {
+    states.values().forEach(held -> held.table().bytes().markStored());
+    states.replaceAll(
+        (name, held) -> new Held(held.state(), held.table(), held.table().bytes().root()));
+  }
+}

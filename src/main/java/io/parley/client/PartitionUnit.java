@@ -1,0 +1,330 @@
+package io.parley.client;
+
+import io.parley.client.MemberCalls.Item;
+import io.parley.client.StoredPartition.Parked;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A partition's cursor, parked entries and states in memory. They agree only between pages (I16),
+ * so a page is finished or undone before a checkpoint. For one thread.
+ */
+final class PartitionUnit {
+  static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
+
+  /**
+   * Leases move the cursor of an idle group too. It is then offered after up to so many intervals.
+   */
+  private static final int MAX_IDLE_INTERVALS = 16;
+
+  private static final int MAX_CAUSES = 20;
+
+  private final ProcessorOptions options;
+  private final ProcessorEvents events;
+  private final String epoch;
+  private final int maxParked;
+  private final PartitionStates states;
+  private final Map<String, Parked> parked = new LinkedHashMap<>();
+  private String cursor;
+
+  private final Queue<Item> replays = new ArrayDeque<>();
+  private final Queue<Item> page = new ArrayDeque<>();
+  private final List<Parked> parkedInPage = new ArrayList<>();
+  private String pageEnd;
+  private int pageSize;
+  private int tries;
+  private long retryAt = System.nanoTime();
+  private OptionalLong drainedAt = OptionalLong.empty();
+
+  /** So many more entries are polled in pages that cannot overflow the parked list. */
+  private int nearLimit;
+
+  private @Nullable ProcessorException full;
+
+  private String storedCursor;
+  private long storedAt = System.nanoTime();
+  private int idleIntervals = 1;
+  private boolean changed;
+  private boolean urgent;
+
+  PartitionUnit(StoredPartition stored, ProcessorOptions options, ProcessorEvents events) {
+    this.options = options;
+    this.events = events;
+    this.epoch = stored.epoch();
+    this.maxParked = stored.maxParked();
+    this.states = new PartitionStates(stored, options);
+    this.cursor = stored.cursor();
+    this.pageEnd = cursor;
+    this.storedCursor = cursor;
+    stored.parked().forEach(one -> parked.put(one.ref(), one));
+    this.changed =
+        !stored.restore().skipped().isEmpty()
+            || stored.states().values().stream()
+                .anyMatch(
+                    ref -> {
+                      State<?> declared = options.states().get(ref.name());
+                      return declared == null || declared.format() != ref.format();
+                    });
+  }
+
+  int number() {
+    return states.number();
+  }
+
+  String cursor() {
+    return cursor;
+  }
+
+  boolean isBetweenPages() {
+    return page.isEmpty() && replays.isEmpty();
+  }
+
+  /** When the next entry may be handled, by {@link System#nanoTime}. */
+  long retryAt() {
+    return retryAt;
+  }
+
+  /** Why it takes only replays, if its parked list is full. */
+  @Nullable ProcessorException full() {
+    return full;
+  }
+
+  boolean wantsPage(Lease lease) {
+    return isBetweenPages() && (full == null || !toReplay(lease).isEmpty());
+  }
+
+  int maxPage() {
+    return nearLimit > 0 ? Math.max(1, maxParked - parked.size()) : Integer.MAX_VALUE;
+  }
+
+  /** Whether it has handled all that it can of what the node had at this time. */
+  boolean hasCaughtUp(long time, Lease lease) {
+    return isBetweenPages()
+        && toReplay(lease).isEmpty()
+        && (full != null || drainedAt.orElse(time) - time > 0);
+  }
+
+  List<String> toReplay(Lease lease) {
+    return requested(lease.replay());
+  }
+
+  /** A request is spent once its entry has left the list or failed again. */
+  private List<String> requested(Map<String, Integer> requests) {
+    return requests.isEmpty()
+        ? List.of()
+        : parked.values().stream()
+            .filter(one -> one.tries() <= requests.getOrDefault(one.ref(), 0))
+            .map(Parked::ref)
+            .toList();
+  }
+
+  void discard(Lease lease) {
+    requested(lease.discard()).forEach(this::unpark);
+  }
+
+  private void unpark(String ref) {
+    parked.remove(ref);
+    parkedChanged();
+    if (parked.size() < maxParked) {
+      full = null;
+    }
+  }
+
+  /** Only a checkpoint shows the list to others. */
+  private void parkedChanged() {
+    changed = true;
+    urgent = true;
+  }
+
+  /** Takes the response to a poll from its cursor, which was sent at this time. */
+  void accept(MemberCalls.Page response, long sentAt, Lease lease) {
+    boolean stopped = full != null;
+    Set<String> wanted = new HashSet<>(toReplay(lease));
+    for (Item item : response.items().getOrDefault(number(), List.of())) {
+      if (item.replay()) {
+        if (wanted.remove(item.ref())) {
+          replays.add(item);
+        }
+      } else if (!stopped && !parked.containsKey(item.ref())) {
+        page.add(item);
+      }
+    }
+    wanted.stream().filter(response.replayed()::contains).forEach(this::unpark);
+    if (!stopped) {
+      pageEnd = response.cursors().text(Integer.toString(number()));
+      pageSize = page.size();
+      if (!response.more()) {
+        drainedAt = OptionalLong.of(sentAt);
+      }
+      if (page.isEmpty()) {
+        cursor = pageEnd;
+      }
+    }
+  }
+
+  /**
+   * Makes one attempt at the next entry. An unchecked exception means that the unit is unusable.
+   *
+   * @param stopping whether a failure may be due to a shutdown, so that it must not count
+   */
+  void handleNext(Lease lease, BooleanSupplier stopping) throws InterruptedException {
+    Item item = replays.isEmpty() ? page.element() : replays.remove();
+    if (item.replay() && !toReplay(lease).contains(item.ref())) {
+      return;
+    }
+    Throwable failure = states.handle(options.handler(), item.entry());
+    if (failure != null) {
+      rethrowUnlessOfEntry(failure);
+      if (stopping.getAsBoolean()) {
+        undoPage();
+        return;
+      }
+    }
+    states.requireWithinLimit();
+    if (item.replay()) {
+      replayed(item, failure, lease);
+    } else if (failure == null) {
+      advance();
+    } else if (++tries < lease.maxTries()) {
+      retryAt = System.nanoTime() + Retries.backoffNanos(options.backoff(), tries, MAX_BACKOFF);
+    } else {
+      park(item, failure);
+    }
+  }
+
+  private static void rethrowUnlessOfEntry(Throwable failure) throws InterruptedException {
+    Throwable cause = failure;
+    for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++, cause = cause.getCause()) {
+      if (cause instanceof InterruptedException || Thread.interrupted()) {
+        throw new InterruptedException("The handler was interrupted");
+      }
+      if (cause instanceof PartitionStates.UndeclaredException undeclared) {
+        throw undeclared;
+      }
+    }
+  }
+
+  /** Replays come before the page and leave the cursor alone, so undoing the page keeps them. */
+  private void replayed(Item item, @Nullable Throwable failure, Lease lease) {
+    states.commitPage();
+    if (failure == null) {
+      unpark(item.ref());
+    } else {
+      parked.put(
+          item.ref(),
+          Parked.after(failure, item.ref(), lease.replay().getOrDefault(item.ref(), 0) + 1));
+      parkedChanged();
+      events.parked(item, failure);
+    }
+  }
+
+  private void park(Item item, Throwable failure) {
+    if (parked.size() + parkedInPage.size() < maxParked) {
+      parkedInPage.add(Parked.after(failure, item.ref(), tries));
+      advance();
+      events.parked(item, failure);
+      return;
+    }
+    // Smaller pages get the full list into a checkpoint, where it can be replayed or discarded.
+    nearLimit = parkedInPage.isEmpty() ? 0 : pageSize - page.size();
+    undoPage();
+    if (nearLimit == 0) {
+      full =
+          new ProcessorException(
+              options.group(),
+              number(),
+              "Stopped at the limit of " + maxParked + " parked entries; replay or discard some",
+              failure);
+      events.failed(full);
+    }
+  }
+
+  private void advance() {
+    page.remove();
+    tries = 0;
+    nearLimit = Math.max(0, nearLimit - 1);
+    if (page.isEmpty()) {
+      states.commitPage();
+      cursor = pageEnd;
+      changed = true;
+      for (Parked one : parkedInPage) {
+        parked.put(one.ref(), one);
+        parkedChanged();
+      }
+      parkedInPage.clear();
+    }
+  }
+
+  /** Returns to the cursor. */
+  void undoPage() {
+    states.undoPage();
+    replays.clear();
+    page.clear();
+    parkedInPage.clear();
+    tries = 0;
+    retryAt = System.nanoTime();
+    drainedAt = OptionalLong.empty();
+  }
+
+  /** Whether work would be repeated if it were dropped. */
+  boolean hasChanged() {
+    return changed;
+  }
+
+  boolean hasMoved() {
+    return changed || !cursor.equals(storedCursor);
+  }
+
+  void requestCheckpoint() {
+    urgent = hasMoved() || !isBetweenPages();
+  }
+
+  /** When the next checkpoint is due if it has moved, by {@link System#nanoTime}. */
+  long checkpointAt() {
+    return storedAt
+        + (urgent ? 0 : options.checkpointInterval().toNanos() * (changed ? 1 : idleIntervals));
+  }
+
+  /** Stores it, between pages, and returns the id that follows this one. */
+  String checkpoint(MemberCalls calls, String previousId) throws InterruptedException {
+    long start = System.nanoTime();
+    String id;
+    try {
+      id = store(calls, false, start);
+    } catch (RefusedException e) {
+      if (!MemberCalls.is(e, MemberCalls.STATE_MISSING)) {
+        throw e;
+      }
+      id = store(calls, true, start);
+    }
+    states.markStored();
+    idleIntervals = id.equals(previousId) ? Math.min(MAX_IDLE_INTERVALS, idleIntervals * 4) : 1;
+    storedCursor = cursor;
+    storedAt = System.nanoTime();
+    changed = false;
+    urgent = false;
+    return id;
+  }
+
+  private String store(MemberCalls calls, boolean whole, long start) throws InterruptedException {
+    List<StoredPartition.Ref> refs = states.upload(calls, whole);
+    return calls.checkpoint(
+        number(),
+        epoch,
+        cursor,
+        refs,
+        parked.values(),
+        TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
+  }
+}

@@ -1,0 +1,128 @@
+package io.parley.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps one poll open for all partitions that are between pages. For one thread. */
+final class Poller {
+  private static final int FIRST_PAGE = 16;
+  private static final int MAX_PAGE = 1000;
+  private static final int MAX_GROWTH = 8;
+  private static final int MAX_REPLAYS = 100;
+
+  /** Checkpoints and hand-overs wait for the end of a page, so a slow handler gets small pages. */
+  private static final Duration PAGE_TIME = Duration.ofMillis(500);
+
+  private record Poll(
+      long sentAt,
+      Set<PartitionUnit> units,
+      List<String> replay,
+      boolean waits,
+      CompletableFuture<MemberCalls.Page> response) {}
+
+  private final ProcessorContext context;
+  private final Retries retries = new Retries();
+  private @Nullable Poll open;
+
+  /** The last poll, if it found nothing. */
+  private @Nullable Poll empty;
+
+  private int limit = FIRST_PAGE;
+  private long handled;
+  private long handlingNanos;
+
+  Poller(ProcessorContext context) {
+    this.context = context;
+  }
+
+  void handled(int entries, long nanos) {
+    handled += entries;
+    handlingNanos += nanos;
+  }
+
+  /** Makes the next poll go out at once. A poll writes nothing, so an open one can be abandoned. */
+  void hurry() {
+    empty = null;
+    if (open != null && open.waits()) {
+      open = null;
+    }
+  }
+
+  /**
+   * @param mayWait whether the node may hold the poll until there is an entry
+   */
+  void send(Lease lease, Set<PartitionUnit> units, boolean mayWait) {
+    List<String> replay =
+        units.stream().flatMap(unit -> unit.toReplay(lease).stream()).limit(MAX_REPLAYS).toList();
+    Poll last = open == null ? empty : open;
+    if (last != null && !(last.units().equals(units) && last.replay().equals(replay))) {
+      hurry();
+    }
+    if (open != null
+        || units.isEmpty()
+        || !context.wakeup().isDue(retries.next())
+        || (empty != null && !context.wakeup().isDue(empty.sentAt() + Nodes.PAUSE.toNanos()))) {
+      return;
+    }
+    adaptLimit();
+    int max = units.stream().mapToInt(PartitionUnit::maxPage).reduce(limit, Math::min);
+    Map<Integer, String> cursors =
+        units.stream().collect(Collectors.toMap(PartitionUnit::number, PartitionUnit::cursor));
+    boolean waits = mayWait && !retries.isFailing();
+    open =
+        new Poll(
+            System.nanoTime(),
+            units,
+            replay,
+            waits,
+            context.signalling(context.calls().poll(lease.epoch(), cursors, replay, max, waits)));
+  }
+
+  private void adaptLimit() {
+    if (handled > 0) {
+      long fitting = PAGE_TIME.toNanos() / Math.max(1, handlingNanos / handled);
+      limit = (int) Math.max(1, Math.min(fitting, Math.min(MAX_PAGE, limit * MAX_GROWTH)));
+    }
+    handled = 0;
+    handlingNanos = 0;
+  }
+
+  /**
+   * Gives a response that has arrived to those of these units that it was sent for.
+   *
+   * @return the units to restore, because the node stays behind their cursors
+   */
+  Set<PartitionUnit> receive(Lease lease, Set<PartitionUnit> units) throws InterruptedException {
+    Poll poll = open;
+    if (poll == null || !poll.response().isDone()) {
+      return Set.of();
+    }
+    open = null;
+    try {
+      MemberCalls.Page page = MemberCalls.await(poll.response());
+      retries.reset();
+      empty = page.items().isEmpty() && !page.more() ? poll : null;
+      if (empty != null && poll.waits()) {
+        // A node also ends the wait when it has news for the member.
+        context.membership().renewNow();
+      }
+      units.stream()
+          .filter(poll.units()::contains)
+          .forEach(unit -> unit.accept(page, poll.sentAt(), lease));
+    } catch (ParleyException e) {
+      if (!context.retries(e, retries)) {
+        throw e;
+      }
+      if (retries.staysBehind()) {
+        retries.reset();
+        return poll.units();
+      }
+    }
+    return Set.of();
+  }
+}

@@ -1,0 +1,44 @@
+package io.parley.client;
+
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * What the parts of one processor share.
+ *
+ * @param wakeup of the {@link ProcessorLoop}
+ */
+record ProcessorContext(
+    Nodes nodes,
+    ProcessorOptions options,
+    MemberCalls calls,
+    ProcessorEvents events,
+    Membership membership,
+    Wakeup wakeup) {
+  static ProcessorContext of(Nodes nodes, ProcessorOptions options) {
+    MemberCalls calls = new MemberCalls(nodes, options);
+    ProcessorEvents events = new ProcessorEvents(options);
+    Wakeup wakeup = new Wakeup();
+    return new ProcessorContext(
+        nodes, options, calls, events, new Membership(nodes, calls, events, wakeup), wakeup);
+  }
+
+  /** Returns the request, whose end now wakes the loop. */
+  <T> CompletableFuture<T> signalling(CompletableFuture<T> request) {
+    var unused = request.whenComplete((result, failure) -> wakeup.signal());
+    return request;
+  }
+
+  /** Schedules another attempt of a failed request; false if none can succeed. */
+  boolean retries(RuntimeException failure, Retries retries) {
+    if (MemberCalls.needsRenewal(failure)) {
+      membership.renewNow();
+    } else if (MemberCalls.isTemporary(failure)) {
+      events.retrying(failure);
+    } else {
+      return false;
+    }
+    retries.failed(failure);
+    wakeup.signal();
+    return true;
+  }
+}

@@ -1,0 +1,68 @@
+package io.parley.client;
+
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Logs what happens to a processor, and tells its listener. Thread-safe. */
+final class ProcessorEvents {
+  private static final System.Logger LOG = System.getLogger(Processor.class.getName());
+  private static final Duration WARNING_INTERVAL = Duration.ofSeconds(30);
+
+  private final ProcessorOptions options;
+  private long nextWarning = System.nanoTime();
+  private @Nullable Throwable lastRetried;
+
+  ProcessorEvents(ProcessorOptions options) {
+    this.options = options;
+  }
+
+  void restored(Restore restore) {
+    if (!restore.skipped().isEmpty()) {
+      String from = restore.number() > 0 ? "; restored checkpoint " + restore.number() : "";
+      warn("partition " + restore.partition() + ": " + restore.problems() + from, null);
+    }
+    tell(listener -> listener.restored(restore));
+  }
+
+  void parked(MemberCalls.Item item, Throwable cause) {
+    warn("parked entry " + item.ref() + " of partition " + item.partition(), cause);
+    tell(listener -> listener.parked(item.partition(), item.entry(), cause));
+  }
+
+  void released(int partition) {
+    tell(listener -> listener.released(partition));
+  }
+
+  void failed(ProcessorException failure) {
+    LOG.log(System.Logger.Level.ERROR, failure.getMessage(), failure.getCause());
+    tell(listener -> listener.failed(failure));
+  }
+
+  synchronized void retrying(Throwable cause) {
+    lastRetried = cause;
+    if (System.nanoTime() - nextWarning >= 0) {
+      nextWarning = System.nanoTime() + WARNING_INTERVAL.toNanos();
+      warn("retrying after: " + cause.getMessage(), null);
+    }
+  }
+
+  synchronized @Nullable Throwable lastRetried() {
+    return lastRetried;
+  }
+
+  void warn(String message, @Nullable Throwable cause) {
+    LOG.log(
+        System.Logger.Level.WARNING,
+        "Member %s of group %s: %s".formatted(options.member(), options.group(), message),
+        cause);
+  }
+
+  private void tell(Consumer<Processor.Listener> event) {
+    try {
+      event.accept(options.listener());
+    } catch (RuntimeException e) {
+      warn("the listener failed", e);
+    }
+  }
+}

@@ -1,0 +1,276 @@
+package io.parley.client;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The thread that follows the lease, calls the handler and takes checkpoints. */
+final class ProcessorLoop implements Runnable {
+  private static final int MAX_DOWNLOADS = 4;
+
+  /** How long one partition handles entries before the next has its turn. */
+  private static final Duration TURN = Duration.ofMillis(100);
+
+  private static final Duration MAX_WAIT = Duration.ofSeconds(1);
+
+  private final ProcessorContext context;
+  private final Poller poller;
+  private final Map<Integer, OwnedPartition> owned = new TreeMap<>();
+  private final Queue<CheckpointRequest> incoming = new ConcurrentLinkedQueue<>();
+  private final List<CheckpointRequest> requests = new ArrayList<>();
+  private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+  private String checkpointRequested = "";
+  private volatile Set<Integer> running = Set.of();
+  private volatile OptionalLong closingSince = OptionalLong.empty();
+  private volatile boolean aborted;
+  private @Nullable Thread thread;
+
+  ProcessorLoop(ProcessorContext context) {
+    this.context = context;
+    this.poller = new Poller(context);
+  }
+
+  /** Fails with a {@link ProcessorException} unless it was closed or interrupted. */
+  CompletableFuture<Boolean> ended() {
+    return ended;
+  }
+
+  Set<Integer> running() {
+    return running;
+  }
+
+  void submit(CheckpointRequest request) {
+    incoming.add(request);
+    context.membership().renewNow();
+    context.wakeup().signal();
+  }
+
+  synchronized void close() {
+    closingSince = OptionalLong.of(closingSince.orElseGet(System::nanoTime));
+    context.wakeup().signal();
+  }
+
+  /** Ends it without further checkpoints. */
+  synchronized void abort() {
+    aborted = true;
+    if (thread != null) {
+      thread.interrupt();
+    }
+    context.membership().leave();
+  }
+
+  synchronized boolean isCurrentThread() {
+    return Thread.currentThread().equals(thread);
+  }
+
+  private synchronized void runsIn(@Nullable Thread current) {
+    thread = current;
+  }
+
+  private boolean isCutOff() {
+    return aborted || context.nodes().isClosed() || context.membership().ended().isDone();
+  }
+
+  private boolean isStopping() {
+    return closingSince.isPresent() || isCutOff();
+  }
+
+  @Override
+  public void run() {
+    runsIn(Thread.currentThread());
+    ProcessorException failure = null;
+    try {
+      while (!isCutOff() && step()) {
+        context.wakeup().await(MAX_WAIT);
+      }
+      context.membership().ended().getNow(true);
+    } catch (InterruptedException e) {
+      context.events().warn("ended by an interrupt", null);
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException | Error e) {
+      failure =
+          new ProcessorException(
+              context.options().group(), "Ended by " + Calls.cause(e), Calls.cause(e));
+    } finally {
+      end(failure);
+    }
+  }
+
+  private void end(@Nullable ProcessorException failure) {
+    try {
+      List.copyOf(owned.values()).forEach(this::drop);
+      if (failure != null) {
+        context.events().failed(failure);
+      }
+    } finally {
+      runsIn(null);
+      running = Set.of();
+      context.membership().leave();
+      if (failure == null) {
+        ended.complete(true);
+      } else {
+        ended.completeExceptionally(failure);
+      }
+    }
+  }
+
+  /** Does what can be done now, and returns whether to go on. */
+  private boolean step() throws InterruptedException {
+    for (CheckpointRequest next = incoming.poll(); next != null; next = incoming.poll()) {
+      requests.add(next);
+      poller.hurry();
+    }
+    requests.removeIf(request -> request.result().isDone());
+    Lease lease = context.membership().lease();
+    if (lease == null || !lease.isRunning()) {
+      return closingSince.isEmpty()
+          || (owned.values().stream().anyMatch(ProcessorLoop::hasUnstoredWork)
+              && !context
+                  .wakeup()
+                  .isDue(closingSince.getAsLong() + OwnedPartition.HAND_OVER.toNanos()));
+    }
+    follow(lease);
+    restore(lease);
+    Set<PartitionUnit> behind = poller.receive(lease, wantingPages(lease));
+    for (OwnedPartition partition : List.copyOf(owned.values())) {
+      PartitionUnit unit = partition.unit();
+      if (unit != null && behind.contains(unit)) {
+        drop(partition);
+      } else {
+        takeTurn(partition);
+      }
+    }
+    publishRunning();
+    for (CheckpointRequest request : requests) {
+      request.advance(lease, owned.values());
+    }
+    Set<PartitionUnit> units = wantingPages(lease);
+    // A waiting poll would have to be abandoned as soon as another partition is ready.
+    boolean complete =
+        units.size() >= owned.values().stream().filter(one -> one.failure() == null).count();
+    poller.send(lease, units, complete && lease.isSettled() && requests.isEmpty());
+    return closingSince.isEmpty() || !owned.isEmpty();
+  }
+
+  private boolean isLeaving(OwnedPartition partition, Lease lease) {
+    return closingSince.isPresent() || lease.revoked().contains(partition.number());
+  }
+
+  private void follow(Lease lease) throws InterruptedException {
+    boolean requested = !lease.checkpointRequested().equals(checkpointRequested);
+    checkpointRequested = lease.checkpointRequested();
+    for (OwnedPartition partition : List.copyOf(owned.values())) {
+      PartitionUnit unit = partition.unit();
+      if (partition.isOutdated(lease) || (isLeaving(partition, lease) && partition.handOver())) {
+        drop(partition);
+      } else if (unit != null && !isLeaving(partition, lease) && partition.hasEpochOf(lease)) {
+        partition.keep();
+        unit.discard(lease);
+        if (requested) {
+          unit.requestCheckpoint();
+        }
+      }
+    }
+  }
+
+  private void restore(Lease lease) throws InterruptedException {
+    if (closingSince.isPresent()) {
+      return;
+    }
+    for (int number : lease.partitions()) {
+      owned
+          .computeIfAbsent(number, unused -> new OwnedPartition(number, lease, context))
+          .finishRestore();
+    }
+    // Those that have waited longest go first, so that unavailable states hold up no others.
+    owned.values().stream()
+        .filter(one -> one.needsRestore() && !one.isDownloading())
+        .sorted((a, b) -> Long.signum(a.nextAttempt() - b.nextAttempt()))
+        .limit(
+            MAX_DOWNLOADS - owned.values().stream().filter(OwnedPartition::isDownloading).count())
+        .forEach(OwnedPartition::startRestore);
+    publishRunning();
+  }
+
+  private void takeTurn(OwnedPartition partition) throws InterruptedException {
+    // The handler may have taken long, so the step's lease may be old.
+    Lease lease = Objects.requireNonNull(context.membership().lease());
+    if (partition.isOutdated(lease)
+        || !partition.hasEpochOf(lease)
+        || (isLeaving(partition, lease) && !partition.mayFinishPage())) {
+      return;
+    }
+    long start = System.nanoTime();
+    int handled = 0;
+    while (System.nanoTime() - start < TURN.toNanos()
+        && lease.isRunning()
+        && !isCutOff()
+        && partition.handleNext(lease, this::isStopping)) {
+      handled++;
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+    }
+    if (handled > 0) {
+      poller.handled(handled, System.nanoTime() - start);
+      context.wakeup().signal();
+    }
+    if (!isCutOff()) {
+      partition.checkpointIfDue();
+    }
+  }
+
+  private Set<PartitionUnit> wantingPages(Lease lease) {
+    Set<PartitionUnit> units = new LinkedHashSet<>();
+    for (OwnedPartition partition : owned.values()) {
+      PartitionUnit unit = partition.unit();
+      if (unit != null
+          && partition.hasEpochOf(lease)
+          && !isLeaving(partition, lease)
+          && unit.wantsPage(lease)) {
+        units.add(unit);
+      }
+    }
+    return units;
+  }
+
+  private static boolean hasUnstoredWork(OwnedPartition partition) {
+    PartitionUnit unit = partition.unit();
+    return unit != null && unit.hasChanged();
+  }
+
+  private void drop(OwnedPartition partition) {
+    if (hasUnstoredWork(partition)) {
+      context
+          .events()
+          .warn(
+              "partition "
+                  + partition.number()
+                  + " continues from its stored checkpoint, so entries may be handled again",
+              null);
+      requests.forEach(request -> request.lost(context.options().group(), partition));
+    }
+    owned.remove(partition.number());
+    publishRunning();
+    partition.release();
+  }
+
+  private void publishRunning() {
+    running =
+        owned.values().stream()
+            .filter(one -> one.unit() != null && one.failure() == null)
+            .map(OwnedPartition::number)
+            .collect(Collectors.toSet());
+  }
+}

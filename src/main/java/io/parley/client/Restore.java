@@ -1,0 +1,69 @@
+package io.parley.client;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * What a processor found when it took a partition.
+ *
+ * @param number of the restored checkpoint; 0 if there is none
+ * @param bytes the size of its states
+ * @param skipped the later checkpoints that could not be used, newest first
+ */
+public record Restore(
+    int partition, Result result, long number, long bytes, List<Skipped> skipped) {
+  /** Whether there was a checkpoint to continue from. */
+  public enum Result {
+    /** A checkpoint has verified. */
+    RESTORED,
+    /** There is none, so the partition begins at the group's start. */
+    NONE,
+    /** The stored bytes do not match their root. */
+    DAMAGED,
+    /** The bytes have not reached this node. */
+    UNAVAILABLE
+  }
+
+  /**
+   * A checkpoint that could not be used.
+   *
+   * @param reason {@link Result#DAMAGED} or {@link Result#UNAVAILABLE}
+   */
+  public record Skipped(long number, Result reason, String detail) {}
+
+  static Restore of(int partition, JsonObject json) {
+    JsonObject checkpoint = json.object("checkpoint");
+    boolean found = json.has("checkpoint");
+    return new Restore(
+        partition,
+        result(json.text("result")),
+        found ? checkpoint.number("number") : 0,
+        found ? checkpoint.number("bytes") : 0,
+        json.objects(
+            "skipped",
+            one ->
+                new Skipped(
+                    one.number("number"),
+                    result(one.text("reason")),
+                    one.find("detail").orElse(""))));
+  }
+
+  private static Result result(String text) {
+    return Result.valueOf(text.toUpperCase(Locale.ROOT));
+  }
+
+  boolean isUsable() {
+    return result == Result.RESTORED || result == Result.NONE;
+  }
+
+  String problems() {
+    return skipped.stream()
+        .map(
+            one ->
+                "checkpoint %d is %s (%s)"
+                    .formatted(
+                        one.number(), one.reason().name().toLowerCase(Locale.ROOT), one.detail()))
+        .collect(Collectors.joining(", "));
+  }
+}

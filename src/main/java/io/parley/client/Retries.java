@@ -1,0 +1,48 @@
+package io.parley.client;
+
+import java.time.Duration;
+
+/** Paces the attempts of one kind of request. For one thread. */
+final class Retries {
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
+
+  /** After this long, the writes that a cursor covers are taken to be cut off with their node. */
+  private static final Duration MAX_BEHIND = Duration.ofSeconds(3);
+
+  private int failures;
+  private long next = System.nanoTime();
+  private boolean behind;
+  private long behindSince;
+
+  /** The first pause, doubled for each further failure. */
+  static long backoffNanos(Duration first, int failures, Duration max) {
+    return (long)
+        Math.min(Math.scalb((double) first.toNanos(), failures - 1), (double) max.toNanos());
+  }
+
+  void failed(Throwable cause) {
+    next = System.nanoTime() + backoffNanos(Nodes.PAUSE, ++failures, MAX_PAUSE);
+    if (!behind) {
+      behindSince = System.nanoTime();
+    }
+    behind = MemberCalls.is(cause, Calls.BEHIND);
+  }
+
+  void reset() {
+    failures = 0;
+    behind = false;
+  }
+
+  boolean isFailing() {
+    return failures > 0;
+  }
+
+  /** The {@link System#nanoTime} of the next attempt. */
+  long next() {
+    return next;
+  }
+
+  boolean staysBehind() {
+    return behind && System.nanoTime() - behindSince > MAX_BEHIND.toNanos();
+  }
+}

@@ -1,0 +1,135 @@
+package io.parley.client;
+
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HexFormat;
+
+/**
+ * A state's bytes with their RFC 9162 root. Only changed chunks are hashed again. For one thread.
+ */
+final class StateBytes {
+  static final int CHUNK = 64 * 1024;
+
+  private final MessageDigest sha256 = sha256();
+  private final BitSet unhashed = new BitSet();
+  private byte[] bytes;
+  private int size;
+  private byte[][] leaves = {};
+  private byte[][] storedLeaves = {};
+
+  /** Takes over the array. */
+  StateBytes(byte[] bytes) {
+    this.bytes = bytes;
+    this.size = bytes.length;
+    touch(0, size);
+  }
+
+  int size() {
+    return size;
+  }
+
+  /** A view that is valid until the next change. */
+  ByteBuffer view() {
+    return ByteBuffer.wrap(bytes, 0, size);
+  }
+
+  byte[] read(int offset, int length) {
+    return Arrays.copyOfRange(bytes, offset, offset + length);
+  }
+
+  /** A view through which the caller replaces this range. */
+  ByteBuffer write(int offset, int length) {
+    touch(offset, offset + length);
+    return ByteBuffer.wrap(bytes, offset, length);
+  }
+
+  void erase(int offset, int length) {
+    touch(offset, offset + length);
+    Arrays.fill(bytes, offset, offset + length, (byte) 0);
+  }
+
+  /** The caller must write any bytes that this adds. */
+  void resize(int next) {
+    if (next > bytes.length || next < bytes.length / 4) {
+      bytes = Arrays.copyOf(bytes, Math.max(next, next + next / 2));
+    }
+    touch(Math.min(size, next), Math.max(size, next));
+    size = next;
+  }
+
+  private void touch(int from, int to) {
+    unhashed.set(from / CHUNK, chunks(to));
+  }
+
+  private static int chunks(int size) {
+    return (int) ((size + CHUNK - 1L) / CHUNK);
+  }
+
+  private int length(int chunk) {
+    return Math.min(CHUNK, size - chunk * CHUNK);
+  }
+
+  /** In hexadecimal; empty if there are no bytes. */
+  String root() {
+    hash();
+    return size == 0 ? "" : HexFormat.of().formatHex(subtree(0, leaves.length));
+  }
+
+  private void hash() {
+    leaves = Arrays.copyOf(leaves, chunks(size));
+    for (int i = unhashed.nextSetBit(0);
+        i >= 0 && i < leaves.length;
+        i = unhashed.nextSetBit(i + 1)) {
+      sha256.update((byte) 0);
+      sha256.update(bytes, i * CHUNK, length(i));
+      leaves[i] = sha256.digest();
+    }
+    unhashed.clear();
+  }
+
+  private byte[] subtree(int first, int count) {
+    if (count == 1) {
+      return leaves[first];
+    }
+    int split = Integer.highestOneBit(count - 1);
+    byte[] left = subtree(first, split);
+    byte[] right = subtree(first + split, count - split);
+    sha256.update((byte) 1);
+    sha256.update(left);
+    return sha256.digest(right);
+  }
+
+  /** Records that a node has the present bytes. */
+  void markStored() {
+    hash();
+    storedLeaves = leaves.clone();
+  }
+
+  /** The chunks that differ from those at {@link #markStored}. */
+  BitSet changedChunks() {
+    hash();
+    BitSet changed = new BitSet();
+    for (int i = 0; i < leaves.length; i++) {
+      changed.set(i, i >= storedLeaves.length || !Arrays.equals(leaves[i], storedLeaves[i]));
+    }
+    return changed;
+  }
+
+  /** A copy of these chunks, one after the other. */
+  byte[] copy(BitSet chunks) {
+    ByteBuffer copy = ByteBuffer.allocate(chunks.stream().map(this::length).sum());
+    chunks.stream().forEach(chunk -> copy.put(bytes, chunk * CHUNK, length(chunk)));
+    return copy.array();
+  }
+
+  private static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("This JVM has no SHA-256", e);
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package io.parley.client;
+
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Sends a processor's requests to one node until that fails, because uploads and the newest leases
+ * exist only there. Requests carry their own cursors instead of the session's. Thread-safe.
+ */
+final class StickyNode {
+  private static final int INTERNAL = 500;
+
+  private final Nodes nodes;
+  private final Map<Object, CompletableFuture<?>> open = new ConcurrentHashMap<>();
+  private Lane lane;
+
+  StickyNode(Nodes nodes) {
+    this.nodes = nodes;
+    this.lane = nodes.choice().get(0);
+  }
+
+  synchronized Lane current() {
+    return lane;
+  }
+
+  /**
+   * Makes one attempt. It fails with a {@link RefusedException}, or with an {@link
+   * UnavailableException} after which the next attempt may go to another node. The first may still
+   * have taken effect.
+   */
+  CompletableFuture<HttpResponse<byte[]>> send(SingleCall.Request request, Duration timeout) {
+    CompletableFuture<HttpResponse<byte[]>> result = new CompletableFuture<>();
+    if (nodes.isClosed()) {
+      return CompletableFuture.failedFuture(new UnavailableException("The client is closed", null));
+    }
+    Object key = new Object();
+    open.put(key, result);
+    Lane used = current();
+    var unused =
+        sendTo(used.route(), request, timeout)
+            .whenComplete(
+                (response, failure) -> {
+                  open.remove(key);
+                  Read read = new Read(response, failure);
+                  if (read.isSuccess()) {
+                    used.hasRead();
+                    used.route().hit();
+                    result.complete(response);
+                  } else {
+                    result.completeExceptionally(failure(used, read));
+                  }
+                });
+    return result;
+  }
+
+  private CompletableFuture<HttpResponse<byte[]>> sendTo(
+      Route route, SingleCall.Request request, Duration timeout) {
+    Route.Target target = route.target();
+    if (target == null) {
+      return route.probe().thenCompose(ready -> sendTo(route, request, timeout));
+    }
+    return nodes
+        .calls()
+        .direct(target, request, timeout)
+        .thenCompose(
+            response ->
+                Calls.isWrongNode(response) && route.missed(target, response)
+                    ? sendTo(route, request, timeout)
+                    : CompletableFuture.completedFuture(response));
+  }
+
+  private ParleyException failure(Lane used, Read read) {
+    Throwable cause = Calls.cause(Objects.requireNonNull(read.trouble()));
+    HttpResponse<byte[]> response = read.answer();
+    if (cause instanceof RefusedException refusal
+        && (response == null || !Calls.isWrongNode(response))) {
+      // A node that is busy, behind or still fetching a state has not failed.
+      if (refusal.status() != INTERNAL) {
+        return refusal;
+      }
+    } else {
+      used.failedToAnswer();
+    }
+    return failOver(used, cause);
+  }
+
+  /** Gives up a node, and returns the failure of the request that was meant for it. */
+  UnavailableException failOver(Lane used, Throwable cause) {
+    leave(used, cause);
+    return UnavailableException.of("The request failed", List.of(used), cause);
+  }
+
+  /** Moves to the next node, unless another request has done so already. */
+  private void leave(Lane failed, Throwable cause) {
+    List<Lane> choice = nodes.choice();
+    Lane next = choice.get((choice.indexOf(failed) + 1) % choice.size());
+    List<CompletableFuture<?>> abandoned;
+    synchronized (this) {
+      if (!lane.equals(failed) || next.equals(failed)) {
+        return;
+      }
+      lane = next;
+      abandoned = List.copyOf(open.values());
+    }
+    // A frozen node would hold these until their timeouts.
+    abandoned.forEach(
+        request ->
+            request.completeExceptionally(
+                UnavailableException.of("Another request failed", List.of(failed), cause)));
+  }
+}
