@@ -5,12 +5,7 @@ import io.parley.client.Entry;
 import io.parley.client.LogConsumer;
 import io.parley.client.Parley;
 import io.parley.client.ParleyException;
-import jakarta.enterprise.context.control.RequestContextController;
-import jakarta.enterprise.context.spi.CreationalContext;
-import jakarta.enterprise.inject.spi.Bean;
-import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.transaction.UserTransaction;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -24,8 +19,7 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(LogConsumer.class.getName());
   private static final long LONGEST_PAUSE_SECONDS = 60;
 
-  private final BeanManager beans;
-  private final Bean<?> bean;
+  private final BeanCalls bean;
   private final Method method;
   private final LogConsumer consumer;
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -35,9 +29,7 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
    * @throws NamingException if the server offers no transactions
    */
   @SuppressWarnings("BanJNDI") // The names are the server's, and the application's own.
-  ConsumingMethod(BeanManager beans, Bean<?> bean, Method method, Parley parley)
-      throws NamingException {
-    this.beans = beans;
+  ConsumingMethod(BeanCalls bean, Method method, Parley parley) throws NamingException {
     this.bean = bean;
     this.method = method;
     method.setAccessible(true); // Its class may be the application's own.
@@ -60,23 +52,12 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
   }
 
   private void handle(List<Entry> entries) {
-    RequestContextController request =
-        beans.createInstance().select(RequestContextController.class).get();
-    boolean first = request.activate();
-    CreationalContext<?> context = beans.createCreationalContext(bean);
     try {
-      method.invoke(beans.getReference(bean, bean.getBeanClass(), context), entries);
-    } catch (InvocationTargetException e) {
-      throw e.getCause() instanceof RuntimeException cause
-          ? cause
-          : new IllegalStateException(method + " failed", e.getCause());
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException(e);
-    } finally {
-      context.release();
-      if (first) {
-        request.deactivate();
-      }
+      bean.call(method, entries);
+    } catch (Exception | Error e) {
+      throw e instanceof RuntimeException unchecked
+          ? unchecked
+          : new IllegalStateException(method + " failed", e);
     }
   }
 

@@ -5,7 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Makes a {@link Consumes} method start at the end of the log if its group has no cursor yet. */
+/**
+ * Makes a {@link Consumes} or {@link Processes} method start at the end of the log if its group is
+ * new.
+ */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface FromNow {}

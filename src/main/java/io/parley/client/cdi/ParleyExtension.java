@@ -5,6 +5,7 @@ import io.parley.client.Counter;
 import io.parley.client.EventLog;
 import io.parley.client.Maximum;
 import io.parley.client.Parley;
+import io.parley.client.Processor;
 import io.parley.client.Register;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.Dependent;
@@ -31,21 +32,25 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javax.naming.InitialContext;
 import javax.naming.NamingException;
 
 /**
  * Gives beans what they ask for: a {@link Parley}, an {@link EventLog}, and by {@link Named} each
  * {@link Counter}, {@link Maximum} and {@link Register}. Notifies observers of {@link Changed}
- * values and runs {@link Consumes} methods. Containers find this extension automatically.
+ * values and runs {@link Consumes} and {@link Processes} methods. Containers find this extension
+ * automatically.
  *
  * <p>The application has one {@link Parley}. Either one of its producer methods makes it, or it is
  * built from MicroProfile Config: {@code parley.client.nodes} (addresses, the nearest first,
@@ -82,6 +87,7 @@ public class ParleyExtension implements Extension {
   private final Set<Wanted> all = new LinkedHashSet<>();
   private final Set<ObservedValue> observed = new LinkedHashSet<>();
   private final List<Consuming> consuming = new ArrayList<>();
+  private final Map<ProcessingMethod, Bean<?>> processing = new LinkedHashMap<>();
   private final List<AutoCloseable> begun = new ArrayList<>();
   private final CompletableFuture<Boolean> startedInTime = new CompletableFuture<>();
   private boolean made;
@@ -140,9 +146,31 @@ public class ParleyExtension implements Extension {
     }
   }
 
+  synchronized void processes(@Observes ProcessManagedBean<?> processed) {
+    Bean<?> bean = processed.getBean();
+    for (AnnotatedMethod<?> method : processed.getAnnotatedBeanClass().getMethods()) {
+      Processes options = method.getAnnotation(Processes.class);
+      if (options != null
+          && ProcessingMethod.isInEffect(bean.getBeanClass(), method.getJavaMember())) {
+        ProcessingMethod one =
+            new ProcessingMethod(bean.getBeanClass(), method.getJavaMember(), options);
+        try {
+          one.check(bean.getTypes(), processing.keySet());
+          processing.put(one, bean);
+        } catch (IllegalArgumentException e) {
+          processed.addDefinitionError(e);
+        }
+      }
+    }
+  }
+
+  private boolean hasNothingToRun() {
+    return observed.isEmpty() && consuming.isEmpty() && processing.isEmpty();
+  }
+
   /** An application without a web module never calls {@link #begin}, and no event tells. */
   void warnUnlessStarted(@Observes AfterDeploymentValidation deployed) {
-    if (observed.isEmpty() && consuming.isEmpty()) {
+    if (hasNothingToRun()) {
       return;
     }
     var unused =
@@ -153,7 +181,7 @@ public class ParleyExtension implements Extension {
                   if (!started) {
                     LOG.log(
                         System.Logger.Level.WARNING,
-                        "@Consumes methods and observers of Changed have not started."
+                        "@Consumes and @Processes methods and observers of Changed have not started."
                             + " They start with a web module: add a WAR if the application has none");
                   }
                 });
@@ -170,14 +198,15 @@ public class ParleyExtension implements Extension {
   @SuppressWarnings("BanJNDI") // The name is the server's.
   synchronized void begin(BeanManager beans) throws NamingException {
     startedInTime.complete(true);
-    if (!begun.isEmpty() || (observed.isEmpty() && consuming.isEmpty())) {
+    if (!begun.isEmpty() || hasNothingToRun()) {
       return;
     }
     Parley parley = beans.createInstance().select(Parley.class).get();
     List<ConsumingMethod> consumers = new ArrayList<>();
     for (Consuming one : consuming) {
-      consumers.add(new ConsumingMethod(beans, one.bean(), one.method(), parley));
+      consumers.add(new ConsumingMethod(BeanCalls.of(beans, one.bean()), one.method(), parley));
     }
+    startProcessors(beans, parley);
     ManagedThreadFactory threads = InitialContext.doLookup("java:comp/DefaultManagedThreadFactory");
     // A single thread keeps the changes in order.
     ThreadPoolExecutor teller =
@@ -191,6 +220,22 @@ public class ParleyExtension implements Extension {
       begun.add(one);
       threads.newThread(one).start();
     }
+  }
+
+  /** Starts all or none, because a failed deployment may never call {@link #end}. */
+  private void startProcessors(BeanManager beans, Parley parley) {
+    List<Supplier<Processor>> prepared = new ArrayList<>();
+    processing.forEach(
+        (one, bean) ->
+            prepared.add(one.prepare(parley, one.executor(), BeanCalls.of(beans, bean))));
+    List<Processor> started = new ArrayList<>();
+    try {
+      prepared.forEach(one -> started.add(one.get()));
+    } catch (RuntimeException e) {
+      started.forEach(Processor::close);
+      throw e;
+    }
+    begun.addAll(started);
   }
 
   /** Ends what {@link #begin} has begun. */

@@ -73,6 +73,17 @@ class BesideOthersIT {
               .addPackage(Neighbour.class.getPackage()));
       String visits = "/neighbour/visits/" + NAME;
       assertEquals("Jürgen € 1", post(server.url() + visits));
+      Map<String, String> client =
+          Map.of(
+              "parley.client.nodes",
+              "http://127.0.0.1:" + Ports.reserved() + ", " + server.url(),
+              "parley.client.user",
+              Admin.NAME,
+              "parley.client.password",
+              Admin.password());
+      client.forEach(deployments::setProperty);
+      // Its processor has to wait for Parley.
+      deployments.deploy(EXAMPLE);
       server.deploy();
 
       String secure = "https://127.0.0.1:" + deployments.httpsPort();
@@ -87,16 +98,6 @@ class BesideOthersIT {
       assertEquals(2, server.client().entries().size());
       assertEquals(0, server.client().verify().getJsonArray("mismatches").size());
 
-      Map<String, String> client =
-          Map.of(
-              "parley.client.nodes",
-              "http://127.0.0.1:" + Ports.reserved() + ", " + server.url(),
-              "parley.client.user",
-              Admin.NAME,
-              "parley.client.password",
-              Admin.password());
-      client.forEach(deployments::setProperty);
-      deployments.deploy(EXAMPLE);
       String orders = server.url() + "/parley-example/shop/orders";
       assertEquals("nothing today", call("GET", orders + "/offer", ""));
       call("PUT", orders + "/offer", "apples");
@@ -119,8 +120,13 @@ class BesideOthersIT {
       assertEquals("3", call("POST", orders, "{\"pears\":1}"));
       assertEquals(before + 2, localBatches(server));
       assertEquals(5, server.client().entries().size());
-      deployments.undeploy("parley-example.war");
       ordersAreBilledOnce(server, deployments);
+      try (DeployedProcessors processors = new DeployedProcessors(server)) {
+        processors.theExampleMetersUsage(EXAMPLE);
+        processors.theExampleProgramResumesItsCounts();
+        processors.undeploymentCheckpointsAndLeaves();
+        processors.aWrongDeclarationFailsTheDeployment();
+      }
       client.keySet().forEach(deployments::clearProperty);
 
       deployments.undeploy("parley.war");
