@@ -98,6 +98,24 @@ public final class Cluster {
     return servers.get(index).client();
   }
 
+  /** Cuts one node off from the others. Clients still reach all. */
+  void split(Server alone) {
+    without(alone).forEach(other -> splitFrom(other, List.of(alone)));
+    splitFrom(alone, without(alone));
+  }
+
+  void heal() {
+    servers.stream().filter(Server::isAlive).forEach(server -> splitFrom(server, List.of()));
+  }
+
+  private static void splitFrom(Server server, List<Server> peers) {
+    List<String> names = peers.stream().map(peer -> "\"" + peer.name() + "\"").toList();
+    server
+        .client()
+        .call("PATCH", "/gossip", NodeClient.JSON, "{\"splitFrom\":" + names + "}")
+        .expect(200);
+  }
+
   /** Restarts any server that an earlier test left down. */
   private void repair() {
     for (Server server : servers) {

@@ -37,9 +37,7 @@ class DeduplicationIT extends ClusterTest {
     NodeClient n1 = cluster.client(0);
     NodeClient n2 = cluster.client(1);
     NodeClient n3 = cluster.client(2);
-    splitFrom(n1, "[\"n2\"]");
-    splitFrom(n3, "[\"n2\"]");
-    splitFrom(n2, "[\"n1\",\"n3\"]");
+    cluster.split(cluster.server(1));
     send(n1, commits, 201);
     send(n2, commits, 201);
     eventually("n3 has n1's copies", () -> stored(n3), count -> count == commits.size());
@@ -127,12 +125,8 @@ class DeduplicationIT extends ClusterTest {
     assertFalse(consumer.items().stream().anyMatch(item -> item.containsKey("conflict")));
   }
 
-  private static void splitFrom(NodeClient node, String peers) {
-    node.call("PATCH", "/gossip", NodeClient.JSON, "{\"splitFrom\":" + peers + "}").expect(200);
-  }
-
   @AfterEach
   void heal() {
-    cluster.servers().forEach(server -> splitFrom(server.client(), "[]"));
+    cluster.heal();
   }
 }

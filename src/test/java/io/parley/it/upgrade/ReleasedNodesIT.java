@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.client.Codec;
+import io.parley.client.Parley;
+import io.parley.client.Processor;
+import io.parley.client.State;
 import io.parley.it.Tier;
 import io.parley.it.cluster.Cluster;
 import io.parley.it.server.Deployments;
@@ -12,6 +16,7 @@ import io.parley.it.server.Server;
 import io.parley.it.server.ServerSetup;
 import io.parley.it.support.Admin;
 import io.parley.it.support.CheckpointClient;
+import io.parley.it.support.Eventually;
 import io.parley.it.support.FeedConsumer;
 import io.parley.it.support.LogEntry;
 import io.parley.it.support.NodeClient;
@@ -19,6 +24,7 @@ import io.parley.released.Released;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -69,12 +75,13 @@ class ReleasedNodesIT {
       if (server != cluster.server(2)) {
         String refusal = putUser(server, "the first password").expect(503).body();
         assertTrue(refusal.matches(".*n[23].*"), refusal);
-        assertStreamsWaitForOldPeers(server);
+        assertStreamsAndGroupsWaitForOldPeers(server);
       }
     }
     assertAllEntriesAreInDefault();
     useStreams();
     useClusterUser();
+    useGroup();
   }
 
   /** A node with a users file would ignore the cluster's users. */
@@ -85,12 +92,13 @@ class ReleasedNodesIT {
         Map.of("parley.admin-password-file", Admin.file().toString()));
   }
 
-  private void assertStreamsWaitForOldPeers(Server upgraded) {
+  private void assertStreamsAndGroupsWaitForOldPeers(Server upgraded) {
     NodeClient node = upgraded.client();
     String old = upgraded == cluster.server(0) ? ".*n[23].*" : ".*n3.*";
     int before = node.entries().size();
     for (NodeClient.Answer response :
         List.of(
+            putGroup(node),
             append(node, "orders"),
             append(node, "default", "Parley-Key", "customer-42"),
             append(node, "default", "Parley-Id", "order-1"),
@@ -99,6 +107,7 @@ class ReleasedNodesIT {
       assertTrue(detail.matches(old), detail);
     }
     assertEquals(before, node.entries().size());
+    node.call("GET", "/groups/audit", null, null).expect(404);
     append(node, "default", "Parley-Nodes", "all").expect(201);
   }
 
@@ -145,6 +154,34 @@ class ReleasedNodesIT {
 
   private static NodeClient.Answer append(NodeClient node, String stream, String... headers) {
     return node.call("POST", "/streams/" + stream + "/entries", NodeClient.JSON, "{}", headers);
+  }
+
+  /** The group also gets the entries that released nodes wrote. */
+  private void useGroup() {
+    putGroup(cluster.client(0)).expect(201);
+    State<Long> counts = State.of("counts", Codec.longs());
+    for (Server server : cluster.servers()) {
+      server.client().append("{}");
+      cluster.awaitEqual();
+      long entries = new FeedConsumer("stream=default").drain(server.client()).items().size();
+      try (Parley parley =
+              Parley.at(URI.create(server.url())).login(Admin.NAME, Admin.password()).connect();
+          Processor processor =
+              parley
+                  .processor("audit")
+                  .streams("default")
+                  .states(counts)
+                  .start(
+                      (entry, partition) ->
+                          partition.state(counts).merge(entry.stream(), 1L, Long::sum))) {
+        processor.awaitCaughtUp(Eventually.DEADLINE);
+        assertEquals(Map.of("default", entries), parley.group("audit").read(counts, Long::sum));
+      }
+    }
+  }
+
+  private static NodeClient.Answer putGroup(NodeClient node) {
+    return node.call("PUT", "/groups/audit", NodeClient.JSON, "{\"streams\":[\"default\"]}");
   }
 
   private void useClusterUser() {
