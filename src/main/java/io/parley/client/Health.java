@@ -1,9 +1,11 @@
 package io.parley.client;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Tracks whether a node takes new calls. A node is down once it fails or stays silent during a
@@ -25,7 +27,7 @@ final class Health {
   private final Route route;
   private final boolean waitsForPeers;
   private final Runnable onFailure;
-  private final Runnable onRecovery;
+  private final Consumer<Optional<Throwable>> onRecovery;
 
   /** Open requests since the last recovery. Older requests may never end. */
   private int underWay;
@@ -43,9 +45,14 @@ final class Health {
    * @param waitsForPeers whether a healthy node may be slow to respond; if so, silence only leads
    *     to a probe
    * @param onFailure called when the node goes down
-   * @param onRecovery called when the node is up again
+   * @param onRecovery called when the node is up again, with its refusal of the first contact, if
+   *     any
    */
-  Health(Route route, boolean waitsForPeers, Runnable onFailure, Runnable onRecovery) {
+  Health(
+      Route route,
+      boolean waitsForPeers,
+      Runnable onFailure,
+      Consumer<Optional<Throwable>> onRecovery) {
     this.route = route;
     this.waitsForPeers = waitsForPeers;
     this.onFailure = onFailure;
@@ -152,7 +159,7 @@ final class Health {
             .whenComplete(
                 (ready, failure) -> {
                   if (failure == null ? ready : refusesFirstContact(failure)) {
-                    recover();
+                    recover(Optional.ofNullable(failure));
                   } else {
                     askLater();
                   }
@@ -166,14 +173,14 @@ final class Health {
         && !Calls.isPassing(refusal);
   }
 
-  private void recover() {
+  private void recover(Optional<Throwable> refusal) {
     synchronized (this) {
       down = false;
       underWay = 0;
       life++;
       heard = System.nanoTime();
     }
-    onRecovery.run();
+    onRecovery.accept(refusal);
   }
 
   /** Stops probing. */

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -67,11 +68,18 @@ final class Lane {
               handOver();
               hedge();
             },
-            () -> {
-              giveUpLater(List.copyOf(underWay.values()));
-              sendNext();
-              lanes.unpark();
-            });
+            this::recovered);
+  }
+
+  private void recovered(Optional<Throwable> refusal) {
+    // Waiting writes get this refusal. A node that throttles logins would not repeat it so soon.
+    boolean refused = refusal.isPresent() && identifying.compareAndSet(false, true);
+    giveUpLater(List.copyOf(underWay.values()));
+    sendNext();
+    lanes.unpark();
+    if (refused) {
+      identified(refusal.orElseThrow());
+    }
   }
 
   /** Cancels requests from before a failure after a grace period. They may never be answered. */

@@ -7,6 +7,7 @@ import static io.parley.client.testing.ClientContract.next;
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.client.UnreliableNode.Fault;
@@ -186,5 +187,14 @@ class FailoverTest {
     parley.counter("secret").watch(seen::add);
     parley.counter("entries").watch(value -> seen.add("entries"));
     assertEquals("entries", next(seen));
+  }
+
+  @Test
+  void aWrongPasswordIsReportedAlthoughLoginsAreThrottled() {
+    first.throttleLogins();
+    try (Parley client = connect(first.uri())) {
+      assertEquals(
+          401, assertThrows(RefusedException.class, () -> client.counter("x").add(1)).status());
+    }
   }
 }

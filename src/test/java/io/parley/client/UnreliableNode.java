@@ -79,6 +79,7 @@ public final class UnreliableNode implements AutoCloseable {
   private volatile boolean keepsConnections = true;
   private volatile boolean closed;
   private volatile int refusal;
+  private volatile boolean throttling;
   private volatile @Nullable String events;
   private Fault next = Fault.NONE;
   private volatile boolean streams;
@@ -159,6 +160,12 @@ public final class UnreliableNode implements AutoCloseable {
   /** Responds to every request with this status. */
   void refuse(int status) {
     refusal = status;
+  }
+
+  /** Refuses the password, and after each such response throttles the next login. */
+  void throttleLogins() {
+    throttling = true;
+    refusal = 401;
   }
 
   void reachLevels(boolean reached) {
@@ -258,7 +265,11 @@ public final class UnreliableNode implements AutoCloseable {
       return;
     }
     if (refusal != 0) {
-      send(exchange, refusal, PROBLEM, problem("refused"));
+      send(
+          exchange,
+          throttling && asked.get() % 2 == 1 ? 429 : refusal,
+          PROBLEM,
+          problem("refused"));
       return;
     }
     if (!keepsConnections) {
