@@ -1,6 +1,5 @@
 package io.parley.api.group;
 
-import java.util.stream.IntStream;
 import io.parley.access.Rights;
 import io.parley.api.http.Cursor;
 import io.parley.api.http.Paging;
@@ -9,10 +8,10 @@ import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.api.text.Times;
 import io.parley.group.Group;
-import io.parley.node.group.GroupLag;
 import io.parley.group.Moves;
 import io.parley.group.Partition;
 import io.parley.node.DataServices;
+import io.parley.node.group.GroupLag;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.FailedEntry;
@@ -24,6 +23,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Groups as a caller may see them. The methods take parameters as they were sent. */
@@ -36,26 +36,42 @@ public record GroupReads(DataServices data, Rights rights) {
   public JsonObjectBuilder list(@Nullable String limit, @Nullable String after) {
     String last = after == null ? "" : Cursor.decode(GROUPS, after);
     int max = Paging.limit(limit);
-List<Group> rest = data.groups().all().stream().filter(group -> group.name().compareTo(last) > 0 && GroupRights.mayRead(rights, group)).toList();
-List<Group> shown = rest.stream().limit(max).toList();
-List<GroupLag.Report> lags = data.groupLag().of(shown);
-return Paging.page(IntStream.range(0, shown.size()).boxed().toList(), rest.size() > max,
-i -> withLag(GroupJson.summary(shown.get(i)), lags.get(i).total()), i -> Cursor.encode(GROUPS, shown.get(i).name()));
-}
+    List<Group> rest =
+        data.groups().all().stream()
+            .filter(group -> group.name().compareTo(last) > 0 && GroupRights.mayRead(rights, group))
+            .toList();
+    List<Group> shown = rest.stream().limit(max).toList();
+    List<GroupLag.Report> lags = data.groupLag().of(shown);
+    return Paging.page(
+        IntStream.range(0, shown.size()).boxed().toList(),
+        rest.size() > max,
+        i -> withLag(GroupJson.summary(shown.get(i)), lags.get(i).total()),
+        i -> Cursor.encode(GROUPS, shown.get(i).name()));
+  }
 
-public JsonObjectBuilder one(String name) {
-Group group = group(name);
-GroupLag.Report lag = data.groupLag().of(group);
-return withLag(GroupJson.summary(group), lag.total())
-.add("members", Json.array(group.members(), lease -> GroupJson.member(group, lease)))
-.add("assignments", Json.array(group.partitions(), one -> withLag(GroupJson.assignment(group, one), lag.partitions().get(one.number()))));
-}
+  public JsonObjectBuilder one(String name) {
+    Group group = group(name);
+    GroupLag.Report lag = data.groupLag().of(group);
+    return withLag(GroupJson.summary(group), lag.total())
+        .add("members", Json.array(group.members(), lease -> GroupJson.member(group, lease)))
+        .add(
+            "assignments",
+            Json.array(
+                group.partitions(),
+                one ->
+                    withLag(GroupJson.assignment(group, one), lag.partitions().get(one.number()))));
+  }
 
-private static JsonObjectBuilder withLag(JsonObjectBuilder json, GroupLag.Lag lag) {
-return json.add("lag", Json.object().add("entries", lag.entries()).add("seconds", lag.seconds()).add("exact", lag.exact()));
-}
+  private static JsonObjectBuilder withLag(JsonObjectBuilder json, GroupLag.Lag lag) {
+    return json.add(
+        "lag",
+        Json.object()
+            .add("entries", lag.entries())
+            .add("seconds", lag.seconds())
+            .add("exact", lag.exact()));
+  }
 
-/** Ordered by ref, which a further failure does not change. */
+  /** Ordered by ref, which a further failure does not change. */
   public JsonObjectBuilder parked(String name, @Nullable String limit, @Nullable String after) {
     NavigableMap<EntryRef, Parked> all = new TreeMap<>();
     for (Partition partition : group(name).partitions()) {

@@ -19,6 +19,9 @@ class JsonFieldsFuzzTest {
           fields -> fields.secret("id"),
           fields -> fields.duration("timeout"),
           fields -> fields.texts("expectedNodes", "node ids"),
+          fields -> fields.wholes("expectedNodes", 0, 9),
+          fields -> fields.objects("expectedNodes", KNOWN),
+          fields -> fields.textsByKey("by", "names"),
           fields -> fields.flag("by"));
 
   @FuzzTest

@@ -10,6 +10,7 @@ import io.parley.api.problem.RequestException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,36 @@ class JsonFieldsTest {
 
   private static Optional<Long> by(String value) {
     return fields("{\"by\":" + value + "}").whole("by", 1, Long.MAX_VALUE);
+  }
+
+  @Test
+  void readsArraysOfObjectsAndNumbersAndObjectsOfStrings() {
+    JsonFields fields = fields("{\"by\":[{\"n\":1},{}],\"on\":[3,4.0],\"at\":{\"7\":\"a\"}}");
+    assertEquals(
+        List.of(Optional.of(1L), Optional.empty()),
+        fields.objects("by", List.of("n")).orElseThrow().stream()
+            .map(one -> one.whole("n", 0, 9))
+            .toList());
+    assertEquals(Optional.of(List.of(3L, 4L)), fields.wholes("on", 0, 9));
+    assertEquals(Optional.of(Map.of("7", "a")), fields.textsByKey("at", "names"));
+  }
+
+  @Test
+  void refusesArraysOfObjectsThatAreTooDeepTooLargeOrOfAnotherShape() {
+    for (String value :
+        List.of(
+            "{}",
+            "[1]",
+            "[{\"m\":1}]",
+            "[{\"n\":1,\"n\":2}]",
+            "[{\"n\":{}}]",
+            "[{\"n\":[{}]}]",
+            "[" + "{\"n\":1},".repeat(2048) + "{}]")) {
+      assertThrows(
+          RequestException.class,
+          () -> fields("{\"by\":" + value + "}").objects("by", List.of("n")),
+          value);
+    }
   }
 
   @ParameterizedTest
