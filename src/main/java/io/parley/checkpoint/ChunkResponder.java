@@ -20,11 +20,15 @@ final class ChunkResponder {
    */
   static final int MAX_ANSWERS = 4 * Transfer.MAX_REQUESTS;
 
+  /** The same for the bytes in them. */
+  static final long MAX_BYTES = 4 * Transfer.MAX_BYTES;
+
   private final ChunkStore store;
   private final TransferTransport transport;
   private final TransferCounters counters;
   private final Consumer<Hash> heal;
   private final Map<String, Integer> answered = new HashMap<>();
+  private final Map<String, Long> sentBytes = new HashMap<>();
 
   /**
    * @param heal called with each requested chunk or list that was damaged, after the store has
@@ -43,6 +47,7 @@ final class ChunkResponder {
 
   void tick() {
     answered.clear();
+    sentBytes.clear();
   }
 
   void answer(String peer, ListRequest request) {
@@ -68,7 +73,9 @@ final class ChunkResponder {
   }
 
   private boolean mayAnswer(String peer) {
-    boolean may = answered.merge(peer, 1, Integer::sum) <= MAX_ANSWERS;
+    boolean may =
+        answered.merge(peer, 1, Integer::sum) <= MAX_ANSWERS
+            && sentBytes.getOrDefault(peer, 0L) < MAX_BYTES;
     if (!may) {
       counters.refused(TransferRefusal.TOO_MANY_REQUESTS);
     }
@@ -77,6 +84,7 @@ final class ChunkResponder {
 
   private void send(String peer, TransferMessage answer) {
     counters.answersSent++;
+    sentBytes.put(peer, sentBytes.getOrDefault(peer, 0L) + answer.weight());
     transport.send(peer, answer);
   }
 

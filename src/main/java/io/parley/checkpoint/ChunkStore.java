@@ -1,6 +1,7 @@
 package io.parley.checkpoint;
 
 import io.parley.merkle.Hash;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +40,21 @@ public interface ChunkStore {
 
   /** Makes a state known by the list of its chunks; does nothing if it is known already. */
   void list(Manifest manifest);
+
+  /**
+   * Lists a state and stores at most 64 of its chunks, replacing damaged copies. It may take
+   * several transactions; a database should use one, because commits are most of a small state's
+   * cost.
+   */
+  default void store(Manifest manifest, List<Chunk> chunks) {
+    list(manifest);
+    for (Chunk chunk : chunks) {
+      if (!Arrays.equals(chunk.bytes(), chunk(chunk.name()).orElse(chunk.bytes()))) {
+        forget(chunk.name());
+      }
+    }
+    put(chunks);
+  }
 
   /** Size and number of chunks of a known state. */
   Optional<StateHead> state(Hash root);

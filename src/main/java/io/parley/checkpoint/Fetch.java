@@ -4,6 +4,7 @@ import io.parley.merkle.Hash;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -39,6 +40,7 @@ final class Fetch {
 
   private final StateHead head;
   private final Map<String, Long> avoided = new HashMap<>();
+  private final Set<String> lacking = new HashSet<>();
   private @Nullable Question question;
   private @Nullable String peer;
   private int silences;
@@ -53,6 +55,8 @@ final class Fetch {
 
   Fetch(StateHead head) {
     this.head = head;
+    // An only chunk is seldom here already.
+    this.withLast = head.chunks() == 1;
   }
 
   StateHead head() {
@@ -69,6 +73,20 @@ final class Fetch {
     whole = true;
     healing = false;
     wholeSince = tick;
+    question = null;
+  }
+
+  boolean wasWhole() {
+    return wholeSince >= 0;
+  }
+
+  /** Checks the store again, and no longer avoids the peers that lacked data. */
+  void retry() {
+    whole = false;
+    looked = false;
+    rest = 0;
+    avoided.keySet().removeAll(lacking);
+    lacking.clear();
   }
 
   /**
@@ -103,6 +121,13 @@ final class Fetch {
     listed = list;
   }
 
+  /** The most bytes that the response to a request carries. */
+  long responseBytes(Question asked) {
+    return listed
+        ? Math.min(head.size(), (long) asked.names().size() * Chunk.SIZE)
+        : (long) head.chunks() * Hash.SIZE + (withLast ? head.chunkBytes(head.chunks() - 1) : 0);
+  }
+
   /** Whether the last chunk is needed to verify the list. */
   boolean withLast() {
     return withLast;
@@ -124,6 +149,10 @@ final class Fetch {
   }
 
   // ---- whom it asks ----
+
+  void prefer(@Nullable String source) {
+    peer = source;
+  }
 
   boolean waits() {
     return question != null;
@@ -193,6 +222,7 @@ final class Fetch {
     peer = null;
     if (all) {
       avoid(of, tick + LACKS_TICKS);
+      lacking.add(of);
     }
   }
 
@@ -202,6 +232,7 @@ final class Fetch {
 
   private void avoid(String of, long untilTick) {
     avoided.put(of, untilTick);
+    lacking.remove(of);
     peer = null;
   }
 }

@@ -2,15 +2,13 @@ package io.parley.checkpoint;
 
 import io.parley.merkle.Hash;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Learns which peers hold the bytes of some states, and tells peers that ask the same. A header
@@ -31,10 +29,11 @@ final class StateHolders {
   /** Changes when tracking begins, so that a late response to an earlier request is ignored. */
   private long request;
 
-  /** Each peer's request since the last tick, and the last response to it. */
+  /** Each peer's recent request, and the last response to it. */
   private final Map<String, TransferMessage.StatesRequest> asked = new TreeMap<>();
 
   private final Map<String, TransferMessage.StatesHeld> told = new HashMap<>();
+  private final Set<String> askedThisTick = new HashSet<>();
 
   StateHolders(TransferTransport transport, Random random) {
     this.transport = transport;
@@ -54,7 +53,9 @@ final class StateHolders {
   }
 
   void tick(Set<String> peers) {
-    asked.clear();
+    // A request outlives one tick, or a state that arrives just after it would be confirmed late.
+    asked.keySet().retainAll(askedThisTick);
+    askedThisTick.clear();
     told.clear();
     if (!tracked.isEmpty()) {
       ask(peers);
@@ -69,6 +70,7 @@ final class StateHolders {
 
   void onRequest(String peer, TransferMessage.StatesRequest message) {
     asked.put(peer, message);
+    askedThisTick.add(peer);
   }
 
   void onResponse(String peer, TransferMessage.StatesHeld response) {
@@ -78,11 +80,7 @@ final class StateHolders {
   }
 
   /** Responds to each request whose response is new or has changed. */
-  void respond(Supplier<List<StateHead>> whole) {
-    if (asked.isEmpty()) {
-      return;
-    }
-    Set<Hash> roots = whole.get().stream().map(StateHead::root).collect(Collectors.toSet());
+  void respond(Set<Hash> roots) {
     asked.forEach(
         (peer, wanted) -> {
           var response =

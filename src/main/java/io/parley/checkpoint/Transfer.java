@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -27,20 +28,23 @@ import java.util.Set;
  * peer is silent, lacks data or lies.
  *
  * <p>Bounds: {@link #MAX_ACTIVE} states at once with one open request each, {@link #MAX_REQUESTS}
- * requests and {@link ChunkResponder#MAX_ANSWERS} answers to a peer between two ticks; no bytes are
- * kept in memory. If the store fails, the step is given up and tried again at a later tick; {@link
- * StoreException} is never thrown. Messages are handed to the transport within each call; timeouts
- * are counted in ticks. Not thread-safe.
+ * requests for {@link #MAX_BYTES} and {@link ChunkResponder#MAX_ANSWERS} answers to a peer between
+ * two ticks; no bytes are kept in memory. If the store fails, the step is given up and tried again
+ * at a later tick; {@link StoreException} is never thrown. Messages are handed to the transport
+ * within each call; timeouts are counted in ticks. Not thread-safe.
  */
 public final class Transfer {
   /** One fetch waits for its answer while the other's answer is stored. */
   static final int MAX_ACTIVE = 2;
 
   /**
-   * The most requests between two ticks. At one tick a second this is about 28 MiB/s, which leaves
-   * most disk and network bandwidth for other work.
+   * The bytes to request between two ticks. At one tick a second this is about 28 MiB/s, which
+   * leaves most disk and network bandwidth for other work.
    */
-  static final int MAX_REQUESTS = 64;
+  static final long MAX_BYTES = 28L << 20;
+
+  /** The most requests between two ticks. A state of one chunk takes one. */
+  static final int MAX_REQUESTS = 1024;
 
   /** How many missing chunks a request chooses from. */
   private static final int WINDOW = 64;
@@ -56,10 +60,16 @@ public final class Transfer {
   private final StateHolders holders;
   private final Set<Hash> damaged = new HashSet<>();
   private Map<StateHead, Fetch> fetches = new LinkedHashMap<>();
+
+  /** The unfinished fetches, in order. A message must not cost a pass over all states. */
+  private final List<Fetch> open = new ArrayList<>();
+
+  private final Set<Hash> wholeRoots = new HashSet<>();
   private Set<String> peers = Set.of();
   private long tick;
   private long storeRests;
   private int requests;
+  private long requestedBytes;
   private boolean busy;
 
   /**
@@ -75,13 +85,46 @@ public final class Transfer {
 
   /** Sets the states that this node should hold, the most urgent first. */
   public void want(Collection<StateHead> states) {
+    want(states, Map.of());
+  }
+
+  /** As {@link #want(Collection)}, with the node to ask first for some of the states. */
+  public void want(Collection<StateHead> states, Map<StateHead, String> sources) {
     Map<StateHead, Fetch> next = new LinkedHashMap<>();
     for (StateHead state : states) {
-      Fetch before = fetches.get(state);
-      next.put(state, before == null ? new Fetch(state) : before);
+      Fetch fetch = fetches.get(state);
+      if (fetch == null) {
+        fetch = new Fetch(state);
+        fetch.prefer(sources.get(state));
+      }
+      next.putIfAbsent(state, fetch);
     }
     fetches = next;
+    index();
     whileBusy(() -> {});
+  }
+
+  /** Checks these wanted states in the store again, and asks at once for what they lack. */
+  public void retry(Collection<StateHead> states) {
+    List<Fetch> known = states.stream().map(fetches::get).filter(Objects::nonNull).toList();
+    if (!known.isEmpty()) {
+      known.forEach(Fetch::retry);
+      index();
+      whileBusy(() -> {});
+    }
+  }
+
+  private void index() {
+    open.clear();
+    wholeRoots.clear();
+    for (Fetch fetch : fetches.values()) {
+      if (fetch.whole()) {
+        wholeRoots.add(fetch.head().root());
+      } else {
+        open.add(fetch);
+      }
+    }
+    open.sort((a, b) -> Boolean.compare(b.healing(), a.healing()));
   }
 
   /** Sets the peers to ask and to answer. Messages from other nodes are refused. */
@@ -97,13 +140,14 @@ public final class Transfer {
   public void tick() {
     tick++;
     requests = 0;
+    requestedBytes = 0;
     answering.tick();
     holders.tick(peers);
     whileBusy(this::giveUpSilent);
   }
 
   private void giveUpSilent() {
-    for (Fetch fetch : fetches.values()) {
+    for (Fetch fetch : open) {
       if (fetch.silent(peers, tick)) {
         counters.retries++;
       }
@@ -119,6 +163,7 @@ public final class Transfer {
       damaged.add(name);
     }
     fetches.values().forEach(fetch -> fetch.doubt(tick));
+    index();
     if (!busy) {
       whileBusy(() -> {});
     }
@@ -137,6 +182,18 @@ public final class Transfer {
   public boolean whole(StateHead state) {
     Fetch fetch = fetches.get(state);
     return fetch != null && fetch.whole();
+  }
+
+  /** Whether this wanted state is not whole, and a peer may still send it. */
+  public boolean fetching(StateHead state) {
+    Fetch fetch = fetches.get(state);
+    return fetch != null && !fetch.whole() && !fetch.rests(tick);
+  }
+
+  /** Whether this state has been whole at some time since it became wanted. */
+  public boolean wasWhole(StateHead state) {
+    Fetch fetch = fetches.get(state);
+    return fetch != null && fetch.wasWhole();
   }
 
   /** The wanted states that are not known to be whole, the most urgent first. */
@@ -161,8 +218,7 @@ public final class Transfer {
 
   /** The statistics so far. */
   public TransferStatistics statistics() {
-    int whole = (int) fetches.values().stream().filter(Fetch::whole).count();
-    return counters.statistics(fetches.size(), whole);
+    return counters.statistics(fetches.size(), wholeRoots.size());
   }
 
   /** Runs the step, then sends any requests that are possible. */
@@ -173,7 +229,7 @@ public final class Transfer {
       if (tick >= storeRests) {
         askAll();
       }
-      holders.respond(this::held);
+      holders.respond(wholeRoots);
     } catch (StoreException e) {
       counters.storeFailures++;
       storeRests = tick + 1;
@@ -185,24 +241,22 @@ public final class Transfer {
   // ---- asking ----
 
   private void askAll() {
-    List<Fetch> order = new ArrayList<>(fetches.values());
-    order.removeIf(fetch -> fetch.whole() || fetch.rests(tick));
-    order.sort((a, b) -> Boolean.compare(b.healing(), a.healing()));
-    for (Fetch fetch : order) {
-      if (!fetch.looked()) {
+    for (Fetch fetch : open) {
+      if (!fetch.looked() && !fetch.rests(tick)) {
         look(fetch);
       }
     }
-    long active = fetches.values().stream().filter(Fetch::waits).count();
-    for (Fetch fetch : order) {
-      if (active >= MAX_ACTIVE || requests >= MAX_REQUESTS) {
+    open.removeIf(Fetch::whole);
+    long active = open.stream().filter(Fetch::waits).count();
+    for (Fetch fetch : open) {
+      if (active >= MAX_ACTIVE || requests >= MAX_REQUESTS || requestedBytes >= MAX_BYTES) {
         return;
       }
       if (!fetch.whole() && !fetch.waits() && !fetch.rests(tick) && ask(fetch)) {
         active++;
       }
     }
-    if (fetches.values().stream().allMatch(Fetch::whole)) {
+    if (open.stream().allMatch(Fetch::whole)) {
       damaged.clear();
     }
   }
@@ -221,6 +275,7 @@ public final class Transfer {
     fetch.found(known.isPresent());
     if (known.isPresent() && store.missing(root, 1).isEmpty()) {
       fetch.foundWhole(tick);
+      wholeRoots.add(root);
     }
   }
 
@@ -239,6 +294,7 @@ public final class Transfer {
     }
     Fetch.Question question = fetch.ask(random.nextLong(), peer, tick, fetch.pick(missing, random));
     requests++;
+    requestedBytes += fetch.responseBytes(question);
     counters.requestsSent++;
     transport.send(
         peer,
@@ -267,7 +323,7 @@ public final class Transfer {
   }
 
   private void takeList(String from, ListAnswer answer) {
-    for (Fetch fetch : fetches.values()) {
+    for (Fetch fetch : open) {
       if (fetch.head().root().equals(answer.root())
           && fetch.answered(answer.request(), from, true) != null) {
         if (answer.size() == 0) {
@@ -301,11 +357,13 @@ public final class Transfer {
     boolean right =
         last.length == head.chunkBytes(head.chunks() - 1) && ChunkResponder.isIntact(name, last);
     if (right) {
-      store.list(manifest.get());
+      List<Chunk> sent = answer.last().length > 0 ? List.of(new Chunk(name, last)) : List.of();
+      store.store(manifest.get(), sent);
       fetch.found(true);
       counters.bytesReceived += (long) answer.chunks().size() * Hash.SIZE;
-      if (answer.last().length > 0) {
-        put(List.of(new Chunk(name, last)));
+      received(sent);
+      if (head.chunks() == 1) {
+        look(fetch);
       }
     } else if (fetch.withLast()) {
       lied(fetch, from, TransferRefusal.WRONG_LIST);
@@ -315,7 +373,7 @@ public final class Transfer {
   }
 
   private void takeChunks(String from, ChunkAnswer answer) {
-    for (Fetch fetch : fetches.values()) {
+    for (Fetch fetch : open) {
       Fetch.Question question = fetch.answered(answer.request(), from, false);
       if (question != null) {
         takeChunks(fetch, question, answer);
@@ -357,11 +415,15 @@ public final class Transfer {
   private void put(List<Chunk> chunks) {
     if (!chunks.isEmpty()) {
       store.put(chunks);
-      for (Chunk chunk : chunks) {
-        counters.chunksReceived++;
-        counters.bytesReceived += chunk.bytes().length;
-        counters.healed += damaged.remove(chunk.name()) ? 1 : 0;
-      }
+      received(chunks);
+    }
+  }
+
+  private void received(List<Chunk> chunks) {
+    for (Chunk chunk : chunks) {
+      counters.chunksReceived++;
+      counters.bytesReceived += chunk.bytes().length;
+      counters.healed += damaged.remove(chunk.name()) ? 1 : 0;
     }
   }
 

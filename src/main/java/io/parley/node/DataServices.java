@@ -12,7 +12,6 @@ import io.parley.node.state.FeedService;
 import io.parley.node.state.RegisterService;
 import io.parley.node.state.StorageLimits;
 import io.parley.node.state.StreamService;
-import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.Writes;
 import io.parley.persistence.StoredKeys;
 import io.parley.replica.LogIndex;
@@ -32,12 +31,6 @@ public record DataServices(
     GroupService groups,
     PollService polls,
     GroupLag groupLag) {
-
-  /** Creates the services over one writer and its store. */
-  public static DataServices of(
-      Settings settings, Writes writer, Store store, LogIndex index, StoredKeys keys) {
-    return of(settings, writer, store, index, keys, NodeClock.system()::time);
-  }
 
   /** Creates the services over one writer, its store, and the node's time in microseconds. */
   public static DataServices of(

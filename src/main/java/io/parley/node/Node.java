@@ -7,6 +7,7 @@ import io.parley.node.admin.AuditTrail;
 import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
+import io.parley.node.group.PartitionStates;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
@@ -15,6 +16,7 @@ import io.parley.node.writer.ReplicationWaits;
 import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.replica.Entry;
+import io.parley.replica.GroupCell;
 import io.parley.replica.ReplicaState;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
@@ -59,6 +61,7 @@ public class Node implements NodeStatus {
   @Produces final Service<DataServices> data = () -> running().data;
   @Produces final Service<ReplicationWaits> replication = () -> running().replication;
   @Produces final Service<NodeCheckpoints> checkpoints = () -> running().checkpoints;
+  @Produces final Service<PartitionStates> partitionStates = () -> running().partitionStates;
   @Produces final Service<Administration> administration = () -> running().administration;
   @Produces final Service<Access> access = () -> running().access;
   @Produces final Service<AuditTrail> audit = () -> running().audit;
@@ -156,6 +159,11 @@ public class Node implements NodeStatus {
   @Override
   public boolean acceptsStreams() {
     return running().writer.status().protocol() >= Entry.STREAMS_SINCE;
+  }
+
+  @Override
+  public boolean acceptsGroups() {
+    return running().writer.status().protocol() >= GroupCell.SINCE;
   }
 
   @Override

@@ -22,9 +22,7 @@ public interface NodeStatus {
   boolean acceptsStreams();
 
   /** Whether every peer understands consumer groups. */
-  default boolean acceptsGroups() {
-    return acceptsStreams();
-  }
+  boolean acceptsGroups();
 
   /** The state as of the last commit. */
   ReplicaState state();

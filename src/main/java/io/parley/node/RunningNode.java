@@ -17,6 +17,7 @@ import io.parley.node.config.MemberCredentials;
 import io.parley.node.config.MemberSettings;
 import io.parley.node.config.ProtocolSettings;
 import io.parley.node.config.Settings;
+import io.parley.node.group.PartitionStates;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.IdExpiry;
@@ -90,6 +91,7 @@ final class RunningNode implements AutoCloseable {
   private final NodeDatabase database;
   private final JpaStore store;
   final NodeCheckpoints checkpoints;
+  final PartitionStates partitionStates;
   final Access access;
   private final ClusterUsers clusterUsers;
   private final SerialTask reloadingUsers;
@@ -100,6 +102,7 @@ final class RunningNode implements AutoCloseable {
   final NodeMonitor monitor;
   private final SerialTask auditing;
   private final SerialTask relieving;
+  private final SerialTask expiringUploads;
   final Verifier verifier;
   private final Integrity integrity;
 
@@ -200,7 +203,8 @@ final class RunningNode implements AutoCloseable {
             database::warnings,
             integrity::damage);
     this.verifier = new Verifier(store, writer, executor, integrity::verified);
-    this.data = DataServices.of(settings, writer, store, store.index(), store.answers());
+    this.data =
+        DataServices.of(settings, writer, store, store.index(), store.answers(), clock::time);
     this.checkpoints =
         new NodeCheckpoints(
             settings,
@@ -213,6 +217,15 @@ final class RunningNode implements AutoCloseable {
             new Random(entropy.nextLong()),
             clock,
             executor);
+    this.partitionStates =
+        new PartitionStates(
+            settings,
+            data.groups(),
+            data.batches(),
+            writer::state,
+            checkpoints.storage(),
+            clock::elapsed);
+    this.expiringUploads = new SerialTask(executor, partitionStates::expireUploads);
     this.replication =
         new ReplicationWaits(
             () -> writer.tell(one -> one.acknowledgements().request()),
@@ -266,6 +279,8 @@ final class RunningNode implements AutoCloseable {
   private final class Observer implements WriterObserver {
     @Override
     public void committed(Changes changes, ReplicaState state, int writes, long commitNanos) {
+      // First, because the sweep must not miss a commit.
+      checkpoints.committed(changes);
       clusterUsers.committed(changes);
       data.log().counts().committed(changes);
       metrics.committed(writes, commitNanos);
@@ -280,7 +295,6 @@ final class RunningNode implements AutoCloseable {
         }
       }
       commitListeners.forEach(executor::execute);
-      checkpoints.committed(changes);
     }
 
     @Override
@@ -320,6 +334,7 @@ final class RunningNode implements AutoCloseable {
       reloadingUsers.ask();
     }
     checkpoints.beat();
+    expiringUploads.ask();
     administration.drain().tick();
     relieving.ask();
     integrity.tick();

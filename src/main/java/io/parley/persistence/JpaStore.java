@@ -17,6 +17,7 @@ import io.parley.persistence.transaction.CommitCounter;
 import io.parley.persistence.transaction.DatabaseHealth;
 import io.parley.persistence.transaction.Reads;
 import io.parley.persistence.transaction.SettingRow;
+import io.parley.persistence.transaction.Statements;
 import io.parley.persistence.transaction.StoreFailure;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.Cell;
@@ -39,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -68,6 +70,7 @@ public final class JpaStore implements Store {
   private final Suspects suspects = new Suspects();
   private final IdempotentAnswers answers;
   private final CellBounds bounds = new CellBounds();
+  private final AtomicLong loads = new AtomicLong();
   private final DatabaseHealth health;
   private final StoredVersions versions;
   private final VisibleOrigins visible = new VisibleOrigins(this);
@@ -153,7 +156,13 @@ public final class JpaStore implements Store {
     indexWriter.committed();
     answers.resetCount();
     visible.loaded(contents[0].states());
+    loads.incrementAndGet();
     return contents[0];
+  }
+
+  /** Counts {@link #load}, which follows each failed commit, repair and change of timestamps. */
+  public long loads() {
+    return loads.get();
   }
 
   @Override
@@ -211,6 +220,21 @@ public final class JpaStore implements Store {
       suspects.add(row.damage(origin));
     }
     return cell;
+  }
+
+  @Override
+  public <C extends NamedCell> List<C> all(CellKind<C> kind) {
+    return reads.read(
+        "cells of a kind",
+        em -> {
+          List<CellRow> rows =
+              Statements.query(
+                  em,
+                  "select " + CellRow.COLUMNS + " from parley_cell where kind = ?",
+                  CellRow::new,
+                  kind.tag());
+          return CellRow.cells(em, origins, rows).stream().map(kind.type()::cast).toList();
+        });
   }
 
   @Override

@@ -136,6 +136,21 @@ public abstract class ChunkStoreContract {
   }
 
   @Test
+  void aStateThatIsStoredInOneCallReplacesDamagedChunks() {
+    List<Chunk> chunks = List.of(chunk(1, 0), chunk(1, 1), chunk(1, 0));
+    Hash root = head(chunks).root();
+    store.store(manifest(chunks), chunks.subList(0, 1));
+    assertEquals(List.of(chunks.get(1).name()), store.missing(root, 9));
+    damage(chunks.get(0).name());
+
+    store.store(manifest(chunks), chunks);
+
+    assertEquals(names(chunks), store.chunks(root, 0, 9));
+    assertEquals(List.of(), store.missing(root, 9));
+    chunks.forEach(one -> assertArrayEquals(one.bytes(), store.chunk(one.name()).orElseThrow()));
+  }
+
+  @Test
   void aStateIsReadBackAsItWasWrittenAlsoAfterARestart() {
     List<Chunk> state = chunks(1, 70);
     state.add(Chunk.of(new byte[] {7}));

@@ -1,5 +1,6 @@
 package io.parley.checkpoint;
 
+import io.parley.local.MemoryChunkStore;
 import io.parley.merkle.Hash;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;

@@ -2,6 +2,7 @@ package io.parley.checkpoint;
 
 import io.parley.checkpoint.TransferMessage.ChunkAnswer;
 import io.parley.checkpoint.TransferMessage.ListAnswer;
+import io.parley.local.MemoryChunkStore;
 import io.parley.merkle.Hash;
 import io.parley.replica.StoreException;
 import java.util.ArrayList;

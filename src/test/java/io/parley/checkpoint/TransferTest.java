@@ -10,12 +10,14 @@ import io.parley.checkpoint.TransferMessage.ChunkAnswer;
 import io.parley.checkpoint.TransferMessage.ChunkRequest;
 import io.parley.checkpoint.TransferMessage.ListAnswer;
 import io.parley.checkpoint.TransferMessage.ListRequest;
+import io.parley.local.MemoryChunkStore;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -425,7 +427,7 @@ class TransferTest {
     a().want(heads);
     assertEquals(Transfer.MAX_ACTIVE, line.size());
     settle();
-    assertEquals(Transfer.MAX_REQUESTS, statistics().requestsSent());
+    assertReceivedTheBytesOfTicks(1);
     assertEquals(
         Set.of(heads.get(0).root(), heads.get(1).root()),
         sent.stream()
@@ -434,10 +436,63 @@ class TransferTest {
             .collect(Collectors.toSet()));
 
     ticks(1);
-    assertEquals(2L * Transfer.MAX_REQUESTS, statistics().requestsSent());
+    assertReceivedTheBytesOfTicks(2);
     ticks(5);
     assertEquals(List.of(), a().missing());
     assertEquals(0, nodes.get("b").statistics().refused().size());
+  }
+
+  /** The last request of a tick may exceed the limit. */
+  private void assertReceivedTheBytesOfTicks(int ticks) {
+    long excess = statistics().bytesReceived() / ticks - Transfer.MAX_BYTES;
+    assertTrue(excess >= 0 && excess < TransferMessage.MAX_CHUNKS * Chunk.SIZE, excess + " B");
+  }
+
+  @Test
+  void theBytesThatAPeerGetsAreLimited() {
+    stores.get("a").hold(STATE);
+    ChunkRequest request = new ChunkRequest(1, CUT.names().subList(0, TransferMessage.MAX_CHUNKS));
+    long allowed = ChunkResponder.MAX_BYTES / (TransferMessage.MAX_CHUNKS * Chunk.SIZE);
+    for (int i = 0; i < allowed + 10; i++) {
+      a().receive("b", request);
+      line.clear();
+    }
+    assertEquals(10, refused(TransferRefusal.TOO_MANY_REQUESTS));
+  }
+
+  @Test
+  void aSmallStateTakesOneRequestToItsSource() {
+    Map<StateHead, String> sources = new LinkedHashMap<>();
+    for (int i = 0; i < Transfer.MAX_REQUESTS + 10; i++) {
+      sources.put(stores.get("c").hold(States.random(i, 100)), "c");
+    }
+    a().want(sources.keySet(), sources);
+    settle();
+    assertEquals(10, a().missing().size());
+    ticks(1);
+    assertEquals(List.of(), a().missing());
+    assertEquals(sources.size(), statistics().requestsSent());
+  }
+
+  @Test
+  void aRetryAsksThePeersThatLackedTheState() {
+    want(HEAD);
+    assertFalse(a().fetching(HEAD));
+    stores.get("b").hold(STATE);
+    a().retry(List.of(HEAD));
+    assertTrue(a().fetching(HEAD));
+    settle();
+    assertWhole(STATE);
+  }
+
+  @Test
+  void aStateThatArrivesAfterATickIsConfirmedAtOnce() {
+    stores.get("b").hold(STATE);
+    nodes.get("b").track(Set.of(HEAD.root()));
+    settle();
+    a().tick();
+    want(HEAD);
+    assertEquals(Set.of(HEAD.root()), nodes.get("b").heldByPeers().get("a"));
   }
 
   @Test

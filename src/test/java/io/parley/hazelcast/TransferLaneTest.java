@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.checkpoint.Chunk;
-import io.parley.checkpoint.MemoryChunkStore;
 import io.parley.checkpoint.StateHead;
 import io.parley.checkpoint.Transfer;
 import io.parley.checkpoint.TransferMessage;
@@ -15,6 +14,7 @@ import io.parley.checkpoint.TransferMessage.ListRequest;
 import io.parley.checkpoint.TransferStatistics;
 import io.parley.crdt.Origin;
 import io.parley.hazelcast.TransportFixture.Seen;
+import io.parley.local.MemoryChunkStore;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import io.parley.wire.WireCodec;

@@ -52,6 +52,15 @@ public class AsyncResponses {
     when(stage, current, Paths.of(uri), WAIT, answer, done -> List.of(state.apply(done)));
   }
 
+  /** As {@link #whenStored}, for any number of states. */
+  public <T> void whenAllStored(
+      CompletionStage<T> stage,
+      UriInfo uri,
+      Function<T, Response> response,
+      Function<T, List<StateHead>> states) {
+    when(stage, current, Paths.of(uri), WAIT, response, states);
+  }
+
   /** For resources that are also called without JAX-RS. */
   public <T> void when(
       CompletionStage<T> stage, HttpServletRequest request, Function<T, Response> answer) {

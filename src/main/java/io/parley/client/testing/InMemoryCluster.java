@@ -103,6 +103,20 @@ public final class InMemoryCluster implements AutoCloseable {
     nodes.advance(time);
   }
 
+  /**
+   * Damages a partition's newest intact checkpoint, as a bad disk would. A restore then repairs it
+   * from a connected node, or else takes the one before. Equal chunks are stored once, so other
+   * states with the same bytes are damaged too.
+   *
+   * @param at the nodes; all if none is given
+   * @throws IllegalStateException if a node has no intact state of the partition
+   */
+  public void damageCheckpoint(String group, int partition, String... at) {
+    List<String> chosen = at.length == 0 ? ids : List.of(at);
+    chosen.forEach(this::requireNode);
+    nodes.damageCheckpoint(group, partition, chosen);
+  }
+
   private void requireNode(String node) {
     if (!ids.contains(node)) {
       throw new IllegalArgumentException("node: got \"" + node + "\", want one of " + ids);

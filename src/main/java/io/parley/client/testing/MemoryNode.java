@@ -5,6 +5,7 @@ import io.parley.local.MemoryStore;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.checkpoint.CheckpointService;
+import io.parley.node.checkpoint.KeptStates;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.state.EventLog;
@@ -23,19 +24,28 @@ final class MemoryNode implements NodeStatus {
 
   private final MemoryStore store = new MemoryStore();
   private final MemoryKeys keys = new MemoryKeys();
+  private final KeptStates keptStates = new KeptStates(store, () -> 0);
   private final LocalNetwork network;
   private final Writes writer;
   private final DataServices data;
 
   MemoryNode(String id, LocalNetwork network) {
     this.network = network;
-    store.afterCommit(keys::committed);
+    store.afterCommit(
+        changes -> {
+          keys.committed(changes);
+          keptStates.committed(changes);
+        });
     this.writer = new DirectWrites(network.join(id, store), network);
     this.data = DataServices.of(DEFAULTS, writer, store, store.index(), keys, network::time);
   }
 
   MemoryStore store() {
     return store;
+  }
+
+  KeptStates keptStates() {
+    return keptStates;
   }
 
   void forgetOldKeys() {

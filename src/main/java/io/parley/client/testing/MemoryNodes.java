@@ -35,7 +35,8 @@ final class MemoryNodes {
   private final NodeClock system = NodeClock.system();
   private final LocalNetwork network;
   private final Map<String, MemoryNode> byHost = new LinkedHashMap<>();
-  private final Routes routes = new Routes();
+  private final MemoryStates states;
+  private final Routes routes;
   private final List<OpenStream> streams = new ArrayList<>();
   private long advanced;
   private boolean connected = true;
@@ -45,6 +46,8 @@ final class MemoryNodes {
     network =
         new LocalNetwork(system.time() - JOINING_MICROS, ThreadLocalRandom.current().nextLong());
     ids.forEach(id -> byHost.put(address(id).getHost(), new MemoryNode(id, network)));
+    states = new MemoryStates(network, byHost.values());
+    routes = new Routes(states);
   }
 
   /** No resolver knows this name (RFC 2606). */
@@ -63,7 +66,12 @@ final class MemoryNodes {
     long micros = TimeUnit.MICROSECONDS.convert(time);
     advanced += micros;
     network.advanceTo(network.time() + micros);
+    states.settle();
     forgetOldIds();
+  }
+
+  synchronized void damageCheckpoint(String group, int partition, List<String> at) {
+    at.forEach(node -> states.damage(node, group, partition));
   }
 
   private void forgetOldIds() {
@@ -149,6 +157,7 @@ final class MemoryNodes {
 
   private synchronized void replicate() {
     network.settle();
+    states.settle();
     streams.removeIf(OpenStream::isClosed);
     streams.forEach(OpenStream::send);
     notifyAll();

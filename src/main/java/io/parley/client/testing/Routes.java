@@ -25,7 +25,7 @@ final class Routes {
 
   private final Map<String, BiFunction<MemoryNode, Call, Reply>> routes = new LinkedHashMap<>();
 
-  Routes() {
+  Routes(MemoryStates states) {
     CheckpointRoutes checkpoints = new CheckpointRoutes();
     routes.put("POST batch", Routes::batch);
     routes.put("GET status", (node, call) -> status(node));
@@ -52,6 +52,7 @@ final class Routes {
     routes.put("GET checkpoints/*/nodes/*/state", checkpoints::state);
     routes.put("POST groups/*/members/*/poll", PollRoutes::poll);
     GroupRoutes.addTo(routes);
+    new StateRoutes(states).addTo(routes);
   }
 
   Reply serve(MemoryNode node, Call call) {

@@ -5,11 +5,13 @@ import io.parley.checkpoint.StateHead;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.Gossip;
 import io.parley.gossip.Peer;
+import io.parley.node.checkpoint.KeptStates;
 import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.Writer;
 import io.parley.replica.HeaderCell;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -157,6 +159,15 @@ public final class Drain {
       }
     }
     required.retainAll(wanted);
+    for (KeptStates.Kept cell : checkpoints.kept().cells()) {
+      Stamp stamp = cell.stamp();
+      if (stamp.version() <= versions.get(stamp.origin())) {
+        cell.all().stream().filter(held::contains).forEach(required::add);
+        if (stamp.origin().equals(now.current())) {
+          required.addAll(cell.latest());
+        }
+      }
+    }
     return required;
   }
 }

@@ -2,24 +2,18 @@ package io.parley.node.checkpoint;
 
 import io.parley.checkpoint.CheckpointPolicy;
 import io.parley.checkpoint.Checkpoints;
-import io.parley.checkpoint.ChunkStore;
 import io.parley.checkpoint.LastOpening;
 import io.parley.checkpoint.Retention;
 import io.parley.concurrent.SerialTask;
 import io.parley.gossip.GossipStatus;
 import io.parley.gossip.Peer;
-import io.parley.merkle.Hash;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.Writer;
 import io.parley.replica.BarrierCell;
-import io.parley.replica.CheckpointCells;
 import io.parley.replica.ReplicaState;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Submits snapshots, opens checkpoints according to the policy and removes old ones. Runs on each
@@ -29,28 +23,14 @@ final class CheckpointScheduler {
   /** The limit on removals per transaction. */
   private static final int REMOVALS = 32;
 
-  /** How many chunks one step sweeps. Writes and other due work run between steps. */
-  private static final int SWEPT_CHUNKS = 64;
-
-  /** How often to sweep unused chunks even if nothing changed, because a crash may leave some. */
-  private static final int SWEEP_EVERY_BEATS = 60;
-
   private final Writer writer;
   private final CheckpointService checkpoints;
   private final SnapshotSubmitter submitter;
-  private final ChunkStore store;
-  private final Pins pins;
+  private final StateStorage storage;
   private final NodeClock clock;
   private final SerialTask task;
   private final RankedDelay opening = new RankedDelay();
   private final RankedDelay removing = new RankedDelay();
-
-  /** The checkpoints last seen and, below, their states. Null forces another check. */
-  private @Nullable CheckpointCells looked;
-
-  private @Nullable Set<Hash> swept;
-
-  private int beats;
 
   private final LastOpening last = new LastOpening();
 
@@ -58,15 +38,13 @@ final class CheckpointScheduler {
       Writer writer,
       CheckpointService checkpoints,
       SnapshotSubmitter submitter,
-      ChunkStore store,
-      Pins pins,
+      StateStorage storage,
       NodeClock clock,
       Executor executor) {
     this.writer = writer;
     this.checkpoints = checkpoints;
     this.submitter = submitter;
-    this.store = store;
-    this.pins = pins;
+    this.storage = storage;
     this.clock = clock;
     this.task = new SerialTask(executor, this::run);
   }
@@ -81,9 +59,18 @@ final class CheckpointScheduler {
   }
 
   private void run() {
-    if (!writer.status().writable() || writer.draining() != null) {
+    if (!writer.status().writable()) {
       return;
     }
+    if (writer.draining() == null) {
+      followPolicy();
+    }
+    if (storage.sweep()) {
+      task.ask();
+    }
+  }
+
+  private void followPolicy() {
     submitter.run();
     last.saw(
         Checkpoints.lastAutomatic(writer.state().checkpoints()), clock.time(), clock.elapsed());
@@ -91,7 +78,6 @@ final class CheckpointScheduler {
     int before = before(writer.status(), writer.state());
     open(policy, before);
     remove(policy.retain(), before);
-    sweep();
   }
 
   /**
@@ -135,43 +121,5 @@ final class CheckpointScheduler {
               },
               CheckpointService.CELL_BYTES * REMOVALS);
     }
-  }
-
-  private void sweep() {
-    if (writer.doubtful()) {
-      return;
-    }
-    CheckpointCells present = writer.state().checkpoints();
-    if (!present.equals(looked) && !roots(present).equals(swept)) {
-      swept = null;
-    }
-    looked = present;
-    if (swept != null && ++beats < SWEEP_EVERY_BEATS) {
-      return;
-    }
-    beats = 0;
-    if (pins.removing(this::sweep)) {
-      swept = null;
-      task.ask();
-    } else {
-      swept = roots(present);
-    }
-  }
-
-  private boolean sweep(Set<Hash> pinned) {
-    if (writer.doubtful()) {
-      // A commit in doubt may have written headers that the state does not show yet.
-      return false;
-    }
-    Set<Hash> keep = roots(writer.state().checkpoints());
-    keep.addAll(pinned);
-    return store.sweep(keep, SWEPT_CHUNKS);
-  }
-
-  /** The roots of the states that checkpoints have. */
-  private static Set<Hash> roots(CheckpointCells checkpoints) {
-    Set<Hash> roots = new HashSet<>();
-    Checkpoints.states(checkpoints).forEach(state -> roots.add(state.root()));
-    return roots;
   }
 }

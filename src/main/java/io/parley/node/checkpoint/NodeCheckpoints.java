@@ -3,7 +3,6 @@ package io.parley.node.checkpoint;
 import io.parley.checkpoint.Checkpoint;
 import io.parley.checkpoint.ChunkStore;
 import io.parley.checkpoint.StateHead;
-import io.parley.checkpoint.Transfer;
 import io.parley.checkpoint.TransferStatistics;
 import io.parley.checkpoint.TransferTransport;
 import io.parley.node.config.LimitSettings;
@@ -14,8 +13,8 @@ import io.parley.node.writer.Writer;
 import io.parley.persistence.CheckpointTotals;
 import io.parley.persistence.CompletedCheckpoint;
 import io.parley.persistence.GlobalCheckpoints;
+import io.parley.persistence.JpaStore;
 import io.parley.replica.Changes;
-import io.parley.replica.Store;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -34,7 +33,9 @@ public final class NodeCheckpoints {
   private final StateUploads uploads;
   private final StoredStates states;
   private final CheckpointCounts counts;
-  private final Pins pins = new Pins();
+  private final KeptStates kept;
+  private final StateStorage storage;
+  private final Pins pins;
   private final ChunkStore store;
   private final ChunkReader chunks;
   private final GlobalCheckpoints completed;
@@ -52,11 +53,11 @@ public final class NodeCheckpoints {
   public NodeCheckpoints(
       Settings settings,
       Writer writer,
-      Store replica,
+      JpaStore replica,
       ChunkStore store,
       GlobalCheckpoints completed,
       TransferTransport transport,
-      Transfers.Mail mail,
+      StateStorage.Mail mail,
       Random random,
       NodeClock clock,
       Executor executor) {
@@ -64,7 +65,11 @@ public final class NodeCheckpoints {
     this.completed = completed;
     this.executor = executor;
     this.checkpoints = new CheckpointService(writer, replica, clock);
-    this.counts = new CheckpointCounts(() -> transferred().damaged());
+    this.kept = new KeptStates(replica, replica::loads);
+    this.storage =
+        new StateStorage(store, StateHost.of(writer, kept), transport, mail, random, executor);
+    this.pins = storage.pins;
+    this.counts = storage.counts;
     this.uploads =
         new StateUploads(
             checkpoints,
@@ -73,17 +78,15 @@ public final class NodeCheckpoints {
             counts,
             StorageLimits.of(settings).bytes(),
             settings.get(LimitSettings.MAX_UPLOADS));
-    this.transfers =
-        new Transfers(new Transfer(store, transport, random), store, pins, writer, mail, executor);
-    this.chunks = new ChunkReader(store, transfers, counts);
+    this.transfers = storage.transfers;
+    this.chunks = storage.chunks;
     this.states = new StoredStates(checkpoints, chunks, pins);
     this.scheduler =
         new CheckpointScheduler(
             writer,
             checkpoints,
             new SnapshotSubmitter(writer, replica, checkpoints, store, pins, clock),
-            store,
-            pins,
+            storage,
             clock,
             executor);
   }
@@ -101,6 +104,16 @@ public final class NodeCheckpoints {
   /** Reads states and proofs. */
   public StoredStates states() {
     return states;
+  }
+
+  /** The bytes of all states. */
+  public StateStorage storage() {
+    return storage;
+  }
+
+  /** The states that groups keep. */
+  public KeptStates.View kept() {
+    return kept.view();
   }
 
   /** The counts since this node started. */
@@ -182,6 +195,9 @@ public final class NodeCheckpoints {
 
   /** Reacts at once to committed checkpoint changes. */
   public void committed(Changes changes) {
+    if (kept.committed(changes)) {
+      transfers.look();
+    }
     if (!changes.checkpoints().isEmpty()) {
       transfers.look();
       scheduler.beat();

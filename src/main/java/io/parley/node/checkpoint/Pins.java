@@ -1,7 +1,10 @@
 package io.parley.node.checkpoint;
 
+import io.parley.checkpoint.StateHead;
 import io.parley.merkle.Hash;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -11,10 +14,10 @@ import java.util.function.Predicate;
  *
  * <p>A removal holds the lock while it finds and deletes unused states, so a new pin waits for it.
  */
-final class Pins {
+public final class Pins {
 
-  /** A pin on one state. Close it exactly once. */
-  interface Pin extends AutoCloseable {
+  /** A pin on states. Close it exactly once. */
+  public interface Pin extends AutoCloseable {
     @Override
     void close();
   }
@@ -27,6 +30,12 @@ final class Pins {
     return () -> unpin(root);
   }
 
+  /** Keeps these states until the pin is closed. */
+  public synchronized Pin pin(Collection<StateHead> states) {
+    List<Pin> each = states.stream().map(state -> pin(state.root())).toList();
+    return () -> each.forEach(Pin::close);
+  }
+
   private synchronized void unpin(Hash root) {
     pinned.computeIfPresent(root, (r, count) -> count == 1 ? null : count - 1);
   }
@@ -35,7 +44,4 @@ final class Pins {
   synchronized boolean removing(Predicate<Set<Hash>> step) {
     return step.test(Set.copyOf(pinned.keySet()));
   }
-
-  /** Waits for the running step, so the next step sees everything committed so far. */
-  synchronized void awaitStep() {}
 }

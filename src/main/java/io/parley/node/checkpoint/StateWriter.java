@@ -2,17 +2,20 @@ package io.parley.node.checkpoint;
 
 import io.parley.checkpoint.Chunk;
 import io.parley.checkpoint.ChunkStore;
+import io.parley.checkpoint.Manifest;
 import io.parley.checkpoint.StateHasher;
 import io.parley.checkpoint.StateHead;
 import io.parley.node.error.SerialisationException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Stores one state's bytes as they arrive, in constant memory. Closing it before it is finished
  * discards them. For one thread.
  */
-final class StateWriter implements AutoCloseable {
+public final class StateWriter implements AutoCloseable {
   /** Chunks per transaction: 1 MiB. */
   private static final int AT_ONCE = 16;
 
@@ -21,22 +24,25 @@ final class StateWriter implements AutoCloseable {
    *
    * @param pin protects the state until a header refers to it
    */
-  record Stored(StateHead head, Pins.Pin pin) {}
+  public record Stored(StateHead head, Pins.Pin pin) {}
 
   private final ChunkStore store;
   private final Pins pins;
   private final List<Chunk> waiting = new ArrayList<>();
   private final StateHasher hasher = new StateHasher(waiting::add);
-  private final long begun;
+
+  /** Empty while all chunks are waiting. Such a small state is stored in one transaction. */
+  private OptionalLong begun = OptionalLong.empty();
+
   private boolean finished;
 
   StateWriter(ChunkStore store, Pins pins) {
     this.store = store;
     this.pins = pins;
-    this.begun = store.begin();
   }
 
-  void write(byte[] bytes, int from, int toExclusive) {
+  /** Takes the next bytes. */
+  public void write(byte[] bytes, int from, int toExclusive) {
     hasher.update(bytes, from, toExclusive);
     if (waiting.size() >= AT_ONCE) {
       store();
@@ -44,35 +50,42 @@ final class StateWriter implements AutoCloseable {
   }
 
   private void store() {
+    if (begun.isEmpty()) {
+      begun = OptionalLong.of(store.begin());
+    }
     for (int from = 0; from < waiting.size(); from += AT_ONCE) {
       List<Chunk> next = waiting.subList(from, Math.min(waiting.size(), from + AT_ONCE));
-      store.append(begun, List.copyOf(next));
+      store.append(begun.getAsLong(), List.copyOf(next));
     }
     waiting.clear();
   }
 
   /**
-   * Stores the remaining bytes and returns the size and root. The state cannot be looked up by its
-   * root yet.
+   * Ends the state and returns the size and root. The state cannot be looked up by its root yet.
    *
    * @throws SerialisationException if nothing was written
    */
-  StateHead head() {
+  public StateHead head() {
     if (hasher.size() == 0) {
       throw new SerialisationException("state: got 0 bytes, want 1 to " + StateHead.MAX_SIZE);
     }
-    StateHead head = hasher.head();
-    store();
-    return head;
+    return hasher.head();
   }
 
-  /** Makes the state available under its root. */
-  Stored finish() {
+  /** Makes the state available under its root. It repairs a damaged copy. */
+  public Stored finish() {
     StateHead head = head();
     // Pin before publishing. No header refers to the state yet, so a sweep could remove it.
     Pins.Pin pin = pins.pin(head.root());
     try {
-      store.finish(begun, head);
+      dropDamagedList(head);
+      if (begun.isPresent()) {
+        store();
+        store.finish(begun.getAsLong(), head);
+      } else {
+        store.store(
+            Manifest.of(head, waiting.stream().map(Chunk::name).toList()).orElseThrow(), waiting);
+      }
     } catch (RuntimeException e) {
       pin.close();
       throw e;
@@ -81,10 +94,22 @@ final class StateWriter implements AutoCloseable {
     return new Stored(head, pin);
   }
 
+  /** The store would keep it and drop the new one. */
+  private void dropDamagedList(StateHead head) {
+
+    if (store.state(head.root()).isEmpty() && store.chunks(head.root(), 0, 1).isEmpty()) {
+      return;
+    }
+    if (!store.state(head.root()).equals(Optional.of(head))
+        || Manifest.of(head, store.chunks(head.root(), 0, StateHead.MAX_CHUNKS)).isEmpty()) {
+      store.unlist(head.root());
+    }
+  }
+
   @Override
   public void close() {
     if (!finished) {
-      store.abandon(begun);
+      begun.ifPresent(store::abandon);
     }
   }
 }

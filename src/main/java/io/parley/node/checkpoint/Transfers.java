@@ -2,28 +2,29 @@ package io.parley.node.checkpoint;
 
 import io.parley.checkpoint.Checkpoints;
 import io.parley.checkpoint.ChunkStore;
+import io.parley.checkpoint.StateHead;
 import io.parley.checkpoint.Transfer;
 import io.parley.checkpoint.TransferStatistics;
 import io.parley.concurrent.SerialTask;
-import io.parley.gossip.Peer;
 import io.parley.hazelcast.ReceivedTransfer;
 import io.parley.merkle.Hash;
-import io.parley.node.writer.Writer;
 import io.parley.replica.CheckpointCells;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,27 +42,55 @@ final class Transfers {
   private final Transfer transfer;
   private final ChunkStore store;
   private final Pins pins;
-  private final Writer writer;
+  private final StateHost host;
   private final Supplier<List<ReceivedTransfer>> inbox;
   private final SerialTask task;
   final TrackedStates tracked = new TrackedStates(this::look);
   private final AtomicBoolean tickDue = new AtomicBoolean();
   private final Queue<Hash> wanted = new ConcurrentLinkedQueue<>();
   private final Map<Hash, CompletableFuture<Boolean>> waiting = new ConcurrentHashMap<>();
+  private final Queue<StateHead> stored = new ConcurrentLinkedQueue<>();
+  private final Queue<Demand> demands = new ConcurrentLinkedQueue<>();
   private volatile TransferStatistics statistics;
   private @Nullable CheckpointCells known;
+  private long knownView;
+  private List<Demand> knownDemands = List.of();
 
-  /** Supplies received messages, up to a count and a byte limit. */
-  public interface Mail {
-    List<ReceivedTransfer> drain(int max, long bytes);
+  /** No sweep may remove a state that the transfer counts as whole. */
+  private Pins.Pin wantedPin = () -> {};
+
+  /** How a wait for states ended. */
+  enum Fetched {
+    WHOLE,
+    /** The time is up, but peers are sending data. */
+    ARRIVING,
+    /** One was whole here earlier, and no peer sent it again. */
+    LOST,
+    ABSENT
+  }
+
+  /** States that a caller waits for. */
+  private static final class Demand {
+    final List<StateHead> states;
+    final CountDownLatch done = new CountDownLatch(1);
+    volatile Fetched result = Fetched.ARRIVING;
+
+    Demand(List<StateHead> states) {
+      this.states = states;
+    }
   }
 
   Transfers(
-      Transfer transfer, ChunkStore store, Pins pins, Writer writer, Mail mail, Executor executor) {
+      Transfer transfer,
+      ChunkStore store,
+      Pins pins,
+      StateHost host,
+      StateStorage.Mail mail,
+      Executor executor) {
     this.transfer = transfer;
     this.store = store;
     this.pins = pins;
-    this.writer = writer;
+    this.host = host;
     this.inbox = () -> mail.drain(RUN_MESSAGES, RUN_BYTES);
     this.statistics = transfer.statistics();
     this.task = new SerialTask(executor, this::run);
@@ -112,7 +141,30 @@ final class Transfers {
     }
   }
 
+  /** Fetches these states before others. Blocks until peers have sent all that they have. */
+  Fetched fetch(List<StateHead> states, Duration timeout) {
+    Demand demand = new Demand(states);
+    long before = statistics.bytesReceived();
+    demands.add(demand);
+    try {
+      task.ask();
+      boolean done = demand.done.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      return done || statistics.bytesReceived() == before ? demand.result : Fetched.ARRIVING;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Fetched.ARRIVING;
+    } finally {
+      demands.remove(demand);
+    }
+  }
+
+  /** A state was stored without the transfer, which may have given up on it. */
+  void stored(StateHead state) {
+    stored.add(state);
+  }
+
   void stop(Duration deadline) {
+    demands.forEach(demand -> demand.done.countDown());
     waiting.values().forEach(answer -> answer.complete(false));
     task.stop(deadline);
   }
@@ -122,22 +174,68 @@ final class Transfers {
     return statistics;
   }
 
-  private void run() {
-    CheckpointCells present = writer.state().checkpoints();
-    if (!present.equals(known)) {
-      // A running sweep does not know the new states, and would remove their manifests.
-      pins.awaitStep();
-      transfer.want(Checkpoints.states(present));
-      known = present;
+  /** Orders the states by urgency: a partition's next owner needs only its latest ones. */
+  private void want(List<Demand> urgent) {
+    CheckpointCells present = host.checkpoints();
+    KeptStates.View view = host.kept().view();
+    if (present.equals(known) && view.number() == knownView && urgent.equals(knownDemands)) {
+      return;
     }
-    transfer.peers(
-        writer.status().peers().stream()
-            .filter(peer -> peer.state() == Peer.State.LIVE)
-            .map(Peer::node)
-            .collect(Collectors.toSet()));
+    List<StateHead> order = new ArrayList<>();
+    urgent.forEach(demand -> order.addAll(demand.states));
+    Map<StateHead, String> sources = new HashMap<>();
+    for (KeptStates.Kept cell : view.cells()) {
+      order.addAll(cell.latest());
+      cell.latest().forEach(state -> sources.putIfAbsent(state, cell.stamp().origin().node()));
+    }
+    order.addAll(Checkpoints.states(present));
+    List<StateHead> kept = view.states();
+    order.addAll(kept);
+    Pins.Pin before = wantedPin;
+    // This also waits for a running sweep, which would remove the manifests of new states.
+    wantedPin = pins.pin(kept);
+    try (before) {
+      transfer.want(order, sources);
+    }
+    known = present;
+    knownView = view.number();
+  }
+
+  private void retry(List<Demand> urgent) {
+    List<StateHead> states = new ArrayList<>();
+    urgent.stream()
+        .filter(demand -> !knownDemands.contains(demand))
+        .forEach(demand -> states.addAll(demand.states));
+    knownDemands = urgent;
+    transfer.retry(states);
+  }
+
+  private void respond(Demand demand) {
+    List<StateHead> missing =
+        demand.states.stream().filter(state -> !transfer.whole(state)).toList();
+    if (missing.isEmpty()) {
+      demand.result = Fetched.WHOLE;
+    } else {
+      demand.result = missing.stream().anyMatch(transfer::wasWhole) ? Fetched.LOST : Fetched.ABSENT;
+    }
+    if (missing.stream().noneMatch(transfer::fetching)) {
+      demand.done.countDown();
+    }
+  }
+
+  private void run() {
+    List<Demand> urgent = List.copyOf(demands);
+    transfer.peers(host.peers().get());
+    for (StateHead state = stored.poll(); state != null; state = stored.poll()) {
+      if (!transfer.whole(state)) {
+        transfer.retry(List.of(state));
+      }
+    }
+    want(urgent);
     for (Hash name = wanted.poll(); name != null; name = wanted.poll()) {
       transfer.heal(name);
     }
+    retry(urgent);
     List<ReceivedTransfer> messages = inbox.get();
     messages.forEach(message -> transfer.receive(message.from(), message.message()));
     if (tickDue.getAndSet(false)) {
@@ -146,6 +244,7 @@ final class Transfers {
     }
     tracked.update(transfer);
     statistics = transfer.statistics();
+    urgent.forEach(this::respond);
     if (!messages.isEmpty()) {
       waiting.forEach(
           (name, answer) -> {

@@ -125,6 +125,27 @@ public final class LimitSettings {
           "States that may be submitted at once. One user gets three quarters of them. Each holds a"
               + " thread and 2 MiB. Beyond it: 503.");
 
+  /** The states of one partition. */
+  public static final Setting<Integer> MAX_GROUP_STATE =
+      Setting.number(
+          "parley.groups.max-state",
+          64 << 20,
+          1,
+          (int) Limits.MAX_STATE_BYTES,
+          "bytes",
+          "The maximum size of a partition's states together. Beyond it: 413.");
+
+  /** Requests that read or write the states of groups. */
+  public static final Setting<Integer> MAX_GROUP_TRANSFERS =
+      Setting.number(
+          "parley.groups.max-transfers",
+          16,
+          1,
+          256,
+          "requests",
+          "Uploads, restores and downloads of partitions' states at once. One user gets three quarters"
+              + " of them. Each holds a thread and 2 MiB. Beyond it: 503.");
+
   static final List<Setting<?>> ALL =
       List.of(
           MAX_VALUE,
@@ -138,7 +159,9 @@ public final class LimitSettings {
           MAX_STREAMS,
           READ_PATIENCE,
           MAX_STATE,
-          MAX_UPLOADS);
+          MAX_UPLOADS,
+          MAX_GROUP_STATE,
+          MAX_GROUP_TRANSFERS);
 
   private LimitSettings() {}
 }

@@ -118,12 +118,21 @@ public final class JpaChunkStore implements ChunkStore {
   }
 
   @Override
-  public synchronized void list(Manifest manifest) {
+  public void list(Manifest manifest) {
+    store(manifest, List.of());
+  }
+
+  @Override
+  public synchronized void store(Manifest manifest, List<Chunk> chunks) {
+    requireFew(chunks);
     long number = nextNumber();
     transactions.write(
         "list a state",
         em -> {
           ChunkWriter writer = new ChunkWriter(em);
+          if (!chunks.isEmpty()) {
+            writer.store(chunks);
+          }
           if (!writer.known(manifest.head().root())) {
             writer.list(number, manifest);
           }

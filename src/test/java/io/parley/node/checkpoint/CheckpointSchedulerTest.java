@@ -249,6 +249,10 @@ class CheckpointSchedulerTest {
   @Test
   void aSnapshotIsTornByWritesUntilTheWriterRestsForOne() {
     CheckpointNodes.Member n1 = start("n1");
+    for (int i = 0; i < 24; i++) {
+      String name = "large-" + i;
+      n1.writer.submit(batch -> batch.put(name, "text/plain", new byte[200_000]), 1).join();
+    }
     count(n1);
     n1.writer.submit(batch -> batch.append("text/plain", new byte[] {1}), 1).join();
     long[] begun = {0};
@@ -256,7 +260,7 @@ class CheckpointSchedulerTest {
     nodes.together(
         () -> {
           n1.open("c", true, "n1");
-          // Each attempt's first transaction begins a state; the cells are read after it.
+          // Each attempt begins a state within the registers; the counter is read after them.
           n1.chunks.after(
               () -> {
                 if (n1.number("select count(*) from parley_state") > begun[0]) {

@@ -1,5 +1,9 @@
-package io.parley.checkpoint;
+package io.parley.local;
 
+import io.parley.checkpoint.Chunk;
+import io.parley.checkpoint.ChunkStore;
+import io.parley.checkpoint.Manifest;
+import io.parley.checkpoint.StateHead;
 import io.parley.merkle.Hash;
 import io.parley.replica.StoreException;
 import java.util.ArrayList;
@@ -11,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -75,7 +80,7 @@ public final class MemoryChunkStore implements ChunkStore {
 
   /** Flips the first bit of a chunk that is here. */
   public synchronized void damage(Hash name) {
-    byte[] damaged = chunks.get(name).clone();
+    byte[] damaged = Objects.requireNonNull(chunks.get(name), "chunk").clone();
     damaged[0] ^= (byte) 0x80;
     chunks.put(name, damaged);
   }
@@ -136,7 +141,7 @@ public final class MemoryChunkStore implements ChunkStore {
                 if (!Arrays.equals(chunk.bytes(), chunks.get(chunk.name()))) {
                   anew += store(chunk);
                 }
-                states.get(number).places.add(chunk.name());
+                numbered(number).places.add(chunk.name());
               }
               return anew;
             });
@@ -153,7 +158,7 @@ public final class MemoryChunkStore implements ChunkStore {
 
   /** Drops the chunks after the confirmed part. A failed append wrote them. */
   private void trim(long number) {
-    List<Hash> places = states.get(number).places;
+    List<Hash> places = numbered(number).places;
     remove(places.subList(confirmed(number).chunks, places.size()));
   }
 
@@ -172,7 +177,7 @@ public final class MemoryChunkStore implements ChunkStore {
         () -> {
           trim(number);
           if (find(head.root()).isEmpty()) {
-            states.get(number).head = Optional.of(head);
+            numbered(number).head = Optional.of(head);
           }
           return 0;
         });
@@ -276,7 +281,7 @@ public final class MemoryChunkStore implements ChunkStore {
         () -> {
           int left = max;
           for (long number : List.copyOf(states.keySet())) {
-            State state = states.get(number);
+            State state = numbered(number);
             boolean needed =
                 begun.containsKey(number)
                     || state.head.filter(head -> keep.contains(head.root())).isPresent();
@@ -298,10 +303,14 @@ public final class MemoryChunkStore implements ChunkStore {
     return states.values().stream().filter(state -> state.known(root)).findFirst();
   }
 
+  private State numbered(long number) {
+    return Objects.requireNonNull(states.get(number));
+  }
+
   private Confirmed confirmed(long number) {
     Confirmed confirmed = begun.get(number);
     require(confirmed != null, "state " + number + ", which is not being written");
-    return confirmed;
+    return Objects.requireNonNull(confirmed);
   }
 
   private static void requireFew(List<Chunk> some) {

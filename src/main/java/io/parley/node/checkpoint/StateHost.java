@@ -1,0 +1,37 @@
+package io.parley.node.checkpoint;
+
+import io.parley.gossip.Peer;
+import io.parley.node.writer.Writer;
+import io.parley.replica.CheckpointCells;
+import io.parley.replica.ReplicaState;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * What {@link StateStorage} knows of its node.
+ *
+ * @param peers the live ones
+ * @param doubtful whether the outcome of the last commit is unknown
+ */
+public record StateHost(
+    Supplier<ReplicaState> state,
+    KeptStates kept,
+    Supplier<Set<String>> peers,
+    BooleanSupplier doubtful) {
+  static StateHost of(Writer writer, KeptStates kept) {
+    return new StateHost(writer::state, kept, () -> livePeers(writer), writer::doubtful);
+  }
+
+  private static Set<String> livePeers(Writer writer) {
+    return writer.status().peers().stream()
+        .filter(peer -> peer.state() == Peer.State.LIVE)
+        .map(Peer::node)
+        .collect(Collectors.toSet());
+  }
+
+  CheckpointCells checkpoints() {
+    return state.get().checkpoints();
+  }
+}

@@ -1,0 +1,79 @@
+package io.parley.node.checkpoint;
+
+import io.parley.checkpoint.Checkpoints;
+import io.parley.checkpoint.ChunkStore;
+import io.parley.merkle.Hash;
+import io.parley.replica.CheckpointCells;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Removes the states that no checkpoint names and nothing has pinned. For one thread at a time. */
+final class Sweeper {
+  /** How many chunks one step sweeps. Writes and other due work run between steps. */
+  private static final int SWEPT_CHUNKS = 64;
+
+  /** How often to sweep even if nothing changed, because a crash or an ended pin leaves chunks. */
+  private static final int IDLE_TICKS = 60;
+
+  /** The states of groups change all the time, so their garbage is collected for a while. */
+  private static final int BUSY_TICKS = 5;
+
+  private final ChunkStore store;
+  private final Pins pins;
+  private final StateHost host;
+
+  /** The checkpoints last seen and, below, their states. Null forces another check. */
+  private @Nullable CheckpointCells checked;
+
+  private @Nullable Set<Hash> swept;
+  private long sweptView;
+  private int ticks;
+
+  Sweeper(ChunkStore store, Pins pins, StateHost host) {
+    this.store = store;
+    this.pins = pins;
+    this.host = host;
+  }
+
+  /** Takes a step if one is due, and returns whether the next one is. */
+  boolean step() {
+    if (host.doubtful().getAsBoolean()) {
+      return false;
+    }
+    CheckpointCells present = host.checkpoints();
+    if (!present.equals(checked) && !roots(present).equals(swept)) {
+      swept = null;
+    }
+    checked = present;
+    KeptStates.View view = host.kept().view();
+    boolean busy = view.complete() && view.number() != sweptView;
+    if (swept != null && ++ticks < (busy ? BUSY_TICKS : IDLE_TICKS)) {
+      return false;
+    }
+    ticks = 0;
+    sweptView = view.number();
+    host.kept().retry();
+    boolean more = pins.removing(this::sweep);
+    swept = more ? null : roots(present);
+    return more;
+  }
+
+  private boolean sweep(Set<Hash> pinned) {
+    if (host.doubtful().getAsBoolean()) {
+      // A commit in doubt may have written cells that are not known yet.
+      return false;
+    }
+    KeptStates.View view = host.kept().view();
+    Set<Hash> keep = roots(host.checkpoints());
+    view.states().forEach(state -> keep.add(state.root()));
+    keep.addAll(pinned);
+    return view.complete() && store.sweep(keep, SWEPT_CHUNKS);
+  }
+
+  private static Set<Hash> roots(CheckpointCells checkpoints) {
+    Set<Hash> roots = new HashSet<>();
+    Checkpoints.states(checkpoints).forEach(state -> roots.add(state.root()));
+    return roots;
+  }
+}

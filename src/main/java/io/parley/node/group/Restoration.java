@@ -1,0 +1,37 @@
+package io.parley.node.group;
+
+import io.parley.replica.PartitionCheckpoint;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Where a partition's next owner continues.
+ *
+ * @param checkpoint the latest that verifies
+ * @param skipped the later ones, newest first
+ */
+public record Restoration(Optional<PartitionCheckpoint> checkpoint, List<Skipped> skipped) {
+  /** The outcome for a partition, or the reason for skipping one checkpoint. */
+  public enum Result {
+    RESTORED,
+    NONE,
+    DAMAGED,
+    UNAVAILABLE
+  }
+
+  /** A checkpoint that does not verify at this node. */
+  public record Skipped(PartitionCheckpoint checkpoint, Result reason, String detail) {}
+
+  /** If not even the first checkpoint has reached this node, the start is the one before it. */
+  public Result result() {
+    if (checkpoint.isPresent()) {
+      return Result.RESTORED;
+    }
+    if (skipped.stream().anyMatch(one -> one.reason() == Result.DAMAGED)) {
+      return Result.DAMAGED;
+    }
+    return skipped.isEmpty() || skipped.stream().anyMatch(one -> one.checkpoint().number() == 1)
+        ? Result.NONE
+        : Result.UNAVAILABLE;
+  }
+}
