@@ -42,8 +42,8 @@ class GroupRightsTest {
     Group group = Group.get(batch, "g");
     assertEquals(
         allowed,
-        GroupRights.mayRead(RightsFormat.parse("readNames=g;readStreams=" + readable), group));
+        GroupRights.mayRead(RightsFormat.parse("readNames=g readStreams=" + readable), group));
     assertFalse(
-        GroupRights.mayRead(RightsFormat.parse("readNames=h;readStreams=" + readable), group));
+        GroupRights.mayRead(RightsFormat.parse("readNames=h readStreams=" + readable), group));
   }
 }

@@ -145,9 +145,9 @@ class ApiGroupIT extends ApiTest {
 
   @Test
   void aRestrictedCallerNeedsTheNameAndAllStreams() {
-    String[] allowed = caller("readNames=ID;writeNames=ID;readStreams=ID.**");
-    String[] reader = caller("readNames=ID;readStreams=ID.*");
-    String[] narrow = caller("readNames=ID;writeNames=ID;readStreams=ID.berlin");
+    String[] allowed = caller("readNames=ID writeNames=ID readStreams=ID.**");
+    String[] reader = caller("readNames=ID readStreams=ID.*");
+    String[] narrow = caller("readNames=ID writeNames=ID readStreams=ID.berlin");
     put(narrow).is(403);
     put(reader).is(403);
     send("PUT", group, "{}", allowed).is(403);
