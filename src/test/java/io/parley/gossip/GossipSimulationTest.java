@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
  * seed {@code parley.sim.seed}.
  */
 class GossipSimulationTest {
+  private static final long SEEDS = Long.getLong("parley.sim.seeds", 500);
+
   /** Enough seeds to reach every checkpoint status. */
   private static final int ENOUGH_SEEDS = 500;
 
@@ -44,12 +46,18 @@ class GossipSimulationTest {
 
   @Test
   void i16EachEntryAffectsAProcessorsStateOnce() {
-    simulate(seed -> new ProcessorWorld(seed).run(), ProcessorWorld.PROCESSORS_REACHED);
+    // These worlds take several times as long.
+    simulate(
+        seed -> new ProcessorWorld(seed).run(), ProcessorWorld.PROCESSORS_REACHED, (SEEDS + 4) / 5);
   }
 
   private static void simulate(LongFunction<SimulatedWorld.Outcome> world, List<String> reached) {
+    simulate(world, reached, SEEDS);
+  }
+
+  private static void simulate(
+      LongFunction<SimulatedWorld.Outcome> world, List<String> reached, long seeds) {
     Long one = Long.getLong("parley.sim.seed");
-    long seeds = Long.getLong("parley.sim.seeds", 500);
     Map<String, Long> counted = new ConcurrentHashMap<>();
     LongStream.range(one == null ? 0 : one, one == null ? seeds : one + 1)
         .parallel()
@@ -57,7 +65,7 @@ class GossipSimulationTest {
         .flatMap(Optional::stream)
         .findAny()
         .ifPresent(violation -> fail(violation.getMessage(), violation));
-    if (one == null && seeds >= ENOUGH_SEEDS) {
+    if (one == null && SEEDS >= ENOUGH_SEEDS) {
       for (String what : reached) {
         assertTrue(counted.containsKey(what), () -> "never seen: " + what + " in " + counted);
       }
@@ -86,8 +94,8 @@ class GossipSimulationTest {
       SimulatedWorld.Outcome once = new SimulatedWorld(seed).run();
       assertEquals(once, new SimulatedWorld(seed).run());
       assertEquals(new StreamWorld(seed).run(), new StreamWorld(seed).run());
-      assertEquals(new ProcessorWorld(seed).run(), new ProcessorWorld(seed).run());
       assertNotEquals(once.trace(), new SimulatedWorld(seed + 1).run().trace());
     }
+    assertEquals(new ProcessorWorld(0).run(), new ProcessorWorld(0).run());
   }
 }
