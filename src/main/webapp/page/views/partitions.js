@@ -79,7 +79,7 @@ export function partitionPanel(view, api, {assignments, members}) {
   /** @type {Column<Assignment>[]} */
   const columns = [
     ['Partition', one => partitionName(one.partition)],
-    ['Owner', ownerOf],
+    ['Owner', ownerOf, 'owner'],
     ['Lag', one => lagText(one.lag)],
     ['Last checkpoint', ({checkpoint}) => (checkpoint ? [`#${checkpoint.number} `, timestamp(checkpoint.time)] : 'None')],
     ['State', ({checkpoint}) => (checkpoint?.states.length ? stateOf(checkpoint) : '–'), 'number'],

@@ -160,7 +160,7 @@ class PageGroupsIT extends ApiTest {
   private void openGroup() {
     page.open("groups", name);
     page.click(keyed(name) + " a");
-    page.see("Last checkpoint");
+    page.find(PARTITION);
   }
 
   private void create(String path, String json) {
