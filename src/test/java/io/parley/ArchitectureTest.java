@@ -61,6 +61,7 @@ class ArchitectureTest {
   private static final List<List<String>> NODE_ROWS =
       List.of(
           List.of("node.admin", "node.monitor"),
+          List.of("node.group"),
           List.of("node.checkpoint"),
           List.of("node.state"),
           List.of("node.writer"),
@@ -70,7 +71,9 @@ class ArchitectureTest {
   /** The layers within {@code api}. Its own classes are on top. */
   private static final List<List<String>> API_ROWS =
       List.of(
-          List.of("api.admin", "api.batch", "api.checkpoint"),
+          List.of("api.admin"),
+          List.of("api.group"),
+          List.of("api.batch", "api.checkpoint"),
           List.of("api.log"),
           List.of("api.cloudevents", "api.data"),
           List.of("api.guard", "api.response", "api.stream"),
