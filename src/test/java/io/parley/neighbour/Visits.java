@@ -12,6 +12,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 
@@ -19,6 +20,8 @@ import javax.sql.DataSource;
 @Path("visits/{name}")
 @RequestScoped
 public class Visits {
+  private static final CountDownLatch DISPERSED = new CountDownLatch(1);
+
   @Resource private DataSource database;
 
   @Resource private UserTransaction transaction;
@@ -70,9 +73,16 @@ public class Visits {
     }
   }
 
+  /** Frees those threads. */
+  @POST
+  @Path("disperse")
+  public void disperse() {
+    DISPERSED.countDown();
+  }
+
   private static void loiter() {
     try {
-      TimeUnit.MINUTES.sleep(1);
+      var unused = DISPERSED.await(1, TimeUnit.MINUTES);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -124,6 +124,7 @@ class BesideOthersIT {
       try (DeployedProcessors processors = new DeployedProcessors(server)) {
         processors.theExampleMetersUsage(EXAMPLE);
         processors.theExampleProgramResumesItsCounts();
+        post(server.url() + visits + "/disperse");
         processors.undeploymentCheckpointsAndLeaves();
         processors.aWrongDeclarationFailsTheDeployment();
       }
