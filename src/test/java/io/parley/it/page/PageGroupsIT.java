@@ -109,7 +109,7 @@ class PageGroupsIT extends ApiTest {
     String first = keyed(refs.get(0));
     page.see(first, "No price for <b>tea</b>");
     page.find(first + " .expander").sendKeys(Keys.ENTER);
-    assertEquals(ERROR, page.text(".details pre"));
+    assertEquals(ERROR.replace('\n', ' '), page.text(".details pre"));
     assertEquals(List.of(), page.accessibilityViolations());
     assertTrue(page.fitsPhone());
 
