@@ -68,7 +68,7 @@ public final class ProcessorRates {
 
   private static void append(Parley parley, int entries) {
     EventLog stream =
-        parley.stream(STREAM).withLevel(ReplicationLevel.ALL.within(Duration.ofSeconds(30)));
+        parley.stream(STREAM).withLevel(ReplicationLevel.ALL.within(Duration.ofSeconds(25)));
     for (int from = 0; from < entries; from += PAGE) {
       IntStream.range(from, Math.min(entries, from + PAGE))
           .mapToObj(
