@@ -26,6 +26,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.parley.limit.FairShares;
 import io.parley.node.Node;
+import io.parley.tlog.SigningKey;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,7 +54,9 @@ class ArchitectureTest {
           List.of("access", "wire"),
           List.of("identity", "concurrent"),
           List.of("checkpoint", "gossip", "group"),
+          List.of("head"),
           List.of("replica"),
+          List.of("tlog"),
           List.of("crdt", "merkle"),
           List.of("limit"));
 
@@ -61,7 +64,7 @@ class ArchitectureTest {
   private static final List<List<String>> NODE_ROWS =
       List.of(
           List.of("node.admin", "node.monitor"),
-          List.of("node.group"),
+          List.of("node.fork", "node.group", "node.head"),
           List.of("node.checkpoint"),
           List.of("node.state"),
           List.of("node.writer"),
@@ -72,7 +75,7 @@ class ArchitectureTest {
   private static final List<List<String>> API_ROWS =
       List.of(
           List.of("api.admin"),
-          List.of("api.group"),
+          List.of("api.group", "api.tlog"),
           List.of("api.batch", "api.checkpoint"),
           List.of("api.log"),
           List.of("api.cloudevents", "api.data"),
@@ -88,7 +91,7 @@ class ArchitectureTest {
   private static final List<List<String>> PERSISTENCE_ROWS =
       List.of(
           List.of("persistence.schema"),
-          List.of("persistence.index"),
+          List.of("persistence.head", "persistence.index"),
           List.of("persistence.cell"),
           List.of("persistence.admin", "persistence.chunk", "persistence.h2", "persistence.log"),
           List.of("persistence.transaction"));
@@ -124,6 +127,9 @@ class ArchitectureTest {
   /** Checks proofs without a server, using only the core. */
   private static final String VERIFY = "io.parley.verify..";
 
+  /** The command line tool, which has a jar of its own. */
+  private static final String CLI = "io.parley.cli..";
+
   /** The in-memory cluster, which has a jar of its own. */
   private static final String TESTING = "io.parley.client.testing..";
 
@@ -148,7 +154,7 @@ class ArchitectureTest {
           .should()
           .resideInAnyPackage(packages(ROWS))
           .orShould()
-          .resideInAnyPackage(CLIENT, LOCAL, RUN, TEXT, VERIFY);
+          .resideInAnyPackage(CLI, CLIENT, LOCAL, RUN, TEXT, VERIFY);
 
   @ArchTest static final ArchRule arrowsPointDownOnly = arrows(ROWS);
 
@@ -238,7 +244,15 @@ class ArchitectureTest {
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
-              "java..", "javax.naming..", "javax.net.ssl..", "javax.sql..", NULLNESS, CLIENT, TEXT);
+              "java..",
+              "javax.naming..",
+              "javax.net.ssl..",
+              "javax.sql..",
+              NULLNESS,
+              CLIENT,
+              TEXT,
+              packageOf("tlog"),
+              packageOf("merkle"));
 
   @ArchTest
   static final ArchRule whatStartsServersUsesJavaAlone =
@@ -337,7 +351,7 @@ class ArchitectureTest {
   static final ArchRule nothingUsesWhatChecksProofs =
       noClasses()
           .that()
-          .resideOutsideOfPackage(VERIFY)
+          .resideOutsideOfPackages(VERIFY, CLI)
           .should()
           .dependOnClassesThat()
           .resideInAPackage(VERIFY);
@@ -422,6 +436,9 @@ class ArchitectureTest {
   static final ArchRule theCoreHasNoUnseededRandomness =
       noClasses()
           .that(IN_CORE)
+          // It passes a given seed to the JDK as a SecureRandom.
+          .and()
+          .doNotBelongToAnyOf(SigningKey.class)
           .should()
           .dependOnClassesThat()
           .haveFullyQualifiedName("java.security.SecureRandom")

@@ -10,6 +10,7 @@ import io.parley.replica.Refusal;
 import io.parley.replica.RefusedException;
 import io.parley.replica.WriteBatch;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class DeltaHandler {
   private final Joining joining;
   private final ForkDetector forks;
+  private final RelayCheck relays;
   private final Outgoing outgoing;
   private final Turn turn;
   private final Peers peers;
@@ -33,9 +35,16 @@ final class DeltaHandler {
   private final CellSources sources;
   private long syncs;
 
-  DeltaHandler(Group group, Joining joining, ForkDetector forks, Outgoing outgoing, Turn turn) {
+  DeltaHandler(
+      Group group,
+      Joining joining,
+      ForkDetector forks,
+      RelayCheck relays,
+      Outgoing outgoing,
+      Turn turn) {
     this.joining = joining;
     this.forks = forks;
+    this.relays = relays;
     this.outgoing = outgoing;
     this.turn = turn;
     this.sources = new CellSources(group, outgoing, turn);
@@ -228,6 +237,8 @@ final class DeltaHandler {
       throws RefusedException {
     Trust.VersionLimit limit = trust.limit(from, deltas, batch, turn.elapsed(), turn.round());
     Set<Origin> passedOver = new TreeSet<>(faults.forkedWith(from));
+    // This node signs all of its current log, so nobody else may extend it (I18).
+    passedOver.add(batch.current());
     for (Origin disputed : trust.disputed(turn.round())) {
       if (!disputed.node().equals(from)) {
         passedOver.add(disputed);
@@ -242,6 +253,9 @@ final class DeltaHandler {
       } else if (delta.to() > limit.applyAsLong(delta.origin())) {
         trust.insisted(delta, turn.round());
       }
+    }
+    if (lacksProof(from, deltas, passedOver, batch)) {
+      return new WriteBatch.Applied(false, null, Set.of(), false);
     }
     Set<Origin> unwitnessed = unwitnessed(from, deltas, batch);
     unwitnessed.removeAll(passedOver);
@@ -270,6 +284,20 @@ final class DeltaHandler {
       syncs++;
     }
     return applied;
+  }
+
+  private boolean lacksProof(String from, List<Delta> deltas, Set<Origin> skipped, WriteBatch batch)
+      throws RefusedException {
+    for (Delta delta : deltas) {
+      Optional<String> holder =
+          skipped.contains(delta.origin()) ? Optional.empty() : relays.check(from, delta, batch);
+      if (holder.isPresent()) {
+        turn.refuse(Refusal.UNWITNESSED);
+        holder.filter(peer -> recovery.mayAsk(peer, turn.elapsed())).ifPresent(this::ask);
+        return true;
+      }
+    }
+    return false;
   }
 
   private void retryHeld(WriteBatch batch) {

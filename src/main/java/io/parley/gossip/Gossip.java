@@ -4,6 +4,8 @@ import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.gossip.DigestMessage.Answer;
 import io.parley.gossip.DigestMessage.Want;
+import io.parley.head.HeadsState;
+import io.parley.head.LogTiles;
 import io.parley.replica.Compatibility;
 import io.parley.replica.LostWrites;
 import io.parley.replica.Replica;
@@ -19,6 +21,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -73,7 +76,7 @@ public final class Gossip {
     this.clocks = group.clocks;
     this.recovery = group.recovery;
     this.outgoing =
-        new Outgoing(replica, transport, random, faults, sendPause, settings.maxMessageBytes());
+        new Outgoing(replica, transport, random, group, sendPause, settings.maxMessageBytes());
     this.incoming = new Incoming(replica, group, joining, incarnations, sendPause, outgoing, turn);
     this.acks = incoming.acks;
   }
@@ -135,6 +138,17 @@ public final class Gossip {
   /** Sets what handles the messages of {@link Repairs}; otherwise they are ignored. */
   public void onRepair(Consumer<RepairMessage> handler) {
     incoming.onRepair(handler);
+  }
+
+  /**
+   * Connects {@link Heads}; otherwise heads are ignored.
+   *
+   * @param state gives what it has published last
+   * @param tasks queues a task for its thread; may drop it if the queue is full
+   */
+  public void onHeads(Supplier<HeadsState> state, LogTiles tiles, Consumer<Consumer<Heads>> tasks) {
+    group.heads.connect(state, tiles, tasks);
+    group.heads.observe(state());
   }
 
   // ---- peers ----
@@ -260,6 +274,7 @@ public final class Gossip {
     now = reading;
     sendPause.expire(reading.elapsed());
     turn.begin(reading, round);
+    group.heads.observe(state());
     group.timestamps.advance(reading);
     batch.acceptUpTo(group.timestamps.get());
     incarnations.begin(batch);
@@ -342,6 +357,7 @@ public final class Gossip {
     if (!batch.isEmpty()) {
       hooks.first(() -> acks.committed(before));
     }
+    group.heads.observe(state());
     hooks.run();
   }
 
@@ -352,7 +368,10 @@ public final class Gossip {
 
   /** Runs one round for the timer. Call between turns. */
   public void round(ClockReading reading) {
-    round(reading, settings.paused(), want -> want);
+    boolean paused = settings.paused();
+    group.heads.observe(state());
+    group.heads.submit(heads -> heads.pause(paused));
+    round(reading, paused, want -> want);
   }
 
   /** Runs a round now, even when paused, and asks for everything that is missing. */

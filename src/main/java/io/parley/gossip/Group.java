@@ -12,6 +12,7 @@ final class Group {
   final Peers peers = new Peers(this::forget);
   final Faults faults = new Faults();
   final PeerDigests digests = new PeerDigests();
+  final HeadChannel heads = new HeadChannel();
   final Stability stability = new Stability();
   final MissingWrites missing = new MissingWrites(peers, faults);
   final Clocks clocks;

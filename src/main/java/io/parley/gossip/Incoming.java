@@ -19,6 +19,7 @@ final class Incoming {
   private final ForkDetector forks;
   private final DigestHandler digests;
   private final DeltaHandler deltas;
+  private final RelayCheck relays;
   final Acknowledgements acks;
   private Consumer<RepairMessage> repairs = message -> {};
   private long received;
@@ -40,7 +41,8 @@ final class Incoming {
     this.acks = new Acknowledgements(replica, group, outgoing, turn);
     this.digests =
         new DigestHandler(replica, group, acks, joining, sendPause, forks, outgoing, turn);
-    this.deltas = new DeltaHandler(group, joining, forks, outgoing, turn);
+    this.relays = new RelayCheck(group, outgoing, turn);
+    this.deltas = new DeltaHandler(group, joining, forks, relays, outgoing, turn);
   }
 
   void receive(Message message, WriteBatch batch) {
@@ -55,7 +57,10 @@ final class Incoming {
       }
       return;
     }
-    peers.heard(from, turn.round(), batch.now());
+    // Heads come from another thread, so they do not show that the peer's writer works.
+    if (!(message instanceof HeadMessage)) {
+      peers.heard(from, turn.round(), batch.now());
+    }
     if (!takes(message, from)) {
       turn.refuse(Refusal.TOO_MANY_MESSAGES);
       ignoreIfFlooding(from);
@@ -76,6 +81,7 @@ final class Incoming {
   void round(long elapsed) {
     acks.round();
     deltas.round(elapsed);
+    relays.round(elapsed);
   }
 
   private void ignoreIfFlooding(String from) {
@@ -104,6 +110,8 @@ final class Incoming {
       turn.afterCommit(() -> outgoing.answer(request));
     } else if (message instanceof RepairMessage repair) {
       turn.afterCommit(() -> repairs.accept(repair));
+    } else if (message instanceof HeadMessage head) {
+      relays.receive(head, batch);
     } else if (message instanceof BucketAnswer answer) {
       digests.onBuckets(answer, batch);
     } else if (message instanceof ForkMessage fork) {

@@ -14,6 +14,7 @@ public sealed interface Message
         PageMessage,
         PushMessage,
         RepairMessage,
+        HeadMessage,
         ForkMessage {
   /** The origin under which the sending node writes now. */
   Origin sender();

@@ -5,6 +5,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.DigestMessage.Answer;
 import io.parley.gossip.DigestMessage.Want;
+import io.parley.head.PrefixProof;
 import io.parley.merkle.Hash;
 import io.parley.replica.Cell;
 import io.parley.replica.Delta;
@@ -43,6 +44,7 @@ final class Outgoing {
   private final Transport transport;
   private final Random random;
   private final Faults faults;
+  private final HeadChannel heads;
   private final SendPause sendPause;
   private final Map<String, Integer> needed = new HashMap<>();
   private int maxMessageBytes;
@@ -56,14 +58,15 @@ final class Outgoing {
       Replica replica,
       Transport transport,
       Random random,
-      Faults faults,
+      Group group,
       SendPause sendPause,
       int maxMessageBytes) {
     this.replica = replica;
     this.digests = new SentDigests(replica.digest());
     this.transport = transport;
     this.random = random;
-    this.faults = faults;
+    this.faults = group.faults;
+    this.heads = group.heads;
     this.sendPause = sendPause;
     this.maxMessageBytes = maxMessageBytes;
   }
@@ -214,6 +217,11 @@ final class Outgoing {
         && (page.more() || page.deltas().stream().mapToLong(Delta::weight).sum() > OFFER_BYTES)) {
       send(node, PageMessage.offer(self));
       return false;
+    }
+    List<PrefixProof> proofs =
+        speaks(node, HeadMessage.SINCE) ? heads.prove(page.deltas()) : List.of();
+    if (!proofs.isEmpty()) {
+      send(node, new HeadMessage.Proofs(self, proofs));
     }
     send(
         node,

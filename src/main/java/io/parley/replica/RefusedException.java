@@ -27,7 +27,9 @@ public final class RefusedException extends Exception {
     this(reason, origin, message, null);
   }
 
-  RefusedException(Refusal reason, Origin origin, String message, @Nullable Mismatch mismatch) {
+  /** Also takes the two roots of a fork. */
+  public RefusedException(
+      Refusal reason, Origin origin, String message, @Nullable Mismatch mismatch) {
     super(message);
     this.reason = reason;
     this.origin = origin;

@@ -103,6 +103,9 @@ final class Decoding {
       case REPAIR_REQUEST -> new Arrived(decoding.repair(envelope.getRepairRequest()));
       case REPAIR_ENTRIES -> new Arrived(decoding.repair(envelope.getRepairEntries()));
       case REPAIR_CELLS -> new Arrived(decoding.repair(envelope.getRepairCells()));
+      case HEAD_OFFER -> new Arrived(HeadEncoding.offer(sender, envelope.getHeadOffer()));
+      case HEAD_RESPONSE -> new Arrived(HeadEncoding.response(sender, envelope.getHeadResponse()));
+      case HEAD_PROOFS -> new Arrived(HeadEncoding.proofs(sender, envelope.getHeadProofs()));
       case BODY_NOT_SET -> throw new IllegalArgumentException("body: got none that is known");
     };
   }

@@ -12,6 +12,7 @@ import io.parley.gossip.BucketAnswer;
 import io.parley.gossip.BucketRequest;
 import io.parley.gossip.DigestMessage;
 import io.parley.gossip.ForkMessage;
+import io.parley.gossip.HeadMessage;
 import io.parley.gossip.Message;
 import io.parley.gossip.NodeReport;
 import io.parley.gossip.PageMessage;
@@ -67,6 +68,8 @@ final class Encoding {
       envelope.setBucketAnswer(DigestEncoding.answer(answer));
     } else if (message instanceof RepairMessage repair) {
       repair(envelope, repair);
+    } else if (message instanceof HeadMessage head) {
+      HeadEncoding.set(envelope, head);
     } else if (message instanceof PageMessage page) {
       PageBody.Builder body =
           PageBody.newBuilder()

@@ -172,4 +172,9 @@ public final class Breakages {
       return partition.latest().cursor().merge(cursor);
     }
   }
+
+  /** Signs without waiting for the disk. */
+  public static final class NeverForces {
+    public static void force() {}
+  }
 }

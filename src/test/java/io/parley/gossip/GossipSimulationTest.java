@@ -51,6 +51,12 @@ class GossipSimulationTest {
         seed -> new ProcessorWorld(seed).run(), ProcessorWorld.PROCESSORS_REACHED, (SEEDS + 4) / 5);
   }
 
+  @Test
+  void i17NoNodeSignsContradictingHeads() {
+    // Signatures are real, and take a millisecond each.
+    simulate(seed -> new HeadWorld(seed).run(), HeadWorld.REACHED, (SEEDS + 9) / 10);
+  }
+
   private static void simulate(LongFunction<SimulatedWorld.Outcome> world, List<String> reached) {
     simulate(world, reached, SEEDS);
   }
@@ -97,5 +103,6 @@ class GossipSimulationTest {
       assertNotEquals(once.trace(), new SimulatedWorld(seed + 1).run().trace());
     }
     assertEquals(new ProcessorWorld(0).run(), new ProcessorWorld(0).run());
+    assertEquals(new HeadWorld(0).run(), new HeadWorld(0).run());
   }
 }

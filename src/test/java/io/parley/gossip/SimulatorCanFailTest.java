@@ -162,6 +162,12 @@ class SimulatorCanFailTest {
     assertNoticed(ProcessorWorld.class, "idle group keeps writing", 0);
   }
 
+  @Test
+  void aHeadOverEntriesThatAreNotOnDiskIsNoticed() throws Exception {
+    core.replace(HeadSigner.class, "force", Breakages.NeverForces.class);
+    assertNoticed(HeadWorld.class, "I17 .* contradicts", 0);
+  }
+
   private void assertNoticed(String violation) throws Exception {
     assertNoticed(violation, 0);
   }

@@ -17,12 +17,17 @@ import io.parley.gossip.BucketRequest;
 import io.parley.gossip.DigestMessage;
 import io.parley.gossip.Fork;
 import io.parley.gossip.ForkMessage;
+import io.parley.gossip.HeadMessage;
 import io.parley.gossip.Message;
 import io.parley.gossip.NodeReport;
 import io.parley.gossip.PageMessage;
 import io.parley.gossip.PageRequest;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.RepairMessage;
+import io.parley.head.Head;
+import io.parley.head.HeadSignature;
+import io.parley.head.PrefixProof;
+import io.parley.head.PublicKeys;
 import io.parley.merkle.Hash;
 import io.parley.replica.BriefDigest;
 import io.parley.replica.Cell;
@@ -39,6 +44,7 @@ import io.parley.replica.RandomCells;
 import io.parley.replica.RepairStore;
 import io.parley.replica.Stamp;
 import io.parley.replica.StreamPattern;
+import io.parley.tlog.SigningKey;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -54,6 +60,8 @@ import java.util.stream.Stream;
 public final class RandomMessages {
   private static final String NODE_CHARS = "abcXYZ0189._-";
 
+  private static final byte[] KEY = SigningKey.fromSeed(new byte[32]).publicKey();
+
   private final Random random;
   private final RandomCells named;
 
@@ -64,7 +72,8 @@ public final class RandomMessages {
 
   public Message next() {
     Origin sender = origin();
-    return switch (random.nextInt(11)) {
+    return switch (random.nextInt(12)) {
+      case 11 -> heads(sender);
       case 7 -> new Ack(sender, vector(random.nextInt(4)));
       case 8 -> new AckRequest(sender, vector(random.nextInt(4)));
       case 9 -> new PageRequest(sender, vector(random.nextInt(4)));
@@ -117,6 +126,27 @@ public final class RandomMessages {
         atLeast(0),
         hash(),
         atLeast(0));
+  }
+
+  private HeadMessage heads(Origin sender) {
+    PublicKeys keys = PublicKeys.of(sender.node(), KEY, KEY);
+    byte[] signature = new byte[72];
+    random.nextBytes(signature);
+    Head head =
+        new Head(
+            origin(),
+            atLeast(1),
+            hash(),
+            List.of(
+                new HeadSignature(
+                    HeadSignature.Role.PEER, sender.node(), keys.witness(), signature)));
+    List<PrefixProof> proofs =
+        List.of(new PrefixProof(head, 1, hash(), hashes(random.nextInt(65))));
+    return switch (random.nextInt(3)) {
+      case 0 -> new HeadMessage.Offer(sender, extreme(), extreme(), keys, List.of(head));
+      case 1 -> new HeadMessage.Response(sender, extreme(), extreme(), List.of(origin()), proofs);
+      default -> new HeadMessage.Proofs(sender, proofs);
+    };
   }
 
   private RepairMessage repair(Origin sender) {

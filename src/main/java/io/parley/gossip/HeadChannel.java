@@ -1,0 +1,78 @@
+package io.parley.gossip;
+
+import io.parley.head.Head;
+import io.parley.head.HeadsState;
+import io.parley.head.LogTiles;
+import io.parley.head.PrefixProof;
+import io.parley.replica.Delta;
+import io.parley.replica.Entry;
+import io.parley.replica.OriginState;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.StoreException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The writer's connection to {@link Heads}. Until it is connected, it does nothing. */
+final class HeadChannel {
+  /** Proofs beyond these are sent only where a page ends before the log's head. */
+  private static final int USUAL_PROOFS = 16;
+
+  private Supplier<HeadsState> state = () -> HeadsState.EMPTY;
+  private @Nullable LogTiles tiles;
+  private Consumer<Consumer<Heads>> tasks = task -> {};
+  private @Nullable OriginState written;
+
+  void connect(Supplier<HeadsState> published, LogTiles logTiles, Consumer<Consumer<Heads>> queue) {
+    state = published;
+    tiles = logTiles;
+    tasks = queue;
+  }
+
+  HeadsState state() {
+    return state.get();
+  }
+
+  void submit(Consumer<Heads> task) {
+    tasks.accept(task);
+  }
+
+  /** Notes how much this node has written itself. Call it whenever the state may have changed. */
+  void observe(ReplicaState now) {
+    OriginState before = written;
+    if (before != null && !before.origin().equals(now.current())) {
+      OriginState left = now.of(before.origin());
+      submit(heads -> heads.ended(left.log().size() < before.log().size() ? left : before));
+    }
+    written = now.of(now.current());
+  }
+
+  /** Proves the entries of a page, as far as their writers' heads cover them. */
+  List<PrefixProof> prove(List<Delta> deltas) {
+    List<PrefixProof> proofs = new ArrayList<>();
+    for (Delta delta : deltas) {
+      Head head = state().log(delta.origin()).latestByWriter().orElse(null);
+      List<Entry> entries = head == null ? List.of() : RelayCheck.entries(delta, 0);
+      if (head == null
+          || tiles == null
+          || entries.isEmpty()
+          || entries.get(0).sequence() >= head.size()) {
+        continue;
+      }
+      long size = Math.min(head.size(), entries.get(0).sequence() + entries.size());
+      if (proofs.size() < (size < head.size() ? HeadMessage.MAX_ITEMS : USUAL_PROOFS)) {
+        try {
+          Optional.of(PrefixProof.of(head, size, tiles))
+              .filter(PrefixProof::isValid)
+              .ifPresent(proofs::add);
+        } catch (StoreException e) {
+          // The receiver asks another peer if it needs the proof.
+        }
+      }
+    }
+    return proofs;
+  }
+}

@@ -1,0 +1,303 @@
+package io.parley.gossip;
+
+import io.parley.crdt.Origin;
+import io.parley.head.CheckedHeads;
+import io.parley.head.CheckedHeads.Outcome;
+import io.parley.head.Evidence;
+import io.parley.head.Head;
+import io.parley.head.HeadSignature;
+import io.parley.head.HeadStore;
+import io.parley.head.HeadsState;
+import io.parley.head.LogTiles;
+import io.parley.head.NodeKeys;
+import io.parley.head.PrefixProof;
+import io.parley.head.PublicKeys;
+import io.parley.head.SignedLog;
+import io.parley.replica.OriginState;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.StoreException;
+import io.parley.tlog.VerifierKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Signs this node's heads and exchanges heads with its peers. Each change is offered to every peer
+ * until it is acknowledged, so an idle cluster sends and writes nothing.
+ *
+ * <p>Not thread-safe. It uses only published state, so it can run beside the writer. Connect it by
+ * {@link Gossip#onHeads}.
+ */
+public final class Heads {
+  private final PublicKeys keys;
+  private final Supplier<ReplicaState> replica;
+  private final Supplier<GossipStatus> status;
+  private final Transport transport;
+  private final Random random;
+  private final CheckedHeads heads;
+  private final HeadSigner signer;
+  private final Map<String, HeadQueue> queues = new TreeMap<>();
+
+  /** The origin under which each peer writes. */
+  private final Map<String, Origin> writing = new TreeMap<>();
+
+  /** For each peer, a head of its log that waits for entries. Later ones may always be ahead. */
+  private final Map<String, Head> waiting = new TreeMap<>();
+
+  private Origin current;
+  private long session;
+  private long withdrawals;
+  private boolean paused;
+  private boolean cosigned;
+  private @Nullable StoreException failure;
+
+  /**
+   * Loads the stored heads. Create it before the node receives any message.
+   *
+   * @param replica gives the committed state
+   * @param time gives microseconds since 1970
+   * @param transport is called on this object's thread
+   */
+  public Heads(
+      NodeKeys keys,
+      HeadStore store,
+      LogTiles tiles,
+      Supplier<ReplicaState> replica,
+      Supplier<GossipStatus> status,
+      LongSupplier time,
+      Transport transport,
+      Random random) {
+    this.keys = keys.publicKeys();
+    this.replica = replica;
+    this.status = status;
+    this.transport = transport;
+    this.random = random;
+    this.session = random.nextLong();
+    this.current = replica.get().current();
+    this.heads =
+        new CheckedHeads(
+            current.node(),
+            store,
+            tiles,
+            time,
+            origin -> queues.values().forEach(queue -> queue.changed(origin)));
+    this.signer = new HeadSigner(keys, heads, store, time, replica.get());
+    heads.learn(this.keys);
+  }
+
+  /** The heads and keys now. Publish it to other threads after each call. */
+  public HeadsState state() {
+    return heads.state();
+  }
+
+  /**
+   * Signs, sends and saves what is due. Call it about once a second.
+   *
+   * @throws StoreException after doing all that it could, if the store has failed since the last
+   *     tick
+   */
+  public void tick() {
+    ReplicaState state = replica.get();
+    Set<String> members = new TreeSet<>();
+    status.get().peers().stream()
+        .filter(this::exchangesHeads)
+        .forEach(peer -> members.add(peer.node()));
+    queues.keySet().retainAll(members);
+    waiting.keySet().retainAll(members);
+    writing.keySet().removeIf(node -> peer(node).isEmpty());
+    members.forEach(this::queue);
+    members.forEach(this::retryWaiting);
+    signer.tick(state, this::needsCustodian, e -> failure = e);
+    if (withdrawals != heads.withdrawals() || !current.equals(state.current())) {
+      withdrawals = heads.withdrawals();
+      current = state.current();
+      session = random.nextLong();
+      queues.values().forEach(HeadQueue::greet);
+    }
+    offer(true);
+    heads.save();
+    StoreException failed = failure;
+    failure = null;
+    if (failed != null) {
+      throw failed;
+    }
+  }
+
+  /** Adds an outside witness's cosignature to one of this node's heads, if it is valid. */
+  public void cosigned(Head head, VerifierKey witness, byte[] signature) {
+    accept(
+        current.node(),
+        head.with(
+            List.of(
+                new HeadSignature(
+                    HeadSignature.Role.OUTSIDE, witness.name(), witness, signature))));
+    offer(false);
+  }
+
+  void receive(HeadMessage message) {
+    String from = message.sender().node();
+    writing.put(from, message.sender());
+    if (message instanceof HeadMessage.Offer offer) {
+      queue(from).heard(offer.session(), state());
+      heads.learn(offer.keys());
+      retryWaiting(from);
+      transport.send(from, respond(offer));
+      if (cosigned) {
+        // Receipts wait for it.
+        offer(false);
+      }
+    } else if (message instanceof HeadMessage.Response response) {
+      queue(from).heard(response.session(), state());
+      queue(from).acknowledged(response, state());
+      response.conflicts().forEach(proof -> heads.conflict(from, proof));
+    }
+  }
+
+  void ended(OriginState written) {
+    signer.ended(written);
+  }
+
+  void report(Evidence evidence) {
+    heads.report(evidence);
+  }
+
+  void pause(boolean isPaused) {
+    paused = isPaused;
+  }
+
+  private HeadMessage.Response respond(HeadMessage.Offer offer) {
+    String from = offer.sender().node();
+    Set<Origin> accepted = new TreeSet<>();
+    offer.heads().forEach(head -> accepted.add(head.origin()));
+    List<PrefixProof> conflicts = new ArrayList<>();
+    for (Head head : offer.heads()) {
+      Outcome outcome = accept(from, head).orElse(null);
+      if (outcome != Outcome.ACCEPTED) {
+        accepted.remove(head.origin());
+      }
+      if (outcome == Outcome.AHEAD && head.origin().equals(offer.sender())) {
+        waiting.merge(
+            from, head, (first, later) -> first.origin().equals(later.origin()) ? first : later);
+      } else if (outcome == Outcome.CONTRADICTED) {
+        reading(() -> heads.prove(head.origin(), head.size()))
+            .flatMap(proof -> proof)
+            .ifPresent(conflicts::add);
+      }
+    }
+    return new HeadMessage.Response(
+        replica.get().current(), session, offer.number(), List.copyOf(accepted), conflicts);
+  }
+
+  private void retryWaiting(String peer) {
+    Head head = waiting.get(peer);
+    if (head != null && !accept(peer, head).equals(Optional.of(Outcome.AHEAD))) {
+      waiting.remove(peer);
+    }
+  }
+
+  /** Returns nothing if the log cannot be read. */
+  private Optional<Outcome> accept(String from, Head head) {
+    Origin origin = head.origin();
+    ReplicaState state = replica.get();
+    SignedLog before = state().log(origin);
+    // The key of a lost node can only be learned from others.
+    boolean anyKey =
+        from.equals(origin.node())
+            || (before.latestByWriter().isEmpty()
+                && !origin.equals(state.current())
+                && !origin.equals(writing.get(origin.node())));
+    // While the writer may still sign, a custodian's head must not become the latest.
+    Head offered =
+        head.size() <= before.size() || isOrphan(origin)
+            ? head
+            : head.only(one -> one.role() != HeadSignature.Role.CUSTODIAN);
+    return reading(
+        () -> {
+          Outcome outcome = heads.accept(from, offered, state.of(origin), anyKey);
+          if (outcome == Outcome.ACCEPTED) {
+            cosigned |= signer.cosign(state.of(origin));
+            if (head.isSignedByWriter() && head.size() > before.size()) {
+              signer.postpone(origin);
+            }
+          }
+          return outcome;
+        });
+  }
+
+  private <T> Optional<T> reading(Supplier<T> read) {
+    try {
+      return Optional.of(read.get());
+    } catch (StoreException e) {
+      failure = e;
+      return Optional.empty();
+    }
+  }
+
+  private void offer(boolean withBacklog) {
+    cosigned = false;
+    queues.forEach(
+        (peer, queue) -> {
+          if (!paused && !queue.isEmpty()) {
+            long number = random.nextLong();
+            transport.send(
+                peer,
+                new HeadMessage.Offer(
+                    replica.get().current(),
+                    session,
+                    number,
+                    keys,
+                    queue.next(number, state(), withBacklog)));
+          }
+        });
+  }
+
+  private HeadQueue queue(String peer) {
+    return queues.computeIfAbsent(peer, unused -> new HeadQueue(state()));
+  }
+
+  private boolean exchangesHeads(Peer peer) {
+    return peer.member()
+        && peer.state() != Peer.State.REMOVED
+        && transport.versions().common(transport.versions(peer.node())).orElse(0)
+            >= HeadMessage.SINCE;
+  }
+
+  private Optional<Peer> peer(String node) {
+    return status.get().peers().stream()
+        .filter(peer -> peer.node().equals(node) && peer.state() != Peer.State.REMOVED)
+        .findFirst();
+  }
+
+  /** Whether no further head is to be expected from a log's writer. */
+  private boolean isOrphan(Origin origin) {
+    if (origin.node().equals(current.node())) {
+      return !origin.equals(replica.get().current());
+    }
+    Optional<Peer> writer = peer(origin.node());
+    return writer.isEmpty()
+        || !writing.getOrDefault(origin.node(), origin).equals(origin)
+        || (state().log(origin).latestByWriter().isEmpty() && !exchangesHeads(writer.get()));
+  }
+
+  /** A custodian waits until it has all that its live peers have, and none of them disagrees. */
+  private boolean needsCustodian(Origin origin) {
+    GossipStatus now = status.get();
+    long version = replica.get().version(origin);
+    return now.writable()
+        && isOrphan(origin)
+        && now.peers().stream()
+            .noneMatch(
+                peer -> peer.state() == Peer.State.LIVE && peer.known().get(origin) > version)
+        && now.forks().values().stream()
+            .flatMap(List::stream)
+            .noneMatch(fork -> fork.origin().equals(origin));
+  }
+}

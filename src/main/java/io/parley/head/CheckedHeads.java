@@ -1,0 +1,256 @@
+package io.parley.head;
+
+import io.parley.crdt.Origin;
+import io.parley.head.HeadSignature.Role;
+import io.parley.merkle.Hash;
+import io.parley.replica.OriginState;
+import io.parley.replica.StoreException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Keeps the heads that match this node's logs, and evidence of those that do not. Methods that take
+ * a log may throw {@link StoreException}, and can then be repeated. Not thread-safe.
+ */
+public final class CheckedHeads {
+  /** What became of a peer's head. */
+  public enum Outcome {
+    /** It matches the log and was merged. */
+    ACCEPTED,
+    /** The log here is shorter. */
+    AHEAD,
+    /** No accepted key has signed it. */
+    UNSIGNED,
+    /** The log here has another root. */
+    CONTRADICTED
+  }
+
+  private final String node;
+  private final HeadStore store;
+  private final LogTiles tiles;
+  private final LongSupplier time;
+  private final Consumer<Origin> changed;
+  private final Set<Origin> unsaved = new TreeSet<>();
+  private HeadsState state;
+  private boolean keysUnsaved;
+  private boolean mustBeDurable;
+  private long withdrawals;
+
+  /**
+   * Loads the stored heads.
+   *
+   * @param time microseconds since 1970
+   * @param changed told of each log whose essential heads change
+   */
+  public CheckedHeads(
+      String node, HeadStore store, LogTiles tiles, LongSupplier time, Consumer<Origin> changed) {
+    this.node = node;
+    this.store = store;
+    this.tiles = tiles;
+    this.time = time;
+    this.changed = changed;
+    this.state = store.load();
+  }
+
+  /** The heads and keys, saved or not. */
+  public HeadsState state() {
+    return state;
+  }
+
+  /** How often heads were dropped because their log changed. */
+  public long withdrawals() {
+    return withdrawals;
+  }
+
+  /** Records the keys that a node itself has sent. */
+  public void learn(PublicKeys keys) {
+    if (!state.current(keys.node()).equals(Optional.of(keys))) {
+      state = state.with(keys);
+      keysUnsaved = true;
+    }
+  }
+
+  /** Sets {@link SignedLog#writing}. */
+  public void writing(Origin origin, boolean writing) {
+    put(state.log(origin).withWriting(writing));
+  }
+
+  /**
+   * Checks a head's signatures and root, and merges it.
+   *
+   * @param anyWritersKey whether to accept a key that is not known to be the writer's
+   */
+  public Outcome accept(String peer, Head offered, OriginState log, boolean anyWritersKey) {
+    if (offered.size() > log.log().size()) {
+      return Outcome.AHEAD;
+    }
+    Optional<Head> known =
+        state
+            .log(log.origin())
+            .find(offered.size())
+            .filter(head -> head.root().equals(offered.root()));
+    Head verified =
+        offered.only(
+            one ->
+                !known.map(head -> head.isSignedBy(one.key())).orElse(false)
+                    && isValid(offered, one, anyWritersKey));
+    if (known.isPresent()) {
+      put(state.log(log.origin()).with(verified));
+      return Outcome.ACCEPTED;
+    }
+    if (!verified.hasLogSignature()) {
+      return Outcome.UNSIGNED;
+    }
+    withdrawOutdated(log);
+    if (!matches(verified, log)) {
+      report(fork(peer, verified));
+      return Outcome.CONTRADICTED;
+    }
+    add(verified, log);
+    return Outcome.ACCEPTED;
+  }
+
+  private boolean isValid(Head head, HeadSignature signature, boolean anyWritersKey) {
+    return (signature.role() != Role.WRITER
+            || (signature.signer().equals(head.origin().node())
+                && (anyWritersKey || state.isWritersKey(head.origin(), signature.key()))))
+        && head.verifies(signature);
+  }
+
+  /** Merges a head with valid signatures. It must match the log, as the other heads do. */
+  public void add(Head head, OriginState log) {
+    put(state.log(log.origin()).with(head));
+    for (Evidence old : state.log(log.origin()).evidence()) {
+      Head withdrawn = old.heads().get(0);
+      if (old.kind() == Evidence.Kind.WITHDRAWN && withdrawn.size() <= head.size()) {
+        // The log has grown again, with the same entries or with others.
+        if (!matches(withdrawn, log)) {
+          report(fork(node, withdrawn));
+        }
+        SignedLog now = state.log(log.origin());
+        put(now.withEvidence(now.evidence().stream().filter(one -> !one.equals(old)).toList()));
+      }
+    }
+  }
+
+  /** Drops the heads that the log no longer matches, and keeps the largest as evidence. */
+  public void withdrawOutdated(OriginState log) {
+    SignedLog signed = state.log(log.origin());
+    Head latest = signed.latest().orElse(null);
+    if (latest == null || matches(latest, log)) {
+      return;
+    }
+    put(signed.withHeads(signed.heads().stream().filter(head -> matches(head, log)).toList()));
+    withdrawals++;
+    if (signed.evidence().stream().noneMatch(one -> one.roots().contains(latest.root()))) {
+      report(
+          new Evidence(
+              Evidence.Kind.WITHDRAWN,
+              node,
+              time.getAsLong(),
+              List.of(latest),
+              log.log().size(),
+              log.log().root(),
+              List.of()));
+    }
+  }
+
+  /** Whether the log begins with the head's entries. */
+  public boolean matches(Head head, OriginState log) {
+    long size = log.log().size();
+    if (head.size() >= size) {
+      return head.size() == size && head.root().equals(log.log().root());
+    }
+    Hash root = tiles.tree(log.origin(), head.size()).root();
+    if (root.equals(head.root())) {
+      return true;
+    }
+    // Damaged or replaced tiles must not pass for a fork.
+    if (!tiles.tree(log.origin(), size).consistency(head.size()).verify(root, log.log().root())) {
+      throw new StoreException("The tiles of " + log.origin() + " do not match its root", null);
+    }
+    return false;
+  }
+
+  /** Proves the root of this node's log at a size; empty if no head covers it. */
+  public Optional<PrefixProof> prove(Origin origin, long size) {
+    return state
+        .log(origin)
+        .covering(size - 1)
+        .map(head -> PrefixProof.of(head, size, tiles))
+        .filter(PrefixProof::isValid);
+  }
+
+  /** Checks a peer's proof that a larger head contradicts one of this node's. */
+  public void conflict(String peer, PrefixProof proof) {
+    Head theirs = proof.head();
+    state
+        .log(theirs.origin())
+        .find(proof.size())
+        .filter(
+            ours ->
+                !ours.root().equals(proof.root()) && proof.isValid() && state.isAuthentic(theirs))
+        .ifPresent(ours -> report(fork(peer, ours, proof)));
+  }
+
+  private Evidence fork(String peer, Head head) {
+    return prove(head.origin(), head.size())
+        .map(proof -> fork(peer, head, proof))
+        .orElseGet(
+            () ->
+                new Evidence(
+                    Evidence.Kind.FORK,
+                    peer,
+                    time.getAsLong(),
+                    List.of(head),
+                    head.size(),
+                    tiles.tree(head.origin(), head.size()).root(),
+                    List.of()));
+  }
+
+  private Evidence fork(String peer, Head smaller, PrefixProof other) {
+    return new Evidence(
+        Evidence.Kind.FORK,
+        peer,
+        time.getAsLong(),
+        List.of(smaller, other.head()),
+        other.size(),
+        other.root(),
+        other.path());
+  }
+
+  /** Keeps evidence, unless it repeats a finding. */
+  public void report(Evidence evidence) {
+    put(state.log(evidence.origin()).with(evidence));
+  }
+
+  private void put(SignedLog log) {
+    SignedLog before = state.log(log.origin());
+    if (log.equals(before)) {
+      return;
+    }
+    state = state.with(log);
+    unsaved.add(log.origin());
+    mustBeDurable |= log.writing() != before.writing() || !log.evidence().equals(before.evidence());
+    if (!log.essential().equals(before.essential())) {
+      changed.accept(log.origin());
+    }
+  }
+
+  /** Saves what has changed, if anything. */
+  public void save() {
+    if (keysUnsaved) {
+      store.saveKeys(state.keys());
+      keysUnsaved = false;
+    }
+    if (!unsaved.isEmpty()) {
+      store.save(unsaved.stream().map(state::log).toList(), mustBeDurable);
+      unsaved.clear();
+      mustBeDurable = false;
+    }
+  }
+}

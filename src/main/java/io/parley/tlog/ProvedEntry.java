@@ -1,0 +1,19 @@
+package io.parley.tlog;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a receipt proves. Without a body, only the leaf and the head are set.
+ *
+ * @param sourceSequence 0 if there is none
+ */
+public record ProvedEntry(
+    Leaf leaf,
+    @Nullable String writer,
+    @Nullable String key,
+    @Nullable String id,
+    @Nullable String source,
+    long sourceSequence,
+    @Nullable String copyOf,
+    byte @Nullable [] payload,
+    Policy.Verified signed) {}

@@ -1,0 +1,87 @@
+package io.parley.tlog;
+
+import io.parley.merkle.ConsistencyProof;
+import io.parley.merkle.Hash;
+import io.parley.merkle.InclusionProof;
+import io.parley.merkle.MerkleTree;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Roots and proofs (RFC 9162, section 2.1) from a few tiles. It trusts its source, and keeps the
+ * tiles that it has read. Not thread-safe.
+ */
+public final class TiledTree {
+  private final TileSource source;
+  private final long size;
+  private final Map<Tile, List<Hash>> tiles = new HashMap<>();
+
+  /** The tree over a log's first {@code size} entries. */
+  public TiledTree(TileSource source, long size) {
+    this.source = source;
+    this.size = size;
+  }
+
+  /** Its root. */
+  public Hash root() {
+    return size == 0 ? MerkleTree.emptyRoot() : hash(0, size);
+  }
+
+  /** Proves the leaf at an index below the size. */
+  public InclusionProof inclusion(long index) {
+    List<Hash> path = new ArrayList<>();
+    for (long from = 0, to = size; to - from > 1; ) {
+      long split = split(from, to);
+      if (index < split) {
+        path.add(0, hash(split, to));
+        to = split;
+      } else {
+        path.add(0, hash(from, split));
+        from = split;
+      }
+    }
+    return new InclusionProof(index, size, path);
+  }
+
+  /** Proves that the tree begins with an earlier one of at least one entry. */
+  public ConsistencyProof consistency(long oldSize) {
+    List<Hash> path = new ArrayList<>();
+    long from = 0;
+    long to = size;
+    while (from < oldSize && oldSize < to) {
+      long split = split(from, to);
+      if (oldSize <= split) {
+        path.add(0, hash(split, to));
+        to = split;
+      } else {
+        path.add(0, hash(from, split));
+        from = split;
+      }
+    }
+    if (from > 0) {
+      path.add(0, hash(from, to));
+    }
+    return new ConsistencyProof(oldSize, size, path);
+  }
+
+  private static long split(long from, long to) {
+    return from + Long.highestOneBit(to - from - 1);
+  }
+
+  private Hash hash(long from, long to) {
+    if (Long.bitCount(to - from) > 1) {
+      return MerkleTree.nodeHash(hash(from, split(from, to)), hash(split(from, to), to));
+    }
+    int height = Long.numberOfTrailingZeros(to - from);
+    int level = height / Tile.HEIGHT;
+    long position = from >>> (level * Tile.HEIGHT);
+    long index = position / Tile.WIDTH;
+    int first = (int) (position % Tile.WIDTH);
+    List<Hash> hashes =
+        tiles.computeIfAbsent(
+            new Tile(level, index, Tile.widthAt(level, index, size)), source::read);
+    return MerkleTree.root(hashes.subList(first, first + (1 << (height % Tile.HEIGHT))));
+  }
+}
