@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param writer the user who appended it; empty if a node of protocol 9 or older was in the cluster
  * @param identity the application's, or the one that the client gave it
  * @param conflict whether another entry has this identity with other content; only the feed tells
+ * @param copyOf names the original, if this entry was written again after a fork or restamping
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record Entry(
@@ -27,7 +28,21 @@ public record Entry(
     Optional<String> key,
     Optional<String> writer,
     Optional<EntryIdentity> identity,
-    boolean conflict) {
+    boolean conflict,
+    Optional<String> copyOf) {
+  /** An entry that is not a copy. */
+  public Entry(
+      Appended id,
+      String mediaType,
+      byte[] bytes,
+      String stream,
+      Optional<String> key,
+      Optional<String> writer,
+      Optional<EntryIdentity> identity,
+      boolean conflict) {
+    this(id, mediaType, bytes, stream, key, writer, identity, conflict, Optional.empty());
+  }
+
   /** An entry of the stream {@code default}, without key, writer or identity. */
   public Entry(Appended id, String mediaType, byte[] bytes) {
     this(
@@ -54,7 +69,8 @@ public record Entry(
         entry.find("key"),
         entry.find("writer"),
         EntryIdentity.of(entry.find("id"), entry.find("source"), entry.find("sourceSequence")),
-        entry.isTrue("conflict"));
+        entry.isTrue("conflict"),
+        entry.find("copyOf"));
   }
 
   static Entry of(String origin, long sequence, HttpResponse<byte[]> response) {
@@ -71,7 +87,8 @@ public record Entry(
             header(response, "Parley-Id"),
             header(response, "Parley-Source"),
             header(response, "Parley-Source-Sequence")),
-        false);
+        false,
+        header(response, "Parley-Copy-Of"));
   }
 
   private static Optional<String> header(HttpResponse<byte[]> response, String name) {

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -220,20 +221,34 @@ final class Nodes {
 
   /** Reads from the first node that answers. */
   CompletableFuture<HttpResponse<byte[]>> read(String path) {
-    return read(path, "", false, choice(), 0, System.nanoTime() + timeout.toNanos());
+    return read(path, "", false, Read::isOver, choice(), 0, System.nanoTime() + timeout.toNanos());
   }
 
   /** Like {@link #read(String)}, after a cursor of the feed. An empty one is the beginning. */
   CompletableFuture<HttpResponse<byte[]>> readAfter(String path, String cursor) {
     if (cursor.length() > MAX_URL_CURSOR) {
-      return read(path, cursor, false, choice(), 0, System.nanoTime() + timeout.toNanos());
+      return read(
+          path, cursor, false, Read::isOver, choice(), 0, System.nanoTime() + timeout.toNanos());
     }
     return read(withParameter(path, "after", cursor));
   }
 
   /** Like {@link #read(String)}, but an answer that has begun may take the rest of the time. */
   CompletableFuture<HttpResponse<byte[]>> download(String path) {
-    return read(path, "", true, choice(), 0, System.nanoTime() + timeout.toNanos());
+    return read(path, "", true, Read::isOver, choice(), 0, System.nanoTime() + timeout.toNanos());
+  }
+
+  /** Like {@link #read(String)}, but the caller decides which result is final. */
+  CompletableFuture<HttpResponse<byte[]>> readUntil(
+      String path, List<Lane> choice, Predicate<Read> isOver) {
+    return read(path, "", false, isOver, choice, 0, System.nanoTime() + timeout.toNanos());
+  }
+
+  /**
+   * One node's time for a read leaves time for the others. Later rounds allow more, for slow links.
+   */
+  Duration turn(int round) {
+    return Duration.ofNanos(Math.min(READ.toNanos() << round, timeout.toNanos() / turns()));
   }
 
   /**
@@ -241,11 +256,16 @@ final class Nodes {
    * @param attempt how many attempts came before
    */
   private CompletableFuture<HttpResponse<byte[]>> read(
-      String path, String body, boolean large, List<Lane> choice, int attempt, long end) {
+      String path,
+      String body,
+      boolean large,
+      Predicate<Read> isOver,
+      List<Lane> choice,
+      int attempt,
+      long end) {
     Lane lane = choice.get(attempt % choice.size());
     int round = Math.min(attempt / choice.size(), MAX_DOUBLINGS);
-    // A silent node must leave time for the others. Later rounds allow more, for slow links.
-    long turn = Math.min(READ.toNanos() << round, timeout.toNanos() / turns());
+    long turn = turn(round).toNanos();
     long left = end - System.nanoTime();
     Duration patience = Duration.ofNanos(Math.max(1_000_000, Math.min(turn, left)));
     return calls
@@ -262,7 +282,7 @@ final class Nodes {
             })
         .thenCompose(
             read -> {
-              if (read.isOver()) {
+              if (isOver.test(read)) {
                 return read.outcome();
               }
               if (System.nanoTime() - end > 0) {
@@ -276,7 +296,7 @@ final class Nodes {
               }
               return calls
                   .after(all ? PAUSE : Duration.ZERO)
-                  .thenCompose(later -> read(path, body, large, choice, attempt + 1, end));
+                  .thenCompose(later -> read(path, body, large, isOver, choice, attempt + 1, end));
             });
   }
 

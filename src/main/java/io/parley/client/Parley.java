@@ -145,6 +145,11 @@ public final class Parley implements AutoCloseable {
     return new Checkpoints(nodes);
   }
 
+  /** Proofs that entries are in the log, which anyone can verify offline. */
+  public Receipts receipts() {
+    return new Receipts(nodes);
+  }
+
   /** What the node that answers holds. */
   public ReplicaSummary replica() {
     return Outcome.of(replicaAsync());

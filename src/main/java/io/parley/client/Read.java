@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure null: there was an answer
  */
 record Read(@Nullable HttpResponse<byte[]> answer, @Nullable Throwable failure) {
-  private @Nullable RefusedException refusal() {
+  @Nullable RefusedException refusal() {
     return answer == null ? null : Calls.refusal(answer).orElse(null);
   }
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The contract without any waiting, and what only the cluster in memory promises. */
-class InMemoryClusterTest implements StreamsContract, ProcessorsContract {
+class InMemoryClusterTest implements StreamsContract, ProcessorsContract, ReceiptsContract {
   private final InMemoryCluster cluster = InMemoryCluster.start(3);
 
   @AfterEach

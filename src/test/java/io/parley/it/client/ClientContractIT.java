@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.client.Parley;
 import io.parley.client.testing.ProcessorsContract;
+import io.parley.client.testing.ReceiptsContract;
 import io.parley.client.testing.StreamsContract;
 import io.parley.it.Tier;
 import io.parley.it.cluster.ClusterTest;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.Tag;
 
 /** Real nodes pass the same tests as the in-memory cluster. */
 @Tag(Tier.DEFAULT)
-class ClientContractIT extends ClusterTest implements StreamsContract, ProcessorsContract {
+class ClientContractIT extends ClusterTest
+    implements StreamsContract, ProcessorsContract, ReceiptsContract {
   private final String prefix = "contract-" + UUID.randomUUID() + ".";
   private final Map<String, Parley> clients = new HashMap<>();
 

@@ -8,6 +8,7 @@ import io.parley.merkle.ConsistencyProof;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -71,7 +72,7 @@ public final class MockWitness implements AutoCloseable {
   public MockWitness(String name) throws IOException, GeneralSecurityException {
     this.name = name;
     keys = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
-    server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/prefix/add-checkpoint", this::handle);
     server.setExecutor(threads);
     server.start();

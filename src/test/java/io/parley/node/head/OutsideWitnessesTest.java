@@ -162,7 +162,7 @@ class OutsideWitnessesTest {
   @ParameterizedTest
   @ValueSource(strings = {"X-Endless: ", "Content-Length: 60000\r\n\r\n"})
   void aResponseThatDripsIsAborted(String start) throws IOException {
-    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       node.start(
           a.vkey() + " http://127.0.0.1:" + server.getLocalPort(), Duration.ofSeconds(1), SOON);
       try (Socket socket = server.accept()) {

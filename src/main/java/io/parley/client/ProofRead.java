@@ -1,0 +1,88 @@
+package io.parley.client;
+
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One read of a receipt or policy. Unlike other reads, it moves on from a node that lacks the
+ * entry, is too old, or has another entry in its place. Its attempts run one after another.
+ */
+final class ProofRead<T> {
+  private static final String NOT_SIGNED = "urn:parley:problem:not-signed";
+  private static final String NO_SUCH_PATH = "urn:parley:problem:no-such-path";
+
+  private final Function<HttpResponse<byte[]>, T> parser;
+  private final int nodes;
+  private @Nullable T result;
+
+  /** Attempts in a row at nodes that a retry would not change. */
+  private int unable;
+
+  private @Nullable ParleyException whyUnable;
+  private @Nullable RefusedException whyPending;
+
+  private ProofRead(Function<HttpResponse<byte[]>, T> parser, int nodes) {
+    this.parser = parser;
+    this.nodes = nodes;
+  }
+
+  static <T> CompletableFuture<T> start(
+      Nodes nodes, String path, Function<HttpResponse<byte[]>, T> parser) {
+    List<Lane> choice = nodes.choice();
+    ProofRead<T> read = new ProofRead<>(parser, choice.size());
+    return nodes
+        .readUntil(path, choice, read::isOver)
+        .handle(
+            (response, failure) -> {
+              if (failure == null) {
+                return Objects.requireNonNull(read.result);
+              }
+              // The timeout cuts the last attempt short, so an earlier one has the reason.
+              ParleyException why = read.whyPending == null ? read.whyUnable : read.whyPending;
+              throw new CompletionException(
+                  Calls.cause(failure) instanceof UnavailableException && why != null
+                      ? UnavailableException.of("no node could serve it in time", choice, why)
+                      : Calls.cause(failure));
+            });
+  }
+
+  private boolean isOver(Read read) {
+    if (read.isSuccess()) {
+      try {
+        result = parser.apply(Objects.requireNonNull(read.answer()));
+        return true;
+      } catch (InvalidReceiptException e) {
+        skip(e);
+        return false;
+      }
+    }
+    RefusedException refusal = read.refusal();
+    if (refusal != null && refusal.type().equals(NO_SUCH_PATH)) {
+      skip(
+          new RefusedException(
+              refusal.status(),
+              refusal.type(),
+              "This node has no receipts; upgrade it to a release of protocol 12 or newer",
+              refusal.node().orElse(null)));
+      return false;
+    }
+    unable = 0;
+    if (refusal != null && List.of(NOT_SIGNED, Calls.UNKNOWN_NAME).contains(refusal.type())) {
+      whyPending = refusal;
+      return false;
+    }
+    return read.isOver();
+  }
+
+  private void skip(ParleyException why) {
+    whyUnable = why;
+    if (++unable == nodes) {
+      throw why;
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package io.parley.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches receipts. A fetch retries until a node has the entry and a signed head that covers it,
+ * and throws {@link UnavailableException} after the client's timeout. Immutable.
+ */
+public final class Receipts {
+  private final Nodes nodes;
+
+  /** Empty for the node's default. */
+  private final String witnesses;
+
+  private final boolean payload;
+
+  Receipts(Nodes nodes) {
+    this(nodes, "", true);
+  }
+
+  private Receipts(Nodes nodes, String witnesses, boolean payload) {
+    this.nodes = nodes;
+    this.witnesses = witnesses;
+    this.payload = payload;
+  }
+
+  /**
+   * Waits for at least so many cosignatures. By default, a node waits briefly for its live peers.
+   */
+  public Receipts withWitnesses(int count) {
+    if (count < 0) {
+      throw new IllegalArgumentException("witnesses: got " + count + ", want 0 or more");
+    }
+    return new Receipts(nodes, Integer.toString(count), payload);
+  }
+
+  /** Leaves out payload, writer, key and identity, as a node does for auditors. */
+  public Receipts withoutPayload() {
+    return new Receipts(nodes, witnesses, false);
+  }
+
+  /**
+   * The receipt of this entry, not yet verified.
+   *
+   * @throws InvalidReceiptException if the nodes have an entry with another timestamp in its place,
+   *     as after a fork or restamping
+   */
+  public Receipt fetch(Appended id) {
+    return Outcome.of(fetchAsync(id));
+  }
+
+  /** As {@link #fetch(Appended)}, by the entry's id. */
+  public Receipt fetch(Entry entry) {
+    return fetch(entry.id());
+  }
+
+  /** The receipt of the entry at this place, not yet verified. */
+  public Receipt fetch(String origin, long sequence) {
+    return Outcome.of(fetchAsync(origin, sequence));
+  }
+
+  /** As {@link #fetch(Appended)}, without waiting. */
+  public CompletableFuture<Receipt> fetchAsync(Appended id) {
+    return read(id.origin(), id.sequence(), id.timestamp());
+  }
+
+  /** As {@link #fetch(Entry)}, without waiting. */
+  public CompletableFuture<Receipt> fetchAsync(Entry entry) {
+    return fetchAsync(entry.id());
+  }
+
+  /** As {@link #fetch(String, long)}, without waiting. */
+  public CompletableFuture<Receipt> fetchAsync(String origin, long sequence) {
+    return read(origin, sequence, null);
+  }
+
+  /**
+   * The keys that a node knows, with a quorum that makes a majority of the nodes. Review it once
+   * and keep it: a policy that is fetched with each receipt proves nothing against that node.
+   */
+  public TrustPolicy suggestedPolicy() {
+    return Outcome.of(suggestedPolicyAsync());
+  }
+
+  /** As {@link #suggestedPolicy}, without waiting. */
+  public CompletableFuture<TrustPolicy> suggestedPolicyAsync() {
+    return ProofRead.start(
+        nodes, "tlog/policy", response -> TrustPolicy.parse(new String(response.body(), UTF_8)));
+  }
+
+  private CompletableFuture<Receipt> read(
+      String origin, long sequence, @Nullable Instant timestamp) {
+    // A node that waited for its whole turn would count as unreachable.
+    Duration wait = nodes.turn(0).dividedBy(2).truncatedTo(ChronoUnit.MILLIS);
+    String path =
+        "log/entries/%s/%s/receipt?wait=%s%s"
+            .formatted(
+                Nodes.segment(Arguments.attribute("origin", origin)),
+                sequence,
+                wait,
+                payload ? "" : "&payload=false");
+    return ProofRead.start(
+        nodes,
+        Nodes.withParameter(path, "witnesses", witnesses),
+        response -> matching(response, origin, sequence, timestamp));
+  }
+
+  private static Receipt matching(
+      HttpResponse<byte[]> response, String origin, long sequence, @Nullable Instant timestamp) {
+    String source = "receipt from " + Addresses.node(response.uri());
+    Receipt receipt = Receipt.parse(new String(response.body(), UTF_8), source);
+    Appended got = receipt.id();
+    if (!got.origin().equals(origin) || got.sequence() != sequence) {
+      throw new InvalidReceiptException(
+          "%s: got entry %s/%s, want %s/%s"
+              .formatted(source, got.origin(), got.sequence(), origin, sequence),
+          null);
+    }
+    if (timestamp != null && !got.timestamp().equals(timestamp)) {
+      throw new InvalidReceiptException(
+          "%s: got an entry %s/%s written at %s, want %s; the log may have forked or been restamped"
+              .formatted(source, origin, sequence, got.timestamp(), timestamp),
+          null);
+    }
+    return receipt;
+  }
+}
