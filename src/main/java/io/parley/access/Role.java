@@ -8,6 +8,8 @@ import java.util.Optional;
 public enum Role {
   /** Scrape metrics and read the node's status. */
   MONITOR,
+  /** Read signed heads, tiles and receipts, but no entry's body. */
+  AUDITOR,
   /** Read everything but users and the audit. */
   READER,
   /** Read, and write to the log, counters, registers, and submit states to checkpoints. */
@@ -26,9 +28,10 @@ public enum Role {
   }
 
   /**
-   * Whether this role allows everything that the other does. Each role includes the ones before it.
+   * Whether this role allows everything that the other does. Each role includes the ones before it,
+   * except that an auditor is no monitor.
    */
   public boolean includes(Role other) {
-    return compareTo(other) >= 0;
+    return this == AUDITOR ? other == AUDITOR : compareTo(other) >= 0;
   }
 }

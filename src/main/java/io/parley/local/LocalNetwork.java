@@ -3,6 +3,7 @@ package io.parley.local;
 import io.parley.crdt.Origin;
 import io.parley.gossip.ClockReading;
 import io.parley.gossip.Message;
+import io.parley.head.HeadsState;
 import io.parley.replica.Store;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -164,11 +165,29 @@ public final class LocalNetwork {
     deliver();
   }
 
+  /**
+   * Lets the nodes that {@linkplain LocalNode#signWith have keys} sign and exchange heads, until
+   * none changes. No time passes.
+   */
+  public void sign() {
+    List<HeadsState> before;
+    do {
+      before = heads();
+      nodes.values().forEach(LocalNode::sign);
+      deliver();
+    } while (!heads().equals(before));
+  }
+
+  private List<HeadsState> heads() {
+    return nodes.values().stream().map(LocalNode::heads).toList();
+  }
+
   private void deliver() {
     for (Sent next = sent.poll(); next != null; next = sent.poll()) {
       LocalNode to = nodes.get(next.to());
       if (to != null && connected(next.from(), next.to())) {
         to.receive(next.message());
+        to.runHeadTasks();
       }
     }
   }

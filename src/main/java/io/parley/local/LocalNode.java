@@ -6,9 +6,13 @@ import io.parley.gossip.Committer;
 import io.parley.gossip.Gossip;
 import io.parley.gossip.GossipSettings;
 import io.parley.gossip.GossipStatus;
+import io.parley.gossip.Heads;
 import io.parley.gossip.Message;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.Transport;
+import io.parley.head.HeadsState;
+import io.parley.head.LogTiles;
+import io.parley.head.NodeKeys;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Counters;
 import io.parley.replica.Entry;
@@ -21,10 +25,14 @@ import io.parley.replica.Store;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** One node of a {@link LocalNetwork}. */
 public final class LocalNode {
@@ -35,11 +43,15 @@ public final class LocalNode {
   private final LocalNetwork network;
   private final Gossip gossip;
   private final Committer committer;
+  private final Random random;
+  private final Queue<Consumer<Heads>> headTasks = new ArrayDeque<>();
+  private @Nullable Heads heads;
 
   LocalNode(String id, Store store, LocalNetwork network, Random random) {
     this.id = id;
     this.store = store;
     this.network = network;
+    this.random = random;
     Replica replica = Replica.open(id, store, random.nextLong(), MAX_AHEAD, random);
     this.gossip = new Gossip(replica, new Sending(), random, GossipSettings.DEFAULT);
     this.committer = new Committer(replica, gossip);
@@ -105,6 +117,45 @@ public final class LocalNode {
   /** The writes that no peer has any more, for {@link Feed}. */
   public LostWrites lostWrites() {
     return gossip.lostWrites();
+  }
+
+  /**
+   * Lets it take part in {@link LocalNetwork#sign}. Its heads stay in memory.
+   *
+   * @param seed of its keys; see {@link NodeKeys}
+   */
+  public void signWith(byte[] seed) {
+    LogTiles tiles = new MemoryTiles(store);
+    heads =
+        new Heads(
+            new NodeKeys(id, seed),
+            new MemoryHeadStore(),
+            tiles,
+            this::state,
+            this::status,
+            network::time,
+            new Sending(),
+            random);
+    gossip.onHeads(this::heads, tiles, headTasks::add);
+  }
+
+  /** Its signed heads and the keys that it knows; none before {@link #signWith}. */
+  public HeadsState heads() {
+    return heads == null ? HeadsState.EMPTY : heads.state();
+  }
+
+  void sign() {
+    if (heads != null) {
+      runHeadTasks();
+      heads.tick();
+    }
+  }
+
+  /** Call it between turns. */
+  void runHeadTasks() {
+    while (heads != null && !headTasks.isEmpty()) {
+      headTasks.remove().accept(heads);
+    }
   }
 
   boolean isWritable() {

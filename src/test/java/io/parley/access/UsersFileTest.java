@@ -31,7 +31,7 @@ class UsersFileTest {
       "pbkdf2-sha256$100000$MDEyMzQ1Njc4OWFiY2RlZg==$WYEVV1ul0qBt7iGnOFpq5RmH0aOFvmOKTlUAgn9mWYM=";
 
   private static final String ANN = "ann parley-reader " + HASH;
-  private static final String BOB = "bob parley-writer,parley-monitor " + HASH;
+  private static final String BOB = "bob parley-writer,parley-monitor,parley-auditor " + HASH;
 
   private final AtomicLong nanos = new AtomicLong();
 
@@ -62,7 +62,7 @@ class UsersFileTest {
     Caller ann = accepted(login(authenticator, "ann"));
     Caller bob = accepted(login(authenticator, "bob"));
     Caller carl = accepted(login(authenticator, "carl"));
-    assertEquals(Set.of(Role.WRITER, Role.MONITOR), bob.roles());
+    assertEquals(Set.of(Role.WRITER, Role.MONITOR, Role.AUDITOR), bob.roles());
 
     write("bob parley-reader " + HASH, "carl parley-admin " + HASH, "dora parley-reader " + HASH);
     assertFalse(ann.isCurrent());

@@ -104,7 +104,10 @@ class OpenApiTest {
           if (http != null && !http.value().equals("HEAD")) {
             Path path = method.getAnnotation(Path.class);
             calls.put(
-                http.value() + " " + base + (path == null ? "" : "/" + path.value()),
+                http.value()
+                    + " "
+                    + base
+                    + (path == null ? "" : "/" + path.value().replaceAll(":[^}]*", "")),
                 parameters(method));
           }
         }

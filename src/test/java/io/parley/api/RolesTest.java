@@ -91,11 +91,23 @@ class RolesTest {
   @Test
   void eachRoleIncludesThoseBeforeIt() {
     assertEquals(
-        List.of("parley-monitor", "parley-reader", "parley-writer", "parley-admin"),
+        List.of(
+            "parley-monitor", "parley-auditor", "parley-reader", "parley-writer", "parley-admin"),
         Arrays.stream(Role.values()).map(Role::label).toList());
     assertTrue(Role.ADMIN.includes(Role.MONITOR));
     assertTrue(Role.READER.includes(Role.READER));
     assertEquals(false, Role.MONITOR.includes(Role.READER));
+  }
+
+  @Test
+  void anAuditorIsNothingElseAndEveryReaderIsOne() {
+    assertEquals(
+        List.of(Role.AUDITOR),
+        Arrays.stream(Role.values()).filter(Role.AUDITOR::includes).toList());
+    assertEquals(
+        List.of(Role.AUDITOR, Role.READER, Role.WRITER, Role.ADMIN),
+        Arrays.stream(Role.values()).filter(role -> role.includes(Role.AUDITOR)).toList());
+    assertTrue(Role.READER.includes(Role.MONITOR));
   }
 
   @Test

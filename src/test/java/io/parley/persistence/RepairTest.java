@@ -386,4 +386,21 @@ class RepairTest {
   private static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
   }
+
+  @Test
+  void headersAreCheckedAndReadWithoutBodies() {
+    LogReader log = new LogReader(b.store);
+    ReplicaState state = b.replica.state();
+    List<Entry> headers = log.headers(state, A, 0, ENTRIES);
+    assertEquals(
+        log.page(state, A, 0, ENTRIES, 1 << 20).entries().stream().map(Entry::leaf).toList(),
+        headers.stream().map(Entry::leaf).toList());
+    assertTrue(headers.stream().noneMatch(Entry::hasBody));
+    assertEquals(List.of(), log.headers(state, A, 512, ENTRIES + 1));
+
+    b.database.execute("update parley_entry set stamp = 1 where id = " + OriginKey.of(1, 7));
+    b.database.execute("delete from parley_entry where id = " + OriginKey.of(1, 511));
+    assertThrows(DamagedException.class, () -> log.headers(state, A, 0, 256));
+    assertThrows(DamagedException.class, () -> log.headers(state, A, 256, 512));
+  }
 }

@@ -16,7 +16,8 @@ public final class DiscoveryJson {
     Map<String, String> addresses = node.httpAddresses();
     JsonArrayBuilder nodes = Json.array();
     addresses.forEach((id, address) -> nodes.add(with(address, Json.object().add("node", id))));
-    JsonArrayBuilder features = Json.array().add("keys").add("target").add("watch-markers");
+    JsonArrayBuilder features =
+        Json.array().add("keys").add("target").add("watch-markers").add("receipts");
     if (node.acceptsStreams()) {
       features.add("streams");
     }

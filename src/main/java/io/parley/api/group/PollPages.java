@@ -3,22 +3,20 @@ package io.parley.api.group;
 import io.parley.access.Rights;
 import io.parley.api.http.JsonFields;
 import io.parley.api.http.Paging;
+import io.parley.api.http.Queries;
 import io.parley.api.log.EntryJson;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.stream.FeedCursor;
 import io.parley.api.text.Json;
-import io.parley.api.text.Quoted;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.node.DataServices;
 import io.parley.node.group.Poll;
 import io.parley.node.group.PollService;
 import io.parley.replica.EntryRef;
-import io.parley.text.Durations;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,24 +56,12 @@ public final class PollPages {
     // Cursors without their epoch would undo a rewind.
     String epoch = cursors != null || fields.has("epoch") ? GroupFields.epoch(fields) : null;
     return new PollService.Request(
-        member, epoch, cursors, replay, Paging.limit(query.limit()), maxWait(query.maxWait()));
-  }
-
-  private static Duration maxWait(@Nullable String text) {
-    if (text == null) {
-      return Duration.ZERO;
-    }
-    try {
-      Duration wait = Durations.parse(text);
-      if (wait.isNegative()) {
-        throw RequestException.invalid(
-            "wait: got %s, want zero or more".formatted(Quoted.of(text)));
-      }
-      return wait;
-    } catch (DateTimeParseException e) {
-      throw RequestException.invalid(
-          "wait: got %s, want %s".formatted(Quoted.of(text), Durations.FORMS));
-    }
+        member,
+        epoch,
+        cursors,
+        replay,
+        Paging.limit(query.limit()),
+        Queries.maxWait(query.maxWait(), Duration.ZERO));
   }
 
   /** Reads a page. Fails with {@link ProblemKind#BEHIND} if this node can deliver nothing yet. */

@@ -169,14 +169,15 @@ public class AccessControl {
   }
 
   /**
-   * A callback that audits an admin-only call, or a refusal for lack of rights; empty if neither
-   * can apply.
+   * A callback that audits an admin-only call, or a refusal for lack of rights or of a reader's
+   * role; empty if neither can apply.
    */
   Optional<IntConsumer> audited(HttpServletRequest request) {
     RequestContext context = RequestContext.of(request);
     if (isAudited(context)) {
       return Optional.of(auditor(context, proxies().origin(request)));
-    } else if (!context.caller().rights().isRestricted()) {
+    } else if (!context.caller().rights().isRestricted()
+        && context.route().role() != Role.AUDITOR) {
       return Optional.empty();
     }
     AuditTrail trail = audit.get();

@@ -25,10 +25,12 @@ final class SecurityHeaders {
     response.setHeader("X-Content-Type-Options", "nosniff");
     response.setHeader("Cross-Origin-Resource-Policy", "same-origin");
     response.setHeader("Referrer-Policy", "no-referrer");
+    Route route = RequestContext.of(request).route();
     // Do not cache the page's files either. They have the same date in all releases, so a browser
     // would miss an upgrade.
     if (!request.getRequestURI().startsWith(request.getContextPath() + "/api/")
-        || RequestContext.of(request).route().is(Route.Trait.CONFIDENTIAL)) {
+        || route.is(Route.Trait.CONFIDENTIAL)
+        || route.is(Route.Trait.UNCACHED)) {
       response.setHeader("Cache-Control", "no-store");
     }
   }

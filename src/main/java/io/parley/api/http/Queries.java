@@ -1,5 +1,10 @@
 package io.parley.api.http;
 
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Quoted;
+import io.parley.text.Durations;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,5 +30,23 @@ public final class Queries {
             .filter(part -> part.indexOf('=') != part.length() - 1 || MEANINGFUL.contains(part))
             .collect(Collectors.joining("&"));
     return kept.isEmpty() ? null : kept;
+  }
+
+  /** Parses the parameter {@code wait}. */
+  public static Duration maxWait(@Nullable String text, Duration byDefault) {
+    if (text == null) {
+      return byDefault;
+    }
+    try {
+      Duration wait = Durations.parse(text);
+      if (wait.isNegative()) {
+        throw RequestException.invalid(
+            "wait: got %s, want zero or more".formatted(Quoted.of(text)));
+      }
+      return wait;
+    } catch (DateTimeParseException e) {
+      throw RequestException.invalid(
+          "wait: got %s, want %s".formatted(Quoted.of(text), Durations.FORMS));
+    }
   }
 }

@@ -48,6 +48,7 @@ public final class EntryJson {
     EntryAttributes attributes = entry.attributes();
     addIfPresent(json, "key", attributes.key());
     addIfPresent(json, "writer", attributes.writer());
+    addIfPresent(json, "copyOf", attributes.copyOf());
     Identity identity = attributes.identity();
     if (identity != null) {
       addIfPresent(json, "id", identity.id());

@@ -1,8 +1,6 @@
 package io.parley.api.log;
 
-import io.parley.access.Caller;
 import io.parley.api.http.Paging;
-import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.PageBudget;
 import io.parley.api.response.StoredBytes;
@@ -40,7 +38,6 @@ import java.util.regex.Pattern;
 @Path("log")
 @ApplicationScoped
 public class EntryResource {
-  private static final String SEQUENCE = "0|[1-9][0-9]{0,17}";
   private static final Pattern ID = Pattern.compile("([^/]+)/([0-9]{1,18})");
 
   @Inject private NodeStatus node;
@@ -170,40 +167,18 @@ public class EntryResource {
       @Context HttpHeaders headers,
       @Context HttpServletRequest request) {
     Origin origin = Origin.parse(originText);
-    if (!sequenceText.matches(SEQUENCE)) {
-      throw RequestException.invalid(
-          "sequence: got %s, want a whole number from 0".formatted(Quoted.of(sequenceText)));
-    }
-    long sequence = Long.parseLong(sequenceText);
+    long sequence = EntryAccess.sequence(sequenceText);
     Entry entry =
         logReader
             .get()
             .entry(node.state(), origin, sequence)
-            .orElseThrow(() -> unknown(origin, sequence));
+            .orElseThrow(() -> EntryAccess.unknown(node.state(), origin, sequence));
     Response response = StoredBytes.of(readable(entry, request)).read(headers, request);
     PayloadHeaders.of(entry).forEach(response.getHeaders()::add);
     return response;
   }
 
-  private UnknownNameException unknown(Origin origin, long sequence) {
-    long size = node.state().of(origin).log().size();
-    return new UnknownNameException(
-        "entry: got %d of %s, this node has %s"
-            .formatted(
-                sequence,
-                origin,
-                size == 0 ? "none of this origin" : "those from 0 to " + (size - 1)));
-  }
-
-  /** The refusal does not name the stream, which is hidden from the caller too. */
   private static Entry readable(Entry entry, HttpServletRequest request) {
-    Caller caller = RequestContext.of(request).caller();
-    if (!caller.rights().mayReadStream(entry.stream())) {
-      throw new RequestException(
-          ProblemKind.FORBIDDEN,
-          "%s may not read the stream of entry %s/%d"
-              .formatted(caller.name(), entry.origin(), entry.sequence()));
-    }
-    return entry;
+    return EntryAccess.readable(entry, RequestContext.of(request).caller());
   }
 }

@@ -19,6 +19,7 @@ public final class PayloadHeaders {
     put(headers, "Parley-Stream", entry.stream());
     put(headers, "Parley-Key", attributes.key());
     put(headers, "Parley-Writer", attributes.writer());
+    put(headers, "Parley-Copy-Of", attributes.copyOf());
     Identity identity = attributes.identity();
     if (identity != null) {
       put(headers, "Parley-Id", identity.id());

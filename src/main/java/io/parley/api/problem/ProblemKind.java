@@ -30,6 +30,7 @@ public enum ProblemKind {
   UNKNOWN_TRANSFER_CODING("unknown-transfer-coding", 501, "The transfer coding is not known"),
   REPLICATION("replication", 503, "This node cannot do it now; nothing has changed"),
   BEHIND("behind", 503, "This node does not have that yet"),
+  NOT_SIGNED("not-signed", 503, "This node does not have the signatures yet"),
   /** Not 503, which HTTP libraries and proxies repeat by themselves. */
   UNCONFIRMED("unconfirmed", 500, "The outcome of the request is unknown"),
   LIMIT_REACHED("limit-reached", 507, "This node has reached a limit");

@@ -18,6 +18,8 @@ public record Route(Role role, Set<ParleyHeader> headers, Set<Trait> traits) {
     CELL_READ,
     /** Only administrators may read the path, so nothing may cache a response. */
     CONFIDENTIAL,
+    /** Nothing may cache a response, not even a 404, unless the resource allows it. */
+    UNCACHED,
     /** A write may have {@code If-Match} or {@code If-None-Match}. */
     CONDITIONAL,
     /** The resource streams and limits the body itself. Other bodies are held in memory. */

@@ -24,6 +24,7 @@ final class RouteRow {
   private final Map<Trait, List<String>> spellings = new HashMap<>();
   private boolean cells;
   private boolean readOnly;
+  private boolean uncached;
   private boolean indexed;
 
   RouteRow(String path) {
@@ -52,6 +53,12 @@ final class RouteRow {
   /** No method changes anything. */
   RouteRow readOnly() {
     readOnly = true;
+    return this;
+  }
+
+  /** See {@link Trait#UNCACHED}. */
+  RouteRow uncached() {
+    uncached = true;
     return this;
   }
 
@@ -124,6 +131,9 @@ final class RouteRow {
     }
     if (roles.getOrDefault("GET", Role.ADMIN) == Role.ADMIN) {
       traits.add(Trait.CONFIDENTIAL);
+    }
+    if (uncached) {
+      traits.add(Trait.UNCACHED);
     }
     return new Route(roles.getOrDefault(method, Role.ADMIN), headers, traits);
   }

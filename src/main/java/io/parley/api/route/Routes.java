@@ -1,6 +1,7 @@
 package io.parley.api.route;
 
 import static io.parley.access.Role.ADMIN;
+import static io.parley.access.Role.AUDITOR;
 import static io.parley.access.Role.MONITOR;
 import static io.parley.access.Role.READER;
 import static io.parley.access.Role.WRITER;
@@ -37,7 +38,9 @@ public final class Routes {
           log("log/feed/**").readOnly(),
           log("log/lag/**").readOnly(),
           log("log/events").with(Trait.EVENT_STREAM, "v1/log/events").indexed(),
+          path("log/entries/*/*/receipt", AUDITOR).uncached(),
           log("log/**"),
+          path("tlog/**", AUDITOR).uncached().indexed(),
           log("streams/*/events"),
           // An invalid name may hold slashes. A writer gets the resource's 400 for it, not a 403.
           appends("streams/**").indexed(),

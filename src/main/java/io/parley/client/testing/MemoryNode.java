@@ -1,6 +1,7 @@
 package io.parley.client.testing;
 
 import io.parley.local.LocalNetwork;
+import io.parley.local.LocalNode;
 import io.parley.local.MemoryStore;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
@@ -26,6 +27,7 @@ final class MemoryNode implements NodeStatus {
   private final MemoryKeys keys = new MemoryKeys();
   private final KeptStates keptStates = new KeptStates(store, () -> 0);
   private final LocalNetwork network;
+  private final LocalNode local;
   private final Writes writer;
   private final DataServices data;
 
@@ -36,8 +38,13 @@ final class MemoryNode implements NodeStatus {
           keys.committed(changes);
           keptStates.committed(changes);
         });
-    this.writer = new DirectWrites(network.join(id, store), network);
+    this.local = network.join(id, store);
+    this.writer = new DirectWrites(local, network);
     this.data = DataServices.of(DEFAULTS, writer, store, store.index(), keys, network::time);
+  }
+
+  LocalNode local() {
+    return local;
   }
 
   MemoryStore store() {

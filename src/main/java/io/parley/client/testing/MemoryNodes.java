@@ -36,6 +36,7 @@ final class MemoryNodes {
   private final LocalNetwork network;
   private final Map<String, MemoryNode> byHost = new LinkedHashMap<>();
   private final MemoryStates states;
+  private final MemoryHeads heads;
   private final Routes routes;
   private final List<OpenStream> streams = new ArrayList<>();
   private long advanced;
@@ -47,7 +48,8 @@ final class MemoryNodes {
         new LocalNetwork(system.time() - JOINING_MICROS, ThreadLocalRandom.current().nextLong());
     ids.forEach(id -> byHost.put(address(id).getHost(), new MemoryNode(id, network)));
     states = new MemoryStates(network, byHost.values());
-    routes = new Routes(states);
+    heads = new MemoryHeads(network, byHost.values());
+    routes = new Routes(states, heads);
   }
 
   /** No resolver knows this name (RFC 2606). */
@@ -56,6 +58,7 @@ final class MemoryNodes {
   }
 
   synchronized void split(List<Set<String>> sides) {
+    heads.settle();
     network.split(sides);
     connected = sides.isEmpty() || byHost.size() == 1;
     replicate();

@@ -21,11 +21,11 @@ import java.util.function.BiFunction;
 /** The routes that the client calls. A new one needs a line here, and a test in the contract. */
 final class Routes {
   /** The in-memory cluster has no users, so its entries have no writer. */
-  private static final Caller CALLER = new Caller("", Set.of(Role.ADMIN), () -> true);
+  static final Caller CALLER = new Caller("", Set.of(Role.ADMIN), () -> true);
 
   private final Map<String, BiFunction<MemoryNode, Call, Reply>> routes = new LinkedHashMap<>();
 
-  Routes(MemoryStates states) {
+  Routes(MemoryStates states, MemoryHeads heads) {
     CheckpointRoutes checkpoints = new CheckpointRoutes();
     routes.put("POST batch", Routes::batch);
     routes.put("GET status", (node, call) -> status(node));
@@ -53,6 +53,7 @@ final class Routes {
     routes.put("POST groups/*/members/*/poll", PollRoutes::poll);
     GroupRoutes.addTo(routes);
     new StateRoutes(states).addTo(routes);
+    new TlogRoutes(heads).addTo(routes);
   }
 
   Reply serve(MemoryNode node, Call call) {

@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.persistence.JpaStore;
 import io.parley.persistence.index.Selection;
+import io.parley.persistence.log.EntryRow;
 import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.LogTree;
 import io.parley.persistence.log.Origins;
@@ -51,6 +52,35 @@ public final class LogReader {
                 .entries(em, origin)
                 .filter(table -> sequence >= table.first())
                 .map(table -> new LogTree(table).entries(sequence, sequence + 1).get(0)));
+  }
+
+  /**
+   * The entries in [{@code from}, {@code to}) without their bodies, checked against the log's tree.
+   * None unless the log has them all.
+   */
+  public List<Entry> headers(ReplicaState state, Origin origin, long from, long to) {
+    if (to > state.of(origin).log().size()) {
+      return List.of();
+    }
+    return reads.read(
+        "the headers of entries",
+        em -> origins.entries(em, origin).map(table -> headers(table, from, to)).orElse(List.of()));
+  }
+
+  private static List<Entry> headers(EntryTable table, long from, long to) {
+    LogTree tree = new LogTree(table);
+    if (from < table.first() || to > tree.size()) {
+      return List.of();
+    }
+    List<Entry> entries = new ArrayList<>();
+    for (EntryRow row : table.consecutiveHeaders(from, to)) {
+      tree.check(row);
+      entries.add(row.withoutBody(table.origin()).orElseThrow(() -> table.damaged(row.sequence())));
+    }
+    if (from + entries.size() < to) {
+      throw table.damaged(from + entries.size());
+    }
+    return entries;
   }
 
   /**

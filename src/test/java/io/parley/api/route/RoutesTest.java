@@ -25,6 +25,11 @@ class RoutesTest {
     "POST, v1//log/%66eed/, READER",
     "POST, v1/log/feed/more, WRITER",
     "HEAD, v1/status/, MONITOR",
+    "GET, v1/tlog/o/tile/0/x001/234.p/5, AUDITOR",
+    "POST, v1/tlog, ADMIN",
+    "GET, v1/tlog/../log/feed, ADMIN",
+    "GET, v1/log/entries/o/receipt, READER",
+    "GET, v1/log/entries/o/0/receipt/more, READER",
     "GET, v1/batch, ADMIN",
     "GET, v1/log/../users, ADMIN",
     "GET, v1/log%2F%2E%2E%5Cusers, ADMIN",
@@ -54,6 +59,9 @@ class RoutesTest {
     "POST, v1/log/entries, READ, false",
     "GET, v1/checkpoints/policy, CELL_READ, true",
     "POST, v1/maxima/m, CELL_READ, false",
+    "GET, v1/tlog/o/tile/0/000, UNCACHED, true",
+    "GET, v1/log/entries/o/0/receipt, UNCACHED, true",
+    "GET, v1/log/entries/o/0, UNCACHED, false",
     "OPTIONS, v1/users, CONFIDENTIAL, true",
     "PUT, v1/peers/n, CONFIDENTIAL, false"
   })

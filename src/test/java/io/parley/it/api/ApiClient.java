@@ -42,7 +42,7 @@ public final class ApiClient {
           .build();
   private final Set<String> seen = new ConcurrentSkipListSet<>();
 
-  ApiClient(int port) {
+  public ApiClient(int port) {
     this.port = port;
   }
 

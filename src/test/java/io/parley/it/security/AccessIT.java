@@ -53,7 +53,8 @@ class AccessIT extends ApiTest {
                   parts[1]
                       .replace("/api/v1", "")
                       .replace("{origin}", "n1~0000000000000000")
-                      .replaceAll("\\{(sequence|chunk)}", "0")
+                      .replace("{index}", "000")
+                      .replaceAll("\\{(sequence|chunk|level)}", "0")
                       .replaceAll("\\{[a-z]+}", "nobody");
               return new Call(parts[0], path, Role.of(parts[2]).orElseThrow());
             })

@@ -3,6 +3,7 @@ package io.parley.it.security;
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.Role;
@@ -12,6 +13,9 @@ import io.parley.it.api.ApiTest;
 import io.parley.it.support.Admin;
 import io.parley.it.support.Eventually;
 import io.parley.it.support.Tokens;
+import io.parley.tlog.Policy;
+import io.parley.tlog.ProvedEntry;
+import io.parley.tlog.Receipt;
 import jakarta.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -111,6 +115,10 @@ class RightsIT extends ApiTest {
     writeNames(hidden);
     JsonObject entry =
         append(null, hidden, "Parley-Source", hidden, "Parley-Source-Sequence", "1").is(201).json();
+    eventually(
+        "the log has a head",
+        () -> api.get("/tlog/" + entry.getString("origin") + "/checkpoint").status(),
+        status -> status == 200);
     String caller = Tokens.restricted("readStreams=");
     List<String> wrong = new ArrayList<>();
     rules.forEach(
@@ -133,6 +141,7 @@ class RightsIT extends ApiTest {
         parts[1]
             .replace("{origin}", entry.getString("origin"))
             .replace("{sequence}", entry.get("sequence").toString().replace("\"", ""))
+            .replace("{index}", "000.p%2F1")
             .replaceAll("\\{(name|stream|source)}", hidden)
             .replaceAll("\\{[a-z]+}", "0");
     if (!parts[0].startsWith("P") || path.matches("/log/(feed|removals)")) {
@@ -348,5 +357,33 @@ class RightsIT extends ApiTest {
                     .findFirst()
                     .orElse(""))
         .get(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS);
+  }
+
+  @Test
+  void anAuditorProvesAnEntryButNeverSeesItsBody() {
+    putUser("{'password':'%s','roles':['parley-auditor']}".formatted(PASSWORD)).is(201);
+    String auditor = Admin.basic(id, PASSWORD);
+    JsonObject entry = append(null, hidden, "Parley-Key", "k").is(201).json();
+    String path = "/log/entries/" + entry.getString("origin") + "/" + entry.get("sequence");
+    Answer receipt =
+        eventually(
+            "the entry is signed",
+            () -> call(auditor, "GET", path + "/receipt", null),
+            response -> response.status() != 503);
+    Policy policy =
+        Policy.parse(call(auditor, "GET", "/tlog/policy?quorum=none", null).is(200).text());
+    ProvedEntry proved = Receipt.parse(receipt.is(200).text()).verify(policy);
+    assertEquals(hidden, proved.leaf().stream());
+    assertNull(proved.payload());
+    assertNull(proved.key());
+
+    call(auditor, "GET", path + "/receipt?payload=true", null).is(403);
+    eventually(
+        "the refusal is audited",
+        () -> items(read(null, "/audit")),
+        events -> events.stream().anyMatch(event -> event.getString("caller", "").equals(id)));
+    call(auditor, "GET", path, null).is(403);
+    // The route table takes this for a receipt, and JAX-RS for a payload.
+    call(auditor, "GET", path + "%2Freceipt", null).is(400);
   }
 }

@@ -38,7 +38,7 @@ public final class Tokens {
   public static String good(Role role) {
     JWSAlgorithm algorithm =
         switch (role) {
-          case MONITOR -> JWSAlgorithm.EdDSA;
+          case MONITOR, AUDITOR -> JWSAlgorithm.EdDSA;
           case READER, WRITER -> JWSAlgorithm.ES256;
           case ADMIN -> JWSAlgorithm.RS256;
         };

@@ -114,4 +114,14 @@ class ClusterUsersTest {
         UnknownKindException.class,
         () -> batch.write(stamp -> new UserCell(stamp, "bob", HASH, List.of(), "readNames=a")));
   }
+
+  @Test
+  void anAuditorReplicatesAndARoleOfALaterReleaseAllowsNothing() {
+    users.committed(
+        replica.write(stamp -> new UserCell(stamp, "ann", HASH, List.of("parley-auditor"))));
+    users.committed(
+        replica.write(stamp -> new UserCell(stamp, "bob", HASH, List.of("parley-later"))));
+    assertEquals(Set.of(Role.AUDITOR), users.find("ann").orElseThrow().roles());
+    assertEquals(Set.of(), users.find("bob").orElseThrow().roles());
+  }
 }

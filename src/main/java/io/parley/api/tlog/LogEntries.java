@@ -1,0 +1,22 @@
+package io.parley.api.tlog;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.Entry;
+import io.parley.replica.ReplicaState;
+import java.util.List;
+import java.util.Optional;
+
+/** The entries that receipts and bundles are made of, on a server or in memory. */
+public interface LogEntries {
+  /** The state as of the last commit. */
+  ReplicaState state();
+
+  /** An entry with its body, if the log has it. */
+  Optional<Entry> entry(Origin origin, long sequence);
+
+  /**
+   * The entries in [{@code from}, {@code to}), perhaps without bodies. None unless the log has them
+   * all.
+   */
+  List<Entry> headers(Origin origin, long from, long to);
+}

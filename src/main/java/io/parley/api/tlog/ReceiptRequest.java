@@ -1,0 +1,166 @@
+package io.parley.api.tlog;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.access.Caller;
+import io.parley.access.Role;
+import io.parley.api.http.Queries;
+import io.parley.api.http.QueryFlag;
+import io.parley.api.log.EntryAccess;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Quoted;
+import io.parley.crdt.Origin;
+import io.parley.gossip.Peer;
+import io.parley.head.Head;
+import io.parley.head.HeadsState;
+import io.parley.head.KeyNames;
+import io.parley.head.SignedLog;
+import io.parley.merkle.InclusionProof;
+import io.parley.node.head.HeadService;
+import io.parley.replica.Entry;
+import io.parley.tlog.Receipt;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A valid request for the receipt of an entry that the caller may see. It holds no payload while it
+ * waits. Thread-safe.
+ */
+public final class ReceiptRequest {
+  private static final Duration DEFAULT_WAIT = Duration.ofSeconds(5);
+
+  /** Below the timeout of every response. */
+  private static final Duration MAX_WAIT = Duration.ofSeconds(25);
+
+  /** The parameters {@code witnesses}, {@code wait} and {@code payload}. */
+  public record Query(
+      @Nullable String witnesses, @Nullable String maxWait, @Nullable String payload) {}
+
+  private final HeadService heads;
+  private final LogEntries entries;
+  private final Caller caller;
+  private final Origin origin;
+  private final long sequence;
+  private final OptionalInt witnesses;
+  private final Duration timeout;
+  private final boolean withBody;
+  private final Entry header;
+
+  public ReceiptRequest(
+      SignedLogs logs, Caller caller, String originText, String sequenceText, Query query) {
+    this.heads = logs.heads();
+    this.entries = logs.entries();
+    this.caller = caller;
+    this.origin = Origin.parse(originText);
+    this.sequence = EntryAccess.sequence(sequenceText);
+    this.witnesses = witnesses(query.witnesses());
+    Duration asked = Queries.maxWait(query.maxWait(), DEFAULT_WAIT);
+    this.timeout = asked.compareTo(MAX_WAIT) < 0 ? asked : MAX_WAIT;
+    this.withBody = withBody(query.payload(), caller);
+    this.header = readable(entries.headers(origin, sequence, sequence + 1).stream().findFirst());
+  }
+
+  private static OptionalInt witnesses(@Nullable String text) {
+    if (text == null) {
+      return OptionalInt.empty();
+    }
+    if (!text.matches("[0-9]{1,9}")) {
+      throw RequestException.invalid(
+          "witnesses: got %s, want a whole number from 0".formatted(Quoted.of(text)));
+    }
+    return OptionalInt.of(Integer.parseInt(text));
+  }
+
+  private static boolean withBody(@Nullable String payload, Caller caller) {
+    boolean allowed = caller.may(Role.READER);
+    boolean wanted = payload == null ? allowed : QueryFlag.of("payload", payload);
+    if (wanted && !allowed) {
+      throw new RequestException(
+          ProblemKind.FORBIDDEN,
+          "role: %s has none that allows a payload, want %s or payload=false"
+              .formatted(caller.name(), Role.READER.label()));
+    }
+    return wanted;
+  }
+
+  private Entry readable(Optional<Entry> found) {
+    return EntryAccess.readable(
+        found.orElseThrow(() -> EntryAccess.unknown(entries.state(), origin, sequence)), caller);
+  }
+
+  Duration timeout() {
+    return timeout;
+  }
+
+  int payloadBytes() {
+    return withBody ? header.header().size() : 0;
+  }
+
+  /** Whether a head covers the entry, with the witnesses that were asked for. */
+  boolean isSigned() {
+    return head(heads.state().log(origin)).isPresent();
+  }
+
+  /** Whether there is no further signature to wait for. */
+  boolean isComplete() {
+    if (witnesses.isPresent()) {
+      return isSigned();
+    }
+    HeadsState state = heads.state();
+    // A peer of an older release has sent no key, and no node cosigns its own log.
+    List<String> expected =
+        heads.peers().stream()
+            .filter(peer -> peer.state() == Peer.State.LIVE)
+            .map(Peer::node)
+            .filter(node -> !node.equals(origin.node()) && state.current(node).isPresent())
+            .map(KeyNames::witness)
+            .toList();
+    return state.log(origin).heads().stream()
+        .anyMatch(head -> head.size() > sequence && head.witnesses().containsAll(expected));
+  }
+
+  private Optional<Head> head(SignedLog log) {
+    List<Head> witnessed =
+        log.heads().stream()
+            .filter(head -> head.witnesses().size() >= witnesses.orElse(0))
+            .toList();
+    return new SignedLog(origin, witnessed, log.writing(), List.of()).covering(sequence);
+  }
+
+  /**
+   * The receipt under the best head so far. Fails with {@link ProblemKind#NOT_SIGNED} if none will
+   * do.
+   */
+  public byte[] read() {
+    SignedLog log = heads.state().log(origin);
+    Head head = head(log).orElseThrow(() -> notSigned(log));
+    Entry entry = withBody ? readable(entries.entry(origin, sequence)) : header;
+    InclusionProof proof = heads.tiles().tree(origin, head.size()).inclusion(sequence);
+    // Its holder may not verify it for years.
+    if (!proof.verify(entry.leaf(), head.root())) {
+      throw SignedLogs.mismatch(origin);
+    }
+    Receipt receipt =
+        withBody && entry.hasBody()
+            ? Receipt.of(entry.canonical(), entry.salt(), entry.payload(), proof, head.note())
+            : Receipt.of(entry.canonical(), null, null, proof, head.note());
+    return receipt.toString().getBytes(UTF_8);
+  }
+
+  private RequestException notSigned(SignedLog log) {
+    String entry = origin + "/" + sequence;
+    String cause =
+        log.covering(sequence)
+            .map(
+                head ->
+                    "The head that covers entry %s has %d of %d witnesses so far %s"
+                        .formatted(
+                            entry, head.witnesses().size(), witnesses.orElse(0), head.witnesses()))
+            .orElseGet(() -> "No signed head at this node covers entry %s yet".formatted(entry));
+    return new RequestException(ProblemKind.NOT_SIGNED, cause + "; retry later");
+  }
+}

@@ -1,0 +1,91 @@
+package io.parley.api.tlog;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.access.Rights;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.crdt.Origin;
+import io.parley.head.Head;
+import io.parley.node.error.UnknownNameException;
+import io.parley.node.head.HeadService;
+import io.parley.replica.Entry;
+import io.parley.tlog.Bundle;
+import io.parley.tlog.Tile;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * A node's logs as C2SP tlog-tiles. Entries beyond the latest head may still change, so no tile
+ * shows them.
+ */
+public record SignedLogs(HeadService heads, LogEntries entries) {
+  /** The media type of heads, receipts and policies. */
+  public static final String TEXT = "text/plain; charset=utf-8";
+
+  /** The media type of tiles and bundles. */
+  public static final String BINARY = "application/octet-stream";
+
+  /** The latest head of a log, with all its signatures. */
+  public byte[] checkpoint(String originText) {
+    Origin origin = Origin.parse(originText);
+    Head head = heads.state().log(origin).latest().orElse(null);
+    if (head != null) {
+      return head.note().toString().getBytes(UTF_8);
+    }
+    if (entries.state().of(origin).log().size() == 0) {
+      throw new UnknownNameException(
+          "origin: got %s, of which this node has no entry".formatted(origin));
+    }
+    throw new RequestException(
+        ProblemKind.NOT_SIGNED,
+        "This node has no signed head of %s yet; retry later".formatted(origin));
+  }
+
+  /** The hashes of a tile. {@code index} is the rest of its path, such as {@code x001/234.p/5}. */
+  public byte[] tile(String originText, String level, String index) {
+    Origin origin = Origin.parse(originText);
+    return Tile.encode(
+        heads.tiles().read(origin, signedTile(origin, "tile/" + level + "/" + index, Tile::parse)));
+  }
+
+  /** The leaves of a tile of level 0. */
+  public byte[] bundle(String originText, String index, Rights rights) {
+    if (!rights.readsAllStreams()) {
+      throw new RequestException(
+          ProblemKind.FORBIDDEN, "An entry bundle needs the right to read all streams.");
+    }
+    Origin origin = Origin.parse(originText);
+    Tile tile = signedTile(origin, "tile/entries/" + index, Tile::parseBundle);
+    long from = tile.index() * Tile.WIDTH;
+    List<Entry> found = entries.headers(origin, from, from + tile.width());
+    if (found.isEmpty()) {
+      throw mismatch(origin);
+    }
+    return Bundle.encode(found.stream().map(Entry::canonical).toList());
+  }
+
+  private Tile signedTile(Origin origin, String path, Function<String, Tile> parser) {
+    Tile tile;
+    try {
+      tile = parser.apply(path);
+    } catch (IllegalArgumentException e) {
+      throw RequestException.invalid(String.valueOf(e.getMessage()));
+    }
+    long size = heads.state().log(origin).size();
+    if (!tile.existsAt(size)) {
+      throw new UnknownNameException(
+          "tile: got %s, want one within the %d signed entries that this node has of %s"
+              .formatted(path, size, origin));
+    }
+    return tile;
+  }
+
+  /** The log is damaged, or has just lost a suffix whose head is still to be withdrawn. */
+  static RequestException mismatch(Origin origin) {
+    return new RequestException(
+        ProblemKind.REPLICATION,
+        "The log of %s at this node does not match its signed head; retry later, or at another node"
+            .formatted(origin));
+  }
+}

@@ -1,0 +1,106 @@
+package io.parley.client.testing;
+
+import io.parley.api.tlog.LogEntries;
+import io.parley.api.tlog.SignedLogs;
+import io.parley.crdt.Origin;
+import io.parley.gossip.Peer;
+import io.parley.head.HeadsState;
+import io.parley.head.LogTiles;
+import io.parley.head.NodeKeys;
+import io.parley.local.LocalNetwork;
+import io.parley.local.MemoryTiles;
+import io.parley.node.head.HeadService;
+import io.parley.node.head.WitnessStatus;
+import io.parley.replica.Entry;
+import io.parley.replica.ReplicaState;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The nodes' signed heads. Signatures cost far more than writes in memory, so the nodes have no
+ * keys until a test asks for a proof, and sign only on demand. For one thread at a time.
+ */
+final class MemoryHeads {
+  private final LocalNetwork network;
+  private final Collection<MemoryNode> nodes;
+  private final List<Runnable> listeners = new ArrayList<>();
+  private boolean started;
+
+  MemoryHeads(LocalNetwork network, Collection<MemoryNode> nodes) {
+    this.network = network;
+    this.nodes = nodes;
+  }
+
+  /** A node's logs, with every signature that it can get now. */
+  SignedLogs of(MemoryNode node) {
+    if (!started) {
+      started = true;
+      SecureRandom random = new SecureRandom();
+      for (MemoryNode one : nodes) {
+        byte[] seed = new byte[NodeKeys.SEED_BYTES];
+        random.nextBytes(seed);
+        one.local().signWith(seed);
+      }
+    }
+    settle();
+    return new SignedLogs(new NodeHeads(node, listeners), new NodeEntries(node));
+  }
+
+  /** Signs all that was written, if proofs are in use. */
+  void settle() {
+    if (started) {
+      network.sign();
+      List.copyOf(listeners).forEach(Runnable::run);
+    }
+  }
+
+  private record NodeHeads(MemoryNode node, List<Runnable> listeners) implements HeadService {
+    @Override
+    public HeadsState state() {
+      return node.local().heads();
+    }
+
+    @Override
+    public LogTiles tiles() {
+      return new MemoryTiles(node.store());
+    }
+
+    @Override
+    public AutoCloseable onChange(Runnable listener) {
+      listeners.add(listener);
+      return () -> listeners.remove(listener);
+    }
+
+    @Override
+    public List<WitnessStatus> witnesses() {
+      return List.of();
+    }
+
+    @Override
+    public List<Peer> peers() {
+      return node.local().status().peers();
+    }
+  }
+
+  private record NodeEntries(MemoryNode node) implements LogEntries {
+    @Override
+    public ReplicaState state() {
+      return node.state();
+    }
+
+    @Override
+    public Optional<Entry> entry(Origin origin, long sequence) {
+      return headers(origin, sequence, sequence + 1).stream().findFirst();
+    }
+
+    @Override
+    public List<Entry> headers(Origin origin, long from, long to) {
+      List<Entry> all =
+          node.store().entries(origin, 0, Long.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE);
+      return to > all.size() ? List.of() : all.subList((int) from, (int) to);
+    }
+  }
+}

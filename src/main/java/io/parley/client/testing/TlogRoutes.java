@@ -1,0 +1,71 @@
+package io.parley.client.testing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.access.Rights;
+import io.parley.api.tlog.PolicyText;
+import io.parley.api.tlog.ReceiptRequest;
+import io.parley.api.tlog.SignedLogs;
+import io.parley.api.tlog.TlogJson;
+import java.util.Map;
+import java.util.function.BiFunction;
+
+/** Signed heads, tiles and receipts. */
+final class TlogRoutes {
+  private final MemoryHeads heads;
+
+  TlogRoutes(MemoryHeads heads) {
+    this.heads = heads;
+  }
+
+  void addTo(Map<String, BiFunction<MemoryNode, Call, Reply>> routes) {
+    Map<String, BiFunction<SignedLogs, Call, Reply>> own =
+        Map.of(
+            "GET tlog", TlogRoutes::list,
+            "GET tlog/keys", (logs, call) -> Reply.json(TlogJson.keys(logs.heads())),
+            "GET tlog/policy", TlogRoutes::policy,
+            "GET tlog/evidence",
+                (logs, call) -> Reply.json(TlogJson.evidence(logs.heads().state())),
+            "GET tlog/*/checkpoint",
+                (logs, call) -> Reply.of(SignedLogs.TEXT, logs.checkpoint(call.segment(1))),
+            "GET tlog/*/tile/*/.+", TlogRoutes::tile,
+            "GET log/entries/*/*/receipt", TlogRoutes::receipt);
+    own.forEach(
+        (route, serve) -> routes.put(route, (node, call) -> serve.apply(heads.of(node), call)));
+  }
+
+  private static Reply list(SignedLogs logs, Call call) {
+    return Reply.json(
+        TlogJson.logs(
+            logs.heads().state(),
+            logs.entries().state(),
+            call.parameter("limit"),
+            call.parameter("after")));
+  }
+
+  private static Reply policy(SignedLogs logs, Call call) {
+    return Reply.of(
+        SignedLogs.TEXT, PolicyText.of(logs.heads(), call.parameter("quorum")).getBytes(UTF_8));
+  }
+
+  private static Reply tile(SignedLogs logs, Call call) {
+    String origin = call.segment(1);
+    String level = call.segment(3);
+    String index = call.request().uri().getPath().replaceFirst(".*?/tile/[^/]*/", "");
+    return Reply.of(
+        SignedLogs.BINARY,
+        level.equals("entries")
+            ? logs.bundle(origin, index, Rights.ALL)
+            : logs.tile(origin, level, index));
+  }
+
+  /** Does not wait, because only the test can bring another witness into reach. */
+  private static Reply receipt(SignedLogs logs, Call call) {
+    ReceiptRequest.Query query =
+        new ReceiptRequest.Query(
+            call.parameter("witnesses"), call.parameter("wait"), call.parameter("payload"));
+    return Reply.of(
+        SignedLogs.TEXT,
+        new ReceiptRequest(logs, Routes.CALLER, call.segment(2), call.segment(3), query).read());
+  }
+}
