@@ -254,6 +254,7 @@ common() {
     trap 'exit 1' HUP INT TERM
     own "$base"
     hand_over "$base/data"
+    hand_over "$base/key"
     hand_over "$base/log"
     [ -n "$(setting PARLEY_DB_PASSWORD)" ] || new_database_password
     # Built beside the old one, and put in its place when all went well.

@@ -123,6 +123,27 @@ groups:
         annotations:
           summary: "The database of {{ $labels.instance }} has lost commits or is set up unsafely. GET /status says which."
 
+      # Evidence is kept for good, so only its growth counts.
+      - alert: ParleyEvidence
+        expr: parley_tlog_evidence > min_over_time(parley_tlog_evidence[1h])
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} has found entries that contradict a signed head. GET /tlog/evidence has the proof."
+
+      - alert: ParleySigning
+        expr: parley_tlog_failure > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Signing fails at {{ $labels.instance }}, so receipts are delayed. GET /status says why."
+
+      - alert: ParleyWitness
+        expr: parley_tlog_witnesses_failing > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "An outside witness does not cosign for {{ $labels.instance }}. GET /tlog/keys says why."
+
       - alert: ParleyFullSoon
         expr: parley_used_bytes > 0.8 * parley_max_bytes or parley_used_names > 0.8 * parley_max_names or parley_log_streams > 0.8 * parley_max_log_streams
         for: 10m

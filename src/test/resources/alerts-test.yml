@@ -131,3 +131,30 @@ tests:
           - exp_labels: {severity: ticket, group: billing}
             exp_annotations: {summary: "Group billing has 3 parked entries. Replay or discard them."}
       - {eval_time: 10m, alertname: ParleyGroupParked, exp_alerts: []}
+
+  - name: new and old evidence, and lasting and brief failures of signing and witnesses
+    interval: 1m
+    input_series:
+      - {series: 'parley_tlog_evidence{instance="n1"}', values: 0x4 1x70}
+      - {series: 'parley_tlog_evidence{instance="n2"}', values: 2x75}
+      - {series: 'parley_tlog_failure{instance="n1"}', values: 1x20}
+      - {series: 'parley_tlog_failure{instance="n2"}', values: 0x17 1x2}
+      - {series: 'parley_tlog_witnesses_failing{instance="n1"}', values: 1x20}
+      - {series: 'parley_tlog_witnesses_failing{instance="n2"}', values: 0x10 1x9}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: ParleyEvidence
+        exp_alerts:
+          - exp_labels: {severity: page, instance: n1}
+            exp_annotations: {summary: "n1 has found entries that contradict a signed head. GET /tlog/evidence has the proof."}
+      - eval_time: 20m
+        alertname: ParleySigning
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: "Signing fails at n1, so receipts are delayed. GET /status says why."}
+      - eval_time: 20m
+        alertname: ParleyWitness
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: "An outside witness does not cosign for n1. GET /tlog/keys says why."}
+      - {eval_time: 70m, alertname: ParleyEvidence, exp_alerts: []}

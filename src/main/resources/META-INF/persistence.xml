@@ -16,6 +16,7 @@
     <class>io.parley.persistence.index.EntryKeyRow</class>
     <class>io.parley.persistence.index.IdentityRow</class>
     <class>io.parley.persistence.index.SourceRangeRow</class>
+    <class>io.parley.persistence.head.SigningRow</class>
     <class>io.parley.persistence.cell.CellRow</class>
     <class>io.parley.persistence.GlobalCheckpointRow</class>
     <class>io.parley.persistence.chunk.ChunkRow</class>

@@ -6,18 +6,26 @@ import io.parley.concurrent.QueueBounds;
 import io.parley.gossip.Committer;
 import io.parley.gossip.Gossip;
 import io.parley.gossip.GossipSettings;
+import io.parley.gossip.Heads;
 import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.HazelcastSettings;
 import io.parley.hazelcast.HazelcastTransport;
 import io.parley.hazelcast.MembershipObserver;
+import io.parley.head.HeadsState;
+import io.parley.head.LogTiles;
 import io.parley.identity.ClusterSecret;
 import io.parley.identity.MemberIdentity;
+import io.parley.node.config.Settings;
 import io.parley.node.config.WriterSettings;
+import io.parley.node.head.NodeHeads;
+import io.parley.node.head.SigningSeed;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.WriteFailure;
 import io.parley.node.writer.Writer;
 import io.parley.node.writer.WriterObserver;
 import io.parley.persistence.JpaStore;
+import io.parley.persistence.head.JpaHeadStore;
+import io.parley.persistence.log.JpaLogTiles;
 import io.parley.replica.Changes;
 import io.parley.replica.Limits;
 import io.parley.replica.Replica;
@@ -26,6 +34,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -58,6 +67,8 @@ final class ClusterNode implements AutoCloseable {
   private final JpaStore store;
   private final HazelcastTransport transport;
   private final Writer writer;
+  private final NodeHeads heads;
+  private volatile boolean signing = true;
 
   private static MemberIdentity identity(String node) {
     List<ClusterSecret> secrets = List.of(ClusterSecret.of("what benchmarks know and nobody else"));
@@ -118,11 +129,48 @@ final class ClusterNode implements AutoCloseable {
             new WriteFailure(),
             new Observer(committed));
 
+    JpaHeadStore headStore = database.heads(store);
+    LogTiles tiles = new JpaLogTiles(store.reads(), store.origins());
+    heads =
+        new NodeHeads(
+            Settings.read(name -> Optional.empty(), node),
+            new Heads(
+                SigningSeed.open(node, Optional.empty(), headStore),
+                headStore,
+                tiles,
+                writer::state,
+                writer::status,
+                NodeClock.system()::time,
+                transport,
+                new Random(port)),
+            tiles,
+            writer::status,
+            event -> {},
+            executor,
+            Thread::new);
+    heads.connect(gossip);
+
     transport.subscribe(new Membership(writer), writer::mail, () -> {});
     transport.start();
     transport.listen();
     var unused =
         timer.scheduleAtFixedRate(writer::roundDue, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    unused = timer.scheduleAtFixedRate(this::tick, 1, 1, TimeUnit.SECONDS);
+  }
+
+  private void tick() {
+    if (signing) {
+      heads.tick();
+    }
+  }
+
+  /** Turning it off is the same as a long {@code parley.tlog.interval}. */
+  void signing(boolean on) {
+    signing = on;
+  }
+
+  HeadsState heads() {
+    return heads.state();
   }
 
   private record Membership(Writer writer) implements MembershipObserver {
@@ -198,6 +246,7 @@ final class ClusterNode implements AutoCloseable {
   @Override
   public void close() {
     timer.shutdownNow();
+    heads.stop(Duration.ofSeconds(10));
     transport.close();
     writer.stop(Duration.ofSeconds(10));
     executor.shutdown();

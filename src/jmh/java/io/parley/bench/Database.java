@@ -6,6 +6,7 @@ import io.parley.persistence.LocalTransactions;
 import io.parley.persistence.chunk.JpaChunkStore;
 import io.parley.persistence.h2.EmbeddedDatabase;
 import io.parley.persistence.h2.H2Transactions;
+import io.parley.persistence.head.JpaHeadStore;
 import io.parley.persistence.schema.Migration;
 import jakarta.persistence.EntityManagerFactory;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ final class Database implements AutoCloseable {
   private final HikariDataSource pool;
   private final ScheduledExecutorService upkeep = Executors.newSingleThreadScheduledExecutor();
   private EntityManagerFactory factory;
+  private H2Transactions transactions;
 
   /** Opens a database with a node's settings. */
   static Database ours(Path folder) {
@@ -54,9 +56,17 @@ final class Database implements AutoCloseable {
     return new JpaChunkStore(factory(), transactions());
   }
 
+  JpaHeadStore heads(JpaStore store) {
+    return new JpaHeadStore(store.reads(), transactions(), transactions()::force, store.health());
+  }
+
   private H2Transactions transactions() {
-    return new H2Transactions(
-        new LocalTransactions(factory()), EmbeddedDatabase.of(pool).orElseThrow(), false);
+    if (transactions == null) {
+      transactions =
+          new H2Transactions(
+              new LocalTransactions(factory()), EmbeddedDatabase.of(pool).orElseThrow(), false);
+    }
+    return transactions;
   }
 
   /** Creates the factory on demand, because plain JDBC needs none. */

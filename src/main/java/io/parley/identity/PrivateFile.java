@@ -3,14 +3,17 @@ package io.parley.identity;
 import io.parley.text.EncodingException;
 import io.parley.text.TextFile;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * A small file that others may not read or change, for secrets.
@@ -80,6 +83,35 @@ public record PrivateFile(String what, Path path, long maxBytes) {
       Files.writeString(path, line + "\n", StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new IllegalArgumentException(what + ": " + path + " cannot be written: " + e, e);
+    }
+  }
+
+  /** As {@link #create}, and forces the file to disk. A crash leaves the whole file or none. */
+  public void createDurably(String line) {
+    Path folder = path.toAbsolutePath().resolveSibling(".");
+    if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
+      throw refused("cannot be created, want its folder to exist and be writable for this user");
+    }
+    Path fresh = path.resolveSibling(path.getFileName() + "." + UUID.randomUUID());
+    try {
+      try {
+        new PrivateFile(what, fresh, maxBytes).create(line);
+        force(fresh, StandardOpenOption.WRITE);
+        Files.move(fresh, path);
+      } finally {
+        Files.deleteIfExists(fresh);
+      }
+      if (isPosix()) {
+        force(folder, StandardOpenOption.READ);
+      }
+    } catch (IOException e) {
+      throw new IllegalArgumentException(what + ": " + path + " cannot be written: " + e, e);
+    }
+  }
+
+  private static void force(Path path, StandardOpenOption mode) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, mode)) {
+      channel.force(true);
     }
   }
 

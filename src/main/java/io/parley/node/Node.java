@@ -8,6 +8,7 @@ import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.group.PartitionStates;
+import io.parley.node.head.HeadService;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
@@ -68,6 +69,7 @@ public class Node implements NodeStatus {
   @Produces final Service<NodeMonitor> monitor = () -> running().monitor;
   @Produces final Service<LogReader> logReader = () -> running().logReader;
   @Produces final Service<NamedCellReader> cellReader = () -> running().cellReader;
+  @Produces final Service<HeadService> heads = () -> running().heads;
   @Produces final Service<Verifier> verifier = () -> running().verifier;
   @Produces final Service<CommitEvents> commits = () -> running()::onCommit;
   @Produces final Service<PrometheusMeterRegistry> metrics = () -> running().metrics.registry();

@@ -4,6 +4,7 @@ import io.parley.node.writer.WriteFailure;
 import io.parley.persistence.JpaStore;
 import io.parley.persistence.h2.EmbeddedDatabase;
 import io.parley.persistence.h2.H2Transactions;
+import io.parley.persistence.head.JpaHeadStore;
 import io.parley.persistence.schema.Migration;
 import io.parley.persistence.transaction.DatabaseHealth;
 import io.parley.persistence.transaction.JtaTransactions;
@@ -91,6 +92,20 @@ record NodeDatabase(
       store.relieve();
     } catch (StoreException e) {
       failure.failedBeside(e);
+    }
+  }
+
+  /** The store of signed heads. Its failures do not count as write failures. */
+  JpaHeadStore heads() {
+    return new JpaHeadStore(store.reads(), notes, this::force, store.health());
+  }
+
+  /** An H2 database in memory or in another process cannot be forced; the status warns of it. */
+  private void force() {
+    if (notes instanceof H2Transactions h2) {
+      h2.force();
+    } else if (lease.isPresent()) {
+      PostgresDatabase.force(notes);
     }
   }
 

@@ -4,6 +4,7 @@ import io.parley.hazelcast.HazelcastTransport;
 import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
+import io.parley.node.head.NodeHeads;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.state.AppendCounts;
 import io.parley.node.writer.Writer;
@@ -13,6 +14,29 @@ import java.util.function.Supplier;
 /** The gauges that are read from a running node on each request for metrics. */
 final class NodeGauges {
   private NodeGauges() {}
+
+  static void registerHeads(Metrics metrics, NodeHeads heads, Writer writer) {
+    metrics.gauge(
+        "parley.tlog.unsigned",
+        "Entries at this node that no signed head covers",
+        writer::state,
+        heads::unsigned);
+    metrics.gauge(
+        "parley.tlog.evidence",
+        "Contradictions of signed heads of which this node has evidence",
+        () -> heads,
+        NodeHeads::contradictions);
+    metrics.gauge(
+        "parley.tlog.failure",
+        "1 while heads cannot be signed, checked or saved",
+        heads::isFailing,
+        failing -> failing ? 1 : 0);
+    metrics.gauge(
+        "parley.tlog.witnesses.failing",
+        "Outside witnesses that are unreachable or refuse a head",
+        heads::witnesses,
+        all -> (double) all.stream().filter(one -> one.error() != null).count());
+  }
 
   static void registerLog(Metrics metrics, DataServices data) {
     Supplier<AppendCounts> counts = data.log()::counts;

@@ -3,9 +3,12 @@ package io.parley.node;
 import io.parley.concurrent.SerialTask;
 import io.parley.gossip.Committer;
 import io.parley.gossip.Gossip;
+import io.parley.gossip.Heads;
 import io.parley.gossip.Peer;
 import io.parley.gossip.Repairs;
 import io.parley.hazelcast.HazelcastTransport;
+import io.parley.head.LogTiles;
+import io.parley.head.NodeKeys;
 import io.parley.node.admin.Access;
 import io.parley.node.admin.Administration;
 import io.parley.node.admin.AuditTrail;
@@ -17,7 +20,10 @@ import io.parley.node.config.MemberCredentials;
 import io.parley.node.config.MemberSettings;
 import io.parley.node.config.ProtocolSettings;
 import io.parley.node.config.Settings;
+import io.parley.node.config.SigningSettings;
 import io.parley.node.group.PartitionStates;
+import io.parley.node.head.NodeHeads;
+import io.parley.node.head.SigningSeed;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.IdExpiry;
@@ -34,6 +40,8 @@ import io.parley.persistence.admin.StoredPeers;
 import io.parley.persistence.admin.StoredSettings;
 import io.parley.persistence.admin.StoredUsers;
 import io.parley.persistence.chunk.JpaChunkStore;
+import io.parley.persistence.head.JpaHeadStore;
+import io.parley.persistence.log.JpaLogTiles;
 import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.transaction.Transactions;
@@ -53,10 +61,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /**
@@ -103,6 +111,7 @@ final class RunningNode implements AutoCloseable {
   private final SerialTask auditing;
   private final SerialTask relieving;
   private final SerialTask expiringUploads;
+  final NodeHeads heads;
   final Verifier verifier;
   private final Integrity integrity;
 
@@ -110,7 +119,7 @@ final class RunningNode implements AutoCloseable {
       DataSource dataSource,
       EntityManagerFactory factory,
       UserTransaction transaction,
-      ExecutorService executor) {
+      Workers executor) {
     Settings settings = Settings.fromConfig();
     NodeClock clock = NodeClock.system();
     NodeClock.fault(clock.time())
@@ -123,8 +132,7 @@ final class RunningNode implements AutoCloseable {
     return new RunningNode(settings, clock, database, executor);
   }
 
-  private RunningNode(
-      Settings settings, NodeClock clock, NodeDatabase database, ExecutorService executor) {
+  private RunningNode(Settings settings, NodeClock clock, NodeDatabase database, Workers executor) {
     this.settings = settings;
     this.clock = clock;
     this.executor = executor;
@@ -154,6 +162,12 @@ final class RunningNode implements AutoCloseable {
             entropy.nextLong(),
             settings.get(ProtocolSettings.MAX_AHEAD),
             entropy);
+    JpaHeadStore headStore = database.heads();
+    NodeKeys keys =
+        SigningSeed.open(
+            settings.get(MemberSettings.NODE_ID),
+            settings.get(SigningSettings.KEY_FILE),
+            headStore);
 
     this.transport =
         new HazelcastTransport(
@@ -200,8 +214,27 @@ final class RunningNode implements AutoCloseable {
             executor,
             settings.get(Settings.READY_CAUGHT_UP),
             database::problems,
-            database::warnings,
+            this::warnings,
             integrity::damage);
+    LogTiles tiles = new JpaLogTiles(store.reads(), store.origins());
+    this.heads =
+        new NodeHeads(
+            settings,
+            new Heads(
+                keys,
+                headStore,
+                tiles,
+                writer::state,
+                writer::status,
+                clock::time,
+                transport,
+                new Random(entropy.nextLong())),
+            tiles,
+            writer::status,
+            monitor::report,
+            executor,
+            executor.getThreadFactory());
+    heads.connect(gossip);
     this.verifier = new Verifier(store, writer, executor, integrity::verified);
     this.data =
         DataServices.of(settings, writer, store, store.index(), store.answers(), clock::time);
@@ -248,6 +281,7 @@ final class RunningNode implements AutoCloseable {
         new Membership(writer, peers, monitor::beat), writer::mail, checkpoints::mail);
     NodeGauges.register(metrics, settings, writer, transport, checkpoints, monitor);
     NodeGauges.registerLog(metrics, data);
+    NodeGauges.registerHeads(metrics, heads, writer);
     // Nothing to write yet. This preloads classes, because Payara loads none during undeployment.
     audit.flush();
     transport.start();
@@ -265,6 +299,11 @@ final class RunningNode implements AutoCloseable {
                 writer.status().peers().stream()
                     .filter(peer -> peer.state() == Peer.State.REMOVED)
                     .count();
+  }
+
+  private List<String> warnings() {
+    return Stream.concat(database.warnings().stream(), heads.warnings(clock.time()).stream())
+        .toList();
   }
 
   private void writeUser(String name, Function<Stamp, UserCell> cell) {
@@ -333,6 +372,7 @@ final class RunningNode implements AutoCloseable {
     if (beat % RELOAD_USERS_EVERY_BEATS == 0) {
       reloadingUsers.ask();
     }
+    heads.tick();
     checkpoints.beat();
     expiringUploads.ask();
     administration.drain().tick();
@@ -348,6 +388,7 @@ final class RunningNode implements AutoCloseable {
   @Override
   public void close() {
     end("checkpoints", () -> checkpoints.stop(STOP_DEADLINE));
+    end("signing", () -> heads.stop(STOP_DEADLINE));
     end("the scrub", () -> integrity.stop(STOP_DEADLINE));
     end("the users", () -> reloadingUsers.stop(STOP_DEADLINE));
     end("the audit", audit::flush);

@@ -75,6 +75,7 @@ record RunSettings(
           "parley.hazelcast.port",
           "parley.hazelcast.members",
           "parley.hazelcast.bind",
+          "parley.tlog.key-file",
           "parley.db.url");
 
   RunSettings {

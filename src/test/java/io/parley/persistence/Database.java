@@ -6,7 +6,10 @@ import io.parley.persistence.admin.StoredSettings;
 import io.parley.persistence.chunk.JpaChunkStore;
 import io.parley.persistence.h2.EmbeddedDatabase;
 import io.parley.persistence.h2.H2Transactions;
+import io.parley.persistence.head.JpaHeadStore;
 import io.parley.persistence.schema.Migration;
+import io.parley.persistence.transaction.DatabaseHealth;
+import io.parley.persistence.transaction.Reads;
 import io.parley.persistence.transaction.Transactions;
 import jakarta.persistence.EntityManagerFactory;
 import java.nio.file.Path;
@@ -69,6 +72,12 @@ public final class Database implements AutoCloseable {
     EmbeddedDatabase embedded = EmbeddedDatabase.of(pool).orElseThrow();
     return new JpaStore(
         factory, new H2Transactions(new LocalTransactions(factory), embedded, true));
+  }
+
+  /** The heads of an H2 database. */
+  public JpaHeadStore heads(DatabaseHealth health) {
+    return new JpaHeadStore(
+        new Reads(factory), transactions, ((H2Transactions) transactions)::force, health);
   }
 
   public JpaChunkStore chunks() {

@@ -44,6 +44,8 @@ public final class Settings {
               LimitSettings.ALL,
               List.<Setting<?>>of(DB_SYNC, READY_CAUGHT_UP),
               MemberCredentials.ALL,
+              SigningSettings.ALL,
+              WitnessSettings.ALL,
               AccessSettings.ALL)
           .flatMap(List::stream)
           .toList();

@@ -149,6 +149,11 @@ public final class NodeMonitor {
     journal.flush();
   }
 
+  /** Logs an event that another part of the node has noticed, and stores it with the next check. */
+  public void report(ClusterEvent event) {
+    journal.add(event);
+  }
+
   /** Whether this node was ready at the last check. */
   public boolean ready() {
     return ready;

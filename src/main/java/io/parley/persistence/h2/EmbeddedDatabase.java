@@ -137,6 +137,18 @@ public record EmbeddedDatabase(
     }
   }
 
+  /** As {@link H2Internals#sync}. Returns false if this release of H2 does not allow it. */
+  boolean sync() {
+    try (Connection connection = source.getConnection()) {
+      H2Internals.of(connection).sync();
+      return true;
+    } catch (SQLException e) {
+      throw new StoreException(file + " cannot be forced to disk: " + e.getMessage(), e);
+    } catch (ReflectiveOperationException e) {
+      return false;
+    }
+  }
+
   private interface Work {
     void on(Connection connection) throws SQLException;
   }

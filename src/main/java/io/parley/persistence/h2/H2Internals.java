@@ -1,5 +1,6 @@
 package io.parley.persistence.h2;
 
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -57,6 +58,15 @@ record H2Internals(Object database, Object store, Object file) {
         .invoke(store, operation);
     if (failure[0] != null) {
       throw failure[0];
+    }
+  }
+
+  /** Forces the file to disk. Unlike CHECKPOINT SYNC it stores nothing, so writers may go on. */
+  void sync() throws SQLException, ReflectiveOperationException {
+    try {
+      store.getClass().getMethod("sync").invoke(store);
+    } catch (InvocationTargetException e) {
+      throw new SQLException("H2 has failed: " + e.getCause(), e);
     }
   }
 

@@ -6,12 +6,15 @@ import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManager;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The transactions of an H2 database of this process, one at a time.
@@ -35,6 +38,11 @@ public final class H2Transactions implements Transactions {
 
   /** Fair, so that a busy thread cannot starve the writer. */
   private final ReentrantLock writing = new ReentrantLock(true);
+
+  /** Whether the file may have a transaction that is neither on disk nor in the redo log. */
+  private final AtomicBoolean unforced = new AtomicBoolean(true);
+
+  private volatile @Nullable RedoFiles redo;
 
   /**
    * @param transactions all writes to the database except its migration
@@ -68,7 +76,9 @@ public final class H2Transactions implements Transactions {
   }
 
   RedoFiles redo() {
-    return new RedoFiles(database.redo(), forced);
+    RedoFiles files = new RedoFiles(database.redo(), forced);
+    redo = files;
+    return files;
   }
 
   /** What is wrong with the database. */
@@ -87,6 +97,14 @@ public final class H2Transactions implements Transactions {
   /** {@inheritDoc} On return, the transaction is in the database's file. */
   @Override
   public void run(Consumer<EntityManager> work) {
+    try {
+      runAndStore(work);
+    } finally {
+      unforced.set(true);
+    }
+  }
+
+  private void runAndStore(Consumer<EntityManager> work) {
     requireRoom();
     if (!database.delayed() && !forced) {
       runInMemory(work);
@@ -107,6 +125,34 @@ public final class H2Transactions implements Transactions {
                 "The database has not written its file: " + e.getMessage(), e);
           }
         });
+  }
+
+  /**
+   * Forces the redo log and every completed {@link #run} to disk. Transactions go on meanwhile,
+   * unless the redo log has failed.
+   */
+  public synchronized void force() {
+    RedoFiles files = redo;
+    if (files != null && !files.isOpen()) {
+      store(em -> {}, true);
+    } else if (files != null && !forced) {
+      try {
+        // The older file was forced when it was turned.
+        files.force();
+      } catch (IOException e) {
+        throw new StoreException("The redo log cannot be forced to disk: " + e.getMessage(), e);
+      }
+    }
+    if (unforced.getAndSet(false)) {
+      try {
+        if (!database.sync()) {
+          store(em -> {}, true);
+        }
+      } catch (RuntimeException e) {
+        unforced.set(true);
+        throw e;
+      }
+    }
   }
 
   /** Runs a transaction that H2 may keep in memory until the next {@link #store}. */

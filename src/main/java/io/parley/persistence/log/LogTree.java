@@ -39,6 +39,15 @@ public final class LogTree {
       return position >= from && position < from + count;
     }
 
+    long firstLeaf() {
+      return from << (LEVEL_BITS * level);
+    }
+
+    /** The tile whose root is the hash at this offset. */
+    Span below(int offset) {
+      return new Span(level - 1, (from + offset) * TileRow.WIDTH, TileRow.WIDTH);
+    }
+
     int offset(long position) {
       return (int) (position - from);
     }
@@ -168,12 +177,17 @@ public final class LogTree {
   boolean proves(Span span, List<Hash> hashes) {
     Hash root = MerkleTree.root(hashes);
     if (!span.isTile()) {
-      return frontier.hasSubtree((long) span.count() << (LEVEL_BITS * span.level()), root);
+      return isInFrontier(span, root);
     }
     Span parent = span(span.level() + 1, span.index());
     List<Hash> above = new ArrayList<>(stored(parent));
     above.set(parent.offset(span.index()), root);
     return proves(parent, above);
+  }
+
+  /** Whether this is the root of a span that is less than a tile. */
+  boolean isInFrontier(Span span, Hash root) {
+    return frontier.hasSubtree((long) span.count() << (LEVEL_BITS * span.level()), root);
   }
 
   /** The hashes of a span, unchecked, from the level below or from the rows. */
@@ -185,8 +199,7 @@ public final class LogTree {
       }
     } else {
       for (int i = 0; i < span.count(); i++) {
-        Span below = new Span(span.level() - 1, (span.from() + i) * TileRow.WIDTH, TileRow.WIDTH);
-        hashes.set(i, MerkleTree.root(stored(below)));
+        hashes.set(i, MerkleTree.root(stored(span.below(i))));
       }
     }
     return hashes;

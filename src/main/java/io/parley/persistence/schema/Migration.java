@@ -40,7 +40,8 @@ public final class Migration {
           "V9__old_cells.sql",
           "V10__events.sql",
           "V12__log_starts.sql",
-          "V13__streams.sql");
+          "V13__streams.sql",
+          "V15__heads.sql");
 
   private static final String FOLDER = "db/migration/";
 

@@ -19,6 +19,14 @@ public record PostgresDatabase(
           + " current_setting('transaction_read_only') = 'on',"
           + " to_regclass(quote_ident(current_schema()) || '.parley_setting') is null";
 
+  private static final String SYNCHRONOUS =
+      "select set_config('synchronous_commit', 'on', true)"
+          + " where current_setting('synchronous_commit') = 'off'";
+
+  private static final String MARK =
+      "insert into parley_setting (name, content) values (?, '')"
+          + " on conflict (name) do update set content = excluded.content";
+
   private static final String AS_UTF8 = "ENCODING 'UTF8' LOCALE 'C' TEMPLATE template0";
 
   /** The database behind a data source; empty for another product. */
@@ -41,6 +49,18 @@ public record PostgresDatabase(
     } catch (SQLException e) {
       throw new IllegalStateException("The database does not answer: " + e.getMessage(), e);
     }
+  }
+
+  /**
+   * Forces all earlier commits to disk, even if {@code synchronous_commit} is off. The write-ahead
+   * log is flushed in order, so one synchronous write is enough.
+   */
+  public static void force(Transactions transactions) {
+    transactions.run(
+        em -> {
+          Statements.query(em, SYNCHRONOUS, row -> row.getString(1));
+          Statements.update(em, MARK, SettingRow.STORED);
+        });
   }
 
   /** Throws an {@link IllegalStateException} with the cause if a node must not start on it. */

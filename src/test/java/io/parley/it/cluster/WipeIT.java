@@ -1,5 +1,6 @@
 package io.parley.it.cluster;
 
+import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +9,10 @@ import io.parley.it.Tier;
 import io.parley.it.server.Server;
 import io.parley.it.support.LogEntry;
 import io.parley.it.support.NodeClient;
+import io.parley.it.support.SignedHeads;
+import io.parley.tlog.Policy;
+import io.parley.tlog.VerifierKey;
+import jakarta.json.JsonObject;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +37,8 @@ class WipeIT extends ClusterTest {
     String origin = node.origin();
     List<LogEntry> log = node.entries();
     String digest = node.digest();
+    VerifierKey lostKey =
+        VerifierKey.parse(SignedHeads.awaitAll(cluster.client(0)).get(origin).getString("vkey"));
 
     server.kill();
     server.wipe();
@@ -53,6 +60,12 @@ class WipeIT extends ClusterTest {
       assertEquals(Optional.of("after"), each.client().register("wipe"));
       assertEquals(log.size() + 1, each.client().entries().size(), "entries on " + each);
     }
+
+    Map<String, JsonObject> signed = SignedHeads.awaitAll(node);
+    assertEquals("writer", signed.get(node.origin()).getString("role"));
+    // The key was lost with the database, but its head comes back from the peers.
+    eventually(
+        "the lost log's receipt", () -> SignedHeads.verify(node, origin, 0, Policy.of(lostKey)));
   }
 
   @Test
@@ -86,6 +99,8 @@ class WipeIT extends ClusterTest {
       known.forEach((key, entry) -> assertEquals(entry, now.get(key), key + " on " + each));
       assertEquals(7, each.client().counter("setback"), "setback on " + each);
       assertEquals(0, each.client().verify().getJsonArray("mismatches").size());
+      assertEquals(
+          "writer", SignedHeads.awaitAll(each.client()).get(node.origin()).getString("role"));
     }
   }
 

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
@@ -157,9 +158,21 @@ class InstallIT {
             : "RUN_CONF=%2$s/parley/server/configuration/standalone.conf %1$s/bin/standalone.sh"
                 + " --read-only-server-config=standalone.xml -Djboss.server.base.dir=%2$s/parley/server"
                 + " > /dev/null 2>&1 &";
+    String defaults =
+        Files.readAllLines(Path.of("server-config/systemd/parley-" + product + ".service")).stream()
+            .filter(line -> line.startsWith("Environment=PARLEY_"))
+            .map(
+                line ->
+                    line.replace("Environment=", "").replace("/var/lib", folder.toString()) + "; ")
+            .collect(Collectors.joining());
     Path script = folder.resolve("start");
     Files.writeString(
-        script, "set -a; . ./parley.env; umask 077; " + command.formatted(home, folder) + "\n");
+        script,
+        "set -a; "
+            + defaults
+            + ". ./parley.env; umask 077; "
+            + command.formatted(home, folder)
+            + "\n");
     sh("cd %s; chmod 755 start; setsid runuser -u nobody -- sh ./start".formatted(folder));
   }
 
@@ -277,6 +290,8 @@ class InstallIT {
     assertEquals(Set.of(), open);
     assertEquals(401, status(url));
 
+    assertEquals(
+        "nobody 600 65", sh("stat -c '%U %a %s' " + folder.resolve("parley/key/signing.key")));
     assertOnlyStrongTls();
     assertTrue(refusesABadEscape(), "the limits hold on a port on which nobody has called yet");
     if (product.equals("payara")) {

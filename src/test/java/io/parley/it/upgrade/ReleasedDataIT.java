@@ -10,6 +10,7 @@ import io.parley.it.server.ServerSetup;
 import io.parley.it.support.Admin;
 import io.parley.it.support.LogEntry;
 import io.parley.it.support.NodeClient;
+import io.parley.it.support.SignedHeads;
 import io.parley.postgres.PostgresServer;
 import io.parley.released.Folders;
 import io.parley.released.Released;
@@ -122,10 +123,25 @@ class ReleasedDataIT {
         node.call("GET", server.url() + "/parley/api/v1/stats", null, null, Admin.HEADER, login)
             .expect(200);
       }
+      assertEveryLogIsSigned(node);
       assertWritesContinue(node);
     } finally {
       server.kill();
     }
+  }
+
+  /**
+   * The node signs its own log as the writer, and those of absent or lost nodes as their custodian.
+   */
+  private static void assertEveryLogIsSigned(NodeClient node) {
+    Map<String, JsonObject> logs = SignedHeads.awaitAll(node);
+    assertTrue(logs.size() > 1, logs::toString);
+    logs.forEach(
+        (origin, log) -> {
+          assertEquals("n1", log.getString("signer"), origin);
+          assertEquals(
+              origin.equals(node.origin()) ? "writer" : "custodian", log.getString("role"), origin);
+        });
   }
 
   private static void assertWritesContinue(NodeClient node) {

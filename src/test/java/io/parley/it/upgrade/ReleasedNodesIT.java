@@ -20,6 +20,7 @@ import io.parley.it.support.Eventually;
 import io.parley.it.support.FeedConsumer;
 import io.parley.it.support.LogEntry;
 import io.parley.it.support.NodeClient;
+import io.parley.it.support.SignedHeads;
 import io.parley.released.Released;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
@@ -72,6 +73,7 @@ class ReleasedNodesIT {
       load.check();
       assertEquals(origin, server.client().origin(), "the incarnation of " + server);
       useEveryNode();
+      assertWhoSigns(server);
       if (server != cluster.server(2)) {
         String refusal = putUser(server, "the first password").expect(503).body();
         assertTrue(refusal.matches(".*n[23].*"), refusal);
@@ -90,6 +92,17 @@ class ReleasedNodesIT {
         product,
         ServerSetup.of(product).installation(),
         Map.of("parley.admin-password-file", Admin.file().toString()));
+  }
+
+  /** Upgraded nodes vouch for the logs of the others until those can sign. */
+  private void assertWhoSigns(Server upgraded) {
+    Map<String, JsonObject> logs = SignedHeads.awaitAll(upgraded.client());
+    for (Server writer : cluster.servers()) {
+      assertEquals(
+          writer.name().compareTo(upgraded.name()) <= 0 ? "writer" : "custodian",
+          logs.get(writer.client().origin()).getString("role"),
+          writer + " at " + upgraded);
+    }
   }
 
   private void assertStreamsAndGroupsWaitForOldPeers(Server upgraded) {
