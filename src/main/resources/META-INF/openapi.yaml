@@ -5,7 +5,7 @@ info:
   description: |
     One shared, convergent state for a group of Jakarta EE servers. Paths are under the application, at /parley.
 
-    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users and the audit; `parley-monitor` GET /metrics and /status alone; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, submit states, and create and join groups; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
+    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users and the audit; `parley-monitor` GET /metrics and /status alone; `parley-auditor` only GET under /tlog, and receipts without attributes and payload; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, submit states, and create and join groups; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
 
     Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds. `Parley-Served-By` gives the node's origin. A route refuses a `Parley-` header that it cannot honour with 400.
 
@@ -27,6 +27,8 @@ tags:
   description: Append-only entries, and the feed for consumers
 - name: streams
   description: Named parts of the log, sources, and CloudEvents
+- name: tlog
+  description: Signed heads, tiles and receipts, in the formats of c2sp.org
 - name: groups
   description: Consumer groups and their states. The caller must be able to read all streams that a group can match, and needs the right to its name
 - name: counters
@@ -314,6 +316,10 @@ paths:
                 type: string
             Parley-Writer:
               description: If the entry has one; percent-encoded UTF-8
+              schema:
+                type: string
+            Parley-Copy-Of:
+              description: The entry's `copyOf`, if it has one; percent-encoded UTF-8
               schema:
                 type: string
             Parley-Id:
@@ -855,6 +861,223 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '507':
           $ref: '#/components/responses/LimitReached'
+  /api/v1/log/entries/{origin}/{sequence}/receipt:
+    get:
+      operationId: getReceipt
+      tags: [tlog]
+      summary: An entry's receipt, which can be verified offline
+      description: Waits for a signed head that covers the entry, and briefly for the cosignatures of live peers. If there is none in time, the response is 503 (`not-signed`); retry.
+      parameters:
+      - $ref: '#/components/parameters/origin'
+      - {name: sequence, in: path, required: true, schema: {type: integer, format: int64, minimum: 0}}
+      - {name: witnesses, in: query, description: The minimum number of witnesses, schema: {type: integer, minimum: 0}}
+      - {name: wait, in: query, description: The timeout; more than 25 s counts as 25 s, schema: {type: string, default: PT5S}}
+      - {name: payload, in: query, description: 'Whether to include attributes and payload. True needs `parley-reader`, and is the default for that role', schema: {type: boolean}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A C2SP tlog-proof. Its `extra` holds the leaf and, optionally, the body's prefix (salt and attributes) and the payload. Leaf and prefix each follow their length in 2 bytes, big-endian
+          content: {text/plain: {schema: {type: string}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/tlog:
+    get:
+      operationId: listSignedLogs
+      tags: [tlog]
+      summary: The logs that have a signed head, by origin
+      parameters:
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page
+          content: {application/json: {schema: {$ref: '#/components/schemas/SignedLogPage'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/tlog/keys:
+    get:
+      operationId: listPublicKeys
+      tags: [tlog]
+      summary: The nodes' public keys, and this node's outside witnesses
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The keys that this node has from their owners
+          content: {application/json: {schema: {$ref: '#/components/schemas/PublicKeys'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/tlog/policy:
+    get:
+      operationId: getTrustPolicy
+      tags: [tlog]
+      summary: A trust policy to review and keep
+      description: Lists the nodes' keys, the keys of logs that those do not cover, and all witnesses. A node's key, such as `parley/n1+…`, stands for all logs of that node.
+      parameters:
+      - {name: quorum, in: query, description: 'The number of witnesses to require, or `none`. By default, they and the writer are a majority of the nodes', schema: {type: string}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A C2SP tlog-policy
+          content: {text/plain: {schema: {type: string}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/tlog/evidence:
+    get:
+      operationId: listEvidence
+      tags: [tlog]
+      summary: Signed heads that a copy of their log contradicts
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Newest first
+          content: {application/json: {schema: {$ref: '#/components/schemas/EvidenceList'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/tlog/{origin}/checkpoint:
+    get:
+      operationId: getSignedHead
+      tags: [tlog]
+      summary: A log's latest signed head
+      description: A log without entries gives 404, and one that is not signed yet 503 (`not-signed`).
+      parameters:
+      - $ref: '#/components/parameters/origin'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A C2SP tlog-checkpoint with its cosignatures
+          content: {text/plain: {schema: {type: string}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/tlog/{origin}/tile/{level}/{index}:
+    get:
+      operationId: getTile
+      tags: [tlog]
+      summary: A tile of a log's Merkle tree
+      description: A tile beyond the latest signed head gives 404.
+      parameters:
+      - $ref: '#/components/parameters/origin'
+      - {name: level, in: path, required: true, schema: {type: integer, minimum: 0, maximum: 63}}
+      - $ref: '#/components/parameters/tileIndex'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Up to 256 hashes of 32 bytes
+          content: {application/octet-stream: {schema: {type: string, format: binary}}}
+          headers:
+            Cache-Control: {description: 'private, max-age=604800, immutable', schema: {type: string}}
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/tlog/{origin}/tile/entries/{index}:
+    get:
+      operationId: getEntryBundle
+      tags: [tlog]
+      summary: The leaves under a tile of level 0
+      description: Leaves hold the entries' headers, and no attribute or payload. The caller's rights must not restrict the streams it reads.
+      parameters:
+      - $ref: '#/components/parameters/origin'
+      - $ref: '#/components/parameters/tileIndex'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Up to 256 leaves, each after its length in 2 bytes, big-endian. Compressed if the request accepts gzip
+          content: {application/octet-stream: {schema: {type: string, format: binary}}}
+          headers:
+            Cache-Control: {description: 'private, max-age=604800, immutable', schema: {type: string}}
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/streams:
     get:
       operationId: listStreams
@@ -4740,7 +4963,7 @@ components:
                 description: Where clients reach that node, if it advertises an address
         features:
           type: array
-          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups'
+          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts'
           items:
             type: string
         ready:
@@ -5049,6 +5272,7 @@ components:
       type: string
       enum:
       - parley-monitor
+      - parley-auditor
       - parley-reader
       - parley-writer
       - parley-admin
@@ -5351,6 +5575,9 @@ components:
           type: integer
           format: int64
           description: Its number at `source`
+        copyOf:
+          type: string
+          description: Names the original, if the entry was written again after a fork or by restamping
         conflict:
           type: boolean
           description: In the feed, if another entry has this identity and other content
@@ -6709,6 +6936,73 @@ components:
         skipped: {type: array, items: {$ref: '#/components/schemas/SkippedCheckpoint'}}
         maxStateBytes: {type: integer, format: int64}
         maxParked: {type: integer}
+    VerifierKey:
+      type: string
+      description: A public key as in C2SP signed-note, `name+id+base64`
+    SignedLog:
+      type: object
+      description: A log and its latest signed head
+      required: [origin, name, vkey, size, root, signer, role, witnesses, unsigned]
+      properties:
+        origin: {$ref: '#/components/schemas/Origin'}
+        name: {type: string, description: The first line of its heads}
+        vkey: {$ref: '#/components/schemas/VerifierKey'}
+        size: {type: integer, format: int64, description: The entries that the head covers}
+        root: {$ref: '#/components/schemas/Hash'}
+        signer: {$ref: '#/components/schemas/NodeId'}
+        role: {type: string, enum: [writer, custodian], description: A custodian vouches only that it holds the log}
+        witnesses: {type: array, items: {type: string}, description: The key names of the cosigners}
+        unsigned: {type: integer, format: int64, description: The entries that this node has beyond the head}
+    SignedLogPage:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/SignedLog'}}
+        next: {$ref: '#/components/schemas/Next'}
+    PublicKeys:
+      type: object
+      required: [items, witnesses]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/NodeKeys'}}
+        witnesses: {type: array, items: {$ref: '#/components/schemas/OutsideWitness'}}
+    NodeKeys:
+      type: object
+      required: [node, log, witness, current]
+      properties:
+        node: {$ref: '#/components/schemas/NodeId'}
+        log: {$ref: '#/components/schemas/VerifierKey'}
+        witness: {$ref: '#/components/schemas/VerifierKey'}
+        current: {type: boolean, description: False once the node has other keys}
+    OutsideWitness:
+      type: object
+      required: [vkey, url, pendingLogs]
+      properties:
+        vkey: {$ref: '#/components/schemas/VerifierKey'}
+        url: {type: string, format: uri}
+        lastSuccess: {$ref: '#/components/schemas/Time'}
+        error: {type: string, description: Why submitting to it fails}
+        pendingLogs: {type: integer, description: The logs whose latest head it has yet to cosign}
+    Evidence:
+      type: object
+      required: [origin, kind, peer, time, detail, heads, size, foundRoot, proof]
+      properties:
+        origin: {$ref: '#/components/schemas/Origin'}
+        kind:
+          type: string
+          enum: [fork, relay, withdrawn]
+          description: '`fork`: the peer holds another history. `relay`: it sent entries that contradict a head, and they were refused. `withdrawn`: this node no longer has entries that a head covers'
+        peer: {$ref: '#/components/schemas/NodeId'}
+        time: {$ref: '#/components/schemas/Time'}
+        detail: {type: string}
+        heads: {type: array, items: {type: string}, description: 'The signed head, then one of the other history if there is one'}
+        size: {type: integer, format: int64, description: The size at which the other history has `foundRoot`}
+        foundRoot: {$ref: '#/components/schemas/Hash'}
+        proof: {type: array, items: {$ref: '#/components/schemas/Hash'}, description: The consistency proof from `foundRoot` to the second head}
+    EvidenceList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Evidence'}}
   securitySchemes:
     password:
       type: http
@@ -6972,7 +7266,7 @@ components:
         Parley-Nodes:
           $ref: '#/components/headers/Parley-Nodes'
     Unavailable:
-      description: '`replication`: this node cannot do it now, nothing has changed, it is safe to try again. `behind`: it lacks what `Parley-Cursor` names.'
+      description: '`replication`: this node cannot do it now, nothing has changed, it is safe to try again. `behind`: it lacks what `Parley-Cursor` names. `not-signed`: it does not have the signed head, cosignatures or keys yet.'
       content:
         application/problem+json:
           schema:
@@ -7040,6 +7334,13 @@ components:
     group: {name: group, in: path, required: true, schema: {$ref: '#/components/schemas/GroupName'}}
     member: {name: member, in: path, required: true, schema: {$ref: '#/components/schemas/GroupName'}}
     partition: {name: partition, in: path, required: true, schema: {type: integer, minimum: 0}}
+    origin: {name: origin, in: path, required: true, schema: {$ref: '#/components/schemas/Origin'}}
+    tileIndex:
+      name: index
+      in: path
+      required: true
+      description: As in C2SP tlog-tiles, with plain slashes. `005` is tile 5, and `x001/234.p/7` the first 7 items of tile 1,234
+      schema: {type: string}
     streamName:
       name: stream
       in: path
