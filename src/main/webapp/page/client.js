@@ -36,6 +36,12 @@ export function renewPassword(name, password) {
   }
 }
 
+/** The name typed at login; empty with a token. */
+export function loginName() {
+  const [scheme, credentials] = (sessionStorage.getItem(KEY) ?? '').split(' ');
+  return scheme === 'Basic' ? atob(credentials).split(':')[0] : '';
+}
+
 export function logOut() {
   sessionStorage.removeItem(KEY);
 }

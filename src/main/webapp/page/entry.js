@@ -5,11 +5,12 @@ import {el} from './dom.js';
 import {download, highlighted, mediaTypeOf} from './payload.js';
 import {number, preciseTime, size} from './text.js';
 import {button, facts, field, hint, input, originName, timestamp, toolbar} from './ui.js';
+import {verifyButton} from './verify.js';
 
 /** @import {Column} from './table.js' */
 /** @import {View} from './view.js' */
-/** @typedef {{stream: string, key?: string, writer?: string, id?: string, source?: string, sourceSequence?: unknown}} Attributes */
-/** @typedef {Attributes & {origin: string, sequence: number, timestamp: string, mediaType: string, size: number, json?: unknown, text?: string}} Entry */
+/** @typedef {{stream: string, key?: string, writer?: string, id?: string, source?: string, sourceSequence?: unknown, copyOf?: string}} Attributes */
+/** @typedef {Attributes & {origin: string, sequence: number, timestamp: string, mediaType: string, size: number, json?: unknown, text?: string, base64?: string}} Entry */
 /** @typedef {Entry & {path: string, line?: string}} Row */
 
 const MAX_CHARACTERS = 16_384;
@@ -51,15 +52,16 @@ export function details(view, row) {
     Source: row.source,
     // Above 2^53 it is raw JSON, not a number.
     'Source sequence': JSON.stringify(row.sourceSequence),
+    'Copy of': row.copyOf,
   };
   return el(
     'div',
     {class: 'stack'},
     shown && el('pre', {tabindex: 0}, row.json === undefined ? shown : highlighted(shown)),
     shown !== whole && hint('Truncated. Download the entry to see all of it.'),
-    facts(Object.fromEntries(Object.entries(attributes).filter(([, value]) => value !== undefined))),
+    facts(attributes),
     facts({Origin: el('code', {}, row.origin), Sequence: number(row.sequence), Timestamp: row.timestamp, Type: row.mediaType, Size: size(row.size)}),
-    toolbar(download(view, 'Download', `log/entries/${row.path}`, `${row.origin}-${row.sequence}`)),
+    toolbar(verifyButton(view, row), download(view, 'Download', `log/entries/${row.path}`, `${row.origin}-${row.sequence}`)),
   );
 }
 

@@ -1,4 +1,4 @@
-import {Refusal, get, isLoggedIn, logIn, logOut, whenLoggedOut} from './client.js';
+import {Refusal, call, get, isLoggedIn, logIn, logOut, loginName, whenLoggedOut} from './client.js';
 import {el, show} from './dom.js';
 import {button, field, hint, icon, input, submit} from './ui.js';
 import {View, messageOf} from './view.js';
@@ -12,12 +12,16 @@ import {log} from './views/log.js';
 import {registers} from './views/registers.js';
 import {split} from './views/split.js';
 import {streams} from './views/streams.js';
+import {signedLogs} from './views/tlog.js';
 import {ROLES} from './views/users.js';
 
 /** @import {User} from './view.js' */
 
 /** @param {User} user */
 const isAdmin = user => user.may('parley-admin');
+
+/** @param {unknown} failure */
+const isForbidden = failure => failure instanceof Refusal && failure.status === 403;
 
 /** @type {{id: string, title: string, open(view: View): void, outline: string, allowed?(user: User): boolean}[]} */
 const VIEWS = [
@@ -28,6 +32,7 @@ const VIEWS = [
   {id: 'counters', title: 'Counters', open: counters, outline: 'M8 3 6 17M14 3l-2 14M3.5 7.5h14M2.5 12.5h14'},
   {id: 'registers', title: 'Registers', open: registers, outline: 'M3 4h14v12H3zM8 4v12M3 10h14'},
   {id: 'checkpoints', title: 'Checkpoints', open: checkpoints, outline: 'M4 17V3h12l-3 4 3 4H4'},
+  {id: 'tlog', title: 'Signed logs', open: signedLogs, outline: 'M3 17h14M4 14l1-4 7-7 3 3-7 7z', allowed: user => user.may('parley-auditor')},
   {id: 'events', title: 'Events', open: events, outline: 'M2 10h4l2-6 4 12 2-6h4'},
   {id: 'audit', title: 'Audit log', open: audit, outline: 'M10 2l7 3c0 7-2 10-7 13-5-3-7-6-7-13zM7 10l2 2 4-4', allowed: isAdmin},
   {id: 'administration', title: 'Administration', open: administration, outline: 'M3 6h14M3 14h14M7 3v6M13 11v6', allowed: isAdmin},
@@ -51,16 +56,29 @@ let user;
 /** @type {View | undefined} */
 let view;
 
+/** An auditor may not read the API's index, and is recognised by reading the signed logs. */
+async function identify() {
+  try {
+    return await get('.');
+  } catch (failure) {
+    if (!isForbidden(failure)) {
+      throw failure;
+    }
+    const {headers} = await call('GET', 'tlog?limit=1').catch(other => Promise.reject(isForbidden(other) ? failure : other));
+    return {caller: {name: loginName(), roles: ['parley-auditor']}, node: headers.get('Parley-Served-By')?.split('~')[0], playground: []};
+  }
+}
+
 async function start() {
   try {
-    const {caller, node, playground} = await get('.');
+    const {caller, node, playground} = await identify();
     const ranked = Object.keys(ROLES);
     user = {name: caller.name, node, playground, may: role => ranked.slice(ranked.indexOf(role)).some(one => caller.roles.includes(one))};
     document.title = `Parley · ${node}`;
     navigate();
   } catch (failure) {
-    if (failure instanceof Refusal && failure.status === 403) {
-      showLogin(failure.message);
+    if (isForbidden(failure)) {
+      showLogin(messageOf(failure));
     } else if (isLoggedIn()) {
       report(messageOf(failure));
       setTimeout(start, 2000);
@@ -73,7 +91,7 @@ function navigate() {
   if (!current) {
     return;
   }
-  const views = VIEWS.filter(one => one.allowed?.(current) ?? true);
+  const views = VIEWS.filter(one => one.allowed?.(current) ?? current.may('parley-reader'));
   const chosen = views.find(one => `#${one.id}` === location.hash.split('?')[0]) ?? views[0];
   const links = views.map(one => el('a', {href: `#${one.id}`, 'aria-current': one === chosen && 'page'}, icon(one.outline), one.title));
   view?.close();

@@ -30,11 +30,11 @@ export function mediaTypeOf(text) {
  * @type {(view: View, label: string, where: string, fileName: string) => HTMLElement}
  */
 export const download = (view, label, where, fileName) =>
-  button(
-    label,
-    view.action(async () => {
-      const address = URL.createObjectURL(await (await call('GET', where, {timeout: 600_000})).blob());
-      el('a', {href: address, download: fileName}).click();
-      setTimeout(() => URL.revokeObjectURL(address), 60_000);
-    }),
-  );
+  button(label, view.action(async () => save(await (await call('GET', where, {timeout: 600_000})).blob(), fileName)));
+
+/** @type {(content: Blob | string, fileName: string) => void} */
+export function save(content, fileName) {
+  const address = URL.createObjectURL(content instanceof Blob ? content : new Blob([content], {type: 'application/octet-stream'}));
+  el('a', {href: address, download: fileName}).click();
+  setTimeout(() => URL.revokeObjectURL(address), 60_000);
+}

@@ -6,7 +6,7 @@
 
 export const CHUNK = 65_536n;
 
-const utf8 = text => new TextEncoder().encode(text);
+export const utf8 = text => new TextEncoder().encode(text);
 
 function joined(...parts) {
   const all = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
@@ -18,9 +18,18 @@ function joined(...parts) {
   return all;
 }
 
-const hash = async (...parts) => new Uint8Array(await crypto.subtle.digest('SHA-256', joined(...parts)));
+/** This browser cannot check a proof, which says nothing about the proof. */
+export class Unsupported extends Error {}
+
+export async function hash(...parts) {
+  if (!crypto.subtle) {
+    throw new Unsupported('Browsers offer cryptography only over HTTPS or on localhost. Open this page that way.');
+  }
+  return new Uint8Array(await crypto.subtle.digest('SHA-256', joined(...parts)));
+}
+
 const byte = value => Uint8Array.of(value);
-const hex = bytes => Array.from(bytes, one => one.toString(16).padStart(2, '0')).join('');
+export const hex = bytes => Array.from(bytes, one => one.toString(16).padStart(2, '0')).join('');
 
 function bytesOf(text) {
   if (!/^[0-9a-f]{64}$/.test(text)) {
@@ -57,17 +66,17 @@ function same(what, got, want) {
 }
 
 /** The root above a leaf: RFC 9162, section 2.1.3.2. */
-async function rootOf(leaf, index, size, siblings) {
+export async function rootOf(leaf, index, size, siblings) {
   let at = BigInt(index);
   let last = BigInt(size) - 1n;
   let root = leaf;
   if (at < 0n || at > last) {
-    throw new Mismatch('place in the tree', at, `0 to ${last}`);
+    throw new Mismatch('index', at, `0 to ${last}`);
   }
   for (const text of siblings) {
     const sibling = bytesOf(text);
     if (last === 0n) {
-      throw new Mismatch('the way up', `${siblings.length} hashes`, 'fewer');
+      throw new Mismatch('inclusion path', `${siblings.length} hashes`, 'fewer');
     }
     if (at % 2n === 1n || at === last) {
       root = await hash(byte(1), sibling, root);
@@ -82,7 +91,7 @@ async function rootOf(leaf, index, size, siblings) {
     last /= 2n;
   }
   if (last !== 0n) {
-    throw new Mismatch('the way up', `${siblings.length} hashes`, 'more');
+    throw new Mismatch('inclusion path', `${siblings.length} hashes`, 'more');
   }
   return root;
 }

@@ -60,9 +60,9 @@ export function filter(placeholder, changed) {
 export const stat = (label, value, unit, below) =>
   el('div', {class: 'panel stat', 'data-key': label}, el('h2', {}, label), el('p', {}, el('strong', {}, value), ' ', unit), below);
 
-/** @param {Record<string, unknown>} values by their labels */
+/** @param {Record<string, unknown>} values by their labels; undefined ones are left out */
 export const facts = values =>
-  el('dl', {class: 'facts'}, Object.entries(values).map(([label, value]) => el('div', {}, el('dt', {}, label), el('dd', {}, value))));
+  el('dl', {class: 'facts'}, Object.entries(values).map(([label, value]) => value !== undefined && el('div', {}, el('dt', {}, label), el('dd', {}, value))));
 
 /** @type {(at: string, format?: (at: string) => string) => HTMLElement} */
 export const timestamp = (at, format = time) => el('time', {datetime: at, title: at}, format(at));

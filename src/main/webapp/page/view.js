@@ -127,16 +127,25 @@ export class View {
    * @param {Task} task
    */
   dialog({title, verb, danger, content}, task) {
-    const dialog = el('dialog', {'aria-label': title, onclose: () => dialog.remove()});
     const onsubmit = this.action(async form => {
       const message = await task(form);
       dialog.close();
       return message;
     });
     const buttons = toolbar(button('Cancel', () => dialog.close()), el('button', {class: danger ? 'primary danger' : 'primary'}, verb));
-    dialog.append(el('form', {class: 'form', onsubmit}, el('h2', {}, title), content, buttons));
+    const dialog = this.modal(title, el('form', {class: 'form', onsubmit}, el('h2', {}, title), content, buttons));
+  }
+
+  /**
+   * @param {string} title
+   * @param {HTMLElement} content
+   * @returns {HTMLDialogElement}
+   */
+  modal(title, content) {
+    const dialog = el('dialog', {'aria-label': title, onclose: () => dialog.remove()}, content);
     this.#root.append(dialog);
     dialog.showModal();
+    return dialog;
   }
 
   /**

@@ -4,6 +4,7 @@ import {download} from '../payload.js';
 import {table} from '../table.js';
 import {count, number} from '../text.js';
 import {badge, button, empty, facts, panel, timestamp, toolbar} from '../ui.js';
+import {verifyButton} from '../verify.js';
 
 /** @import {List} from '../list.js' */
 /** @import {Column, Details} from '../table.js' */
@@ -90,6 +91,9 @@ const detailsOf = (view, {error, stream, key, origin, sequence}) =>
     el('pre', {tabindex: 0}, error),
     sequence !== undefined && [
       facts({Stream: stream, ...(key && {Key: key}), Origin: el('code', {}, origin), Sequence: number(sequence)}),
-      toolbar(download(view, 'Download entry', path('log', 'entries', origin, sequence), `${origin}-${sequence}`)),
+      toolbar(
+        verifyButton(view, {origin, sequence, stream, key}),
+        download(view, 'Download entry', path('log', 'entries', origin, sequence), `${origin}-${sequence}`),
+      ),
     ],
   );

@@ -9,9 +9,10 @@ import {rightsFields, rightsOf} from './rights.js';
 /** @typedef {{name: string, roles: string[], scope: 'node' | 'cluster', rights?: Rights}} Account */
 /** @typedef {<T>(request: () => Promise<T>) => Promise<T>} Change runs a request, then reloads the view */
 
-/** Each role includes those before it. */
+/** Each role includes those before it, except that an auditor is no monitor. */
 export const ROLES = {
   'parley-monitor': 'Read metrics and status',
+  'parley-auditor': 'Read signed logs, no payloads',
   'parley-reader': 'Read all data',
   'parley-writer': 'Read and write data',
   'parley-admin': 'Full access',

@@ -2,6 +2,7 @@ package io.parley.it.page;
 
 import static io.parley.it.page.WebPage.keyed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.parley.it.Tier;
 import io.parley.it.api.ApiTest;
@@ -66,6 +67,33 @@ class PageAdministrationIT extends ApiTest {
     page.press("dialog", "Delete");
     page.seeMatch(keyed("Users"), "(?!.*" + NAME + ").*");
     api.get("/users/" + NAME).is(404);
+  }
+
+  @Test
+  void anAuditorSeesOnlySignedLogsAndVerifiesHeaders() {
+    String auditor = "page-auditor";
+    String origin =
+        api.post("/log/entries", "text/plain", "confidential").is(201).json().getString("origin");
+    administerAs(Admin.NAME, Admin.password());
+    page.press("Add user");
+    page.fill("dialog", "Username", auditor);
+    page.fill("dialog", "Password", FIRST);
+    page.click("[value=parley-reader]");
+    page.click("[value=parley-auditor]");
+    page.press("dialog", "Add");
+    page.see(keyed(auditor), "parley-auditor");
+    try {
+      page.press("Log out");
+      page.logIn(server, auditor, FIRST);
+      page.seeMatch("nav", "Signed logs");
+      page.see(".user", auditor);
+      page.press(keyed(origin), "Verify entry");
+      page.press("dialog", "Verify");
+      page.seeMatch(".receipt", ".*header is in the signed log.*not in this receipt.*");
+      assertFalse(page.find(".banner").isDisplayed());
+    } finally {
+      api.call("DELETE", "/users/" + auditor, null).is(204);
+    }
   }
 
   private void administerAs(String name, String password) {

@@ -1,0 +1,75 @@
+/** Decodes an entry's canonical bytes, as formats.md specifies them. Fields of later releases are ignored. */
+
+import {Mismatch} from '../proof.js';
+import {Reader} from './bytes.js';
+
+/** @typedef {{origin: string, sequence: bigint, timestamp: string, mediaType: string, size: number, digest: Uint8Array, stream: string}} Leaf */
+/** @typedef {{writer?: string, key?: string, id?: string, source?: string, sourceSequence?: bigint, copyOf?: string}} Attributes */
+
+const SALT_BYTES = 16;
+const TAG = 1n;
+const MAX_DEPTH = 4;
+const CBOR = {unsigned: 0, bytes: 2, text: 3, array: 4};
+const CONSTANTS = new Map([[0xf4, false], [0xf5, true], [0xf6, undefined]]);
+
+/** @type {(bytes: Uint8Array) => Leaf} */
+export function decodeLeaf(bytes) {
+  const [node, incarnation, , micros, header] = fields('leaf', bytes);
+  const [tag, sequence, mediaType, size, digest, stream = 'default'] = Array.isArray(header) ? header : [];
+  if (tag !== TAG || !are('string', node, mediaType, stream) || !are('bigint', incarnation, micros, sequence, size) || !(digest instanceof Uint8Array)) {
+    throw new Error('The leaf is not that of a log entry.');
+  }
+  const timestamp = new Date(Number(micros / 1000n)).toISOString().replace('Z', `${String(micros % 1000n).padStart(3, '0')}Z`);
+  return {origin: `${node}~${incarnation.toString(16).padStart(16, '0')}`, sequence, timestamp, mediaType, size: Number(size), digest, stream};
+}
+
+/** @type {(prefix: Uint8Array) => Attributes} */
+export function decodeAttributes(prefix) {
+  if (prefix.length <= SALT_BYTES) {
+    return {};
+  }
+  const [tag, writer, key, id, source, sourceSequence = 0n, , copyOf] = fields('attributes', prefix.subarray(SALT_BYTES));
+  if (tag !== TAG || !are('string', ...[writer, key, id, source, copyOf].map(text => text ?? '')) || !are('bigint', sourceSequence)) {
+    throw new Error('The attributes are not those of a log entry.');
+  }
+  return {writer, key, id, source, sourceSequence: sourceSequence || undefined, copyOf};
+}
+
+/** @type {(type: string, ...values: unknown[]) => boolean} */
+const are = (type, ...values) => values.every(value => typeof value === type);
+
+/** @type {(what: string, bytes: Uint8Array) => any[]} */
+function fields(what, bytes) {
+  const reader = new Reader(what, bytes);
+  const array = item(reader, 0);
+  if (!Array.isArray(array) || reader.rest.length > 0) {
+    throw new Mismatch(what, 'other bytes', 'one CBOR array');
+  }
+  return array;
+}
+
+/** @type {(reader: Reader, depth: number) => unknown} */
+function item(reader, depth) {
+  const [first] = reader.bytes(1);
+  if (CONSTANTS.has(first)) {
+    return CONSTANTS.get(first);
+  }
+  const type = first >> 5;
+  const short = first & 31;
+  if (!Object.values(CBOR).includes(type) || short > 27 || depth > MAX_DEPTH) {
+    throw new Mismatch(reader.what, `byte ${first}`, 'a canonical CBOR field');
+  }
+  const value = short < 24 ? BigInt(short) : reader.number(2 ** (short - 24));
+  if (type === CBOR.unsigned) {
+    return value;
+  }
+  if (type === CBOR.array) {
+    const items = [];
+    while (items.length < value) {
+      items.push(item(reader, depth + 1));
+    }
+    return items;
+  }
+  const bytes = reader.bytes(value);
+  return type === CBOR.bytes ? bytes : new TextDecoder('utf-8', {ignoreBOM: true}).decode(bytes);
+}

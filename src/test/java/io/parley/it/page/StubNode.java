@@ -1,0 +1,67 @@
+package io.parley.it.page;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.NullMarked;
+
+/** Serves the page's sources, with API responses that no healthy node would give. */
+@NullMarked
+final class StubNode implements AutoCloseable {
+  private static final Path SOURCES = Path.of("src/main/webapp");
+  private static final Map<String, String> TYPES =
+      Map.of("html", "text/html", "js", "text/javascript");
+
+  /** By the last segment of the path. Other requests get 503. */
+  final Map<String, String> responses = new ConcurrentHashMap<>();
+
+  private final HttpServer server =
+      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+
+  StubNode() throws IOException {
+    server.createContext("/", this::serve);
+    reset();
+    server.start();
+  }
+
+  /** Leaves only an empty document, into which tests import the page's modules. */
+  void reset() {
+    responses.clear();
+    responses.put("blank.html", "<!DOCTYPE html>");
+  }
+
+  int port() {
+    return server.getAddress().getPort();
+  }
+
+  private void serve(HttpExchange exchange) throws IOException {
+    String path = exchange.getRequestURI().getPath();
+    Path file = SOURCES.resolve(path.substring(1)).normalize();
+    String text =
+        file.startsWith(SOURCES) && Files.isRegularFile(file)
+            ? Files.readString(file)
+            : responses.get(file.getFileName().toString());
+    byte[] body =
+        (text == null ? "{\"detail\":\"Not signed yet; retry later\"}" : text).getBytes(UTF_8);
+    try (exchange) {
+      exchange
+          .getResponseHeaders()
+          .set("Content-Type", TYPES.getOrDefault(path.replaceAll(".*\\.", ""), "text/plain"));
+      exchange.sendResponseHeaders(text == null ? 503 : 200, body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}
