@@ -33,6 +33,8 @@
     <protobuf.version>4.36.2</protobuf.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <micrometer.version>1.18.0</micrometer.version>
+    <picocli.version>4.7.7</picocli.version>
+    <gson.version>2.13.2</gson.version>
     <h2.version>2.2.224</h2.version>
     <!-- Also in server-config/wildfly/postgresql/module.xml. -->
     <postgresql.version>42.7.15</postgresql.version>
@@ -77,6 +79,7 @@
     <release.file>io/parley/node/monitor/release.properties</release.file>
     <charts>${project.build.directory}/uplot/META-INF/resources/webjars/uplot/${uplot.version}</charts>
     <indexed.directory>${project.build.directory}/indexed</indexed.directory>
+    <client.unshaded>${project.build.directory}/unshaded/client.jar</client.unshaded>
 
     <!-- The default tier of tests; the profile "full" changes all four. Surefire and Failsafe both read excludedGroups. -->
     <excludedGroups>full</excludedGroups>
@@ -236,6 +239,20 @@
       <scope>runtime</scope>
     </dependency>
 
+    <!-- What parley-cli.jar brings; not in the WAR. Also in src/cli/THIRD-PARTY.txt. -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <version>${picocli.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+      <version>${gson.version}</version>
+      <scope>provided</scope>
+    </dependency>
+
     <!-- What the tests need. -->
     <dependency>
       <groupId>com.h2database</groupId>
@@ -334,12 +351,6 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.google.code.gson</groupId>
-      <artifactId>gson</artifactId>
-      <version>2.13.2</version>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.jboss.arquillian.junit5</groupId>
@@ -683,7 +694,7 @@
           <attachClasses>true</attachClasses>
           <classesClassifier>classes</classesClassifier>
           <!-- Leaves out code that starts servers or runs without one. Trimmed, indexed jars replace the full ones. -->
-          <packagingExcludes>WEB-INF/classes/io/parley/client/**,WEB-INF/classes/io/parley/local/**,WEB-INF/classes/io/parley/run/**,WEB-INF/classes/io/parley/verify/**,WEB-INF/lib/hazelcast-${hazelcast.version}.jar,WEB-INF/lib/bc*-jdk18on-*.jar,WEB-INF/lib/uplot-*.jar</packagingExcludes>
+          <packagingExcludes>WEB-INF/classes/io/parley/cli/**,WEB-INF/classes/io/parley/client/**,WEB-INF/classes/io/parley/local/**,WEB-INF/classes/io/parley/run/**,WEB-INF/classes/io/parley/verify/**,WEB-INF/lib/hazelcast-${hazelcast.version}.jar,WEB-INF/lib/bc*-jdk18on-*.jar,WEB-INF/lib/uplot-*.jar</packagingExcludes>
           <webResources>
             <resource>
               <directory>${indexed.directory}</directory>
@@ -888,6 +899,44 @@
         </executions>
       </plugin>
 
+      <!-- The client has its own copy of the core's packages that verify receipts, under other names, because two modules may not
+           share a package. Before the plugin that puts the client into the example. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <id>client</id>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <artifactSet>
+                <excludes>
+                  <exclude>*:*</exclude>
+                </excludes>
+              </artifactSet>
+              <extraJars>
+                <extraJar>${client.unshaded}</extraJar>
+              </extraJars>
+              <outputFile>${project.build.directory}/parley-client.jar</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <relocations>
+                <relocation>
+                  <pattern>io.parley.merkle</pattern>
+                  <shadedPattern>io.parley.client.internal.merkle</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.parley.tlog</pattern>
+                  <shadedPattern>io.parley.client.internal.tlog</shadedPattern>
+                </relocation>
+              </relocations>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
       <!-- Before the next plugin, which completes the list. -->
       <plugin>
         <groupId>org.cyclonedx</groupId>
@@ -1009,10 +1058,12 @@
                   <include name="io/parley/crdt/**"/>
                   <include name="io/parley/gossip/**"/>
                   <include name="io/parley/group/**"/>
+                  <include name="io/parley/head/**"/>
                   <include name="io/parley/limit/**"/>
                   <include name="io/parley/local/**"/>
                   <include name="io/parley/merkle/**"/>
                   <include name="io/parley/replica/**"/>
+                  <include name="io/parley/tlog/**"/>
                 </patternset>
                 <jar destfile="${project.build.directory}/parley-core.jar" update="false">
                   <fileset dir="${project.build.outputDirectory}"><patternset refid="core.packages"/></fileset>
@@ -1031,17 +1082,18 @@
               </target>
             </configuration>
           </execution>
-          <!-- What applications use: parley-client.jar, with its sources and its documentation. -->
+          <!-- What applications use: the contents of parley-client.jar, its sources and its documentation. -->
           <execution>
             <id>client</id>
-            <phase>package</phase>
+            <phase>prepare-package</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
                 <patternset id="client.packages" includes="io/parley/client/**,io/parley/text/**" excludes="io/parley/client/testing/**"/>
-                <jar destfile="${project.build.directory}/parley-client.jar" update="false">
+                <jar destfile="${client.unshaded}" update="false">
+                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/merkle/**,io/parley/tlog/**"/>
                   <fileset dir="${project.build.outputDirectory}"><patternset refid="client.packages"/></fileset>
                   <manifest>
                     <attribute name="Automatic-Module-Name" value="io.parley.client"/>
@@ -1053,7 +1105,7 @@
                   <fileset dir="src/main/java"><patternset refid="client.packages"/></fileset>
                 </jar>
                 <javadoc destdir="${project.build.directory}/client-javadoc" failonerror="true" windowtitle="Parley's client"
-                         classpath="${org.jspecify:jspecify:jar}:${jakarta.platform:jakarta.jakartaee-api:jar}:${org.eclipse.microprofile.config:microprofile-config-api:jar}">
+                         classpath="${client.unshaded}:${org.jspecify:jspecify:jar}:${jakarta.platform:jakarta.jakartaee-api:jar}:${org.eclipse.microprofile.config:microprofile-config-api:jar}">
                   <fileset dir="src/main/java"><patternset refid="client.packages"/></fileset>
                   <arg line="-J-XX:TieredStopAtLevel=1 -quiet -Xdoclint:none -notimestamp --release 17"/>
                 </javadoc>
@@ -1071,6 +1123,7 @@
             <configuration>
               <target>
                 <patternset id="testing.packages" includes="io/parley/**">
+                  <exclude name="io/parley/cli/**"/>
                   <exclude name="io/parley/client/*.*"/>
                   <exclude name="io/parley/client/cdi/**"/>
                   <exclude name="io/parley/hazelcast/tls/**"/>
@@ -1090,6 +1143,33 @@
                 </jar>
                 <jar destfile="${project.build.directory}/parley-testing-sources.jar" update="false">
                   <fileset dir="src/main/java"><patternset refid="testing.packages"/></fileset>
+                </jar>
+              </target>
+            </configuration>
+          </execution>
+          <!-- The command line: java -jar parley-cli.jar -->
+          <execution>
+            <id>cli</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy file="src/cli/THIRD-PARTY.txt" todir="${project.build.directory}/cli-notices" overwrite="true">
+                  <filterchain><expandproperties/></filterchain>
+                </copy>
+                <jar destfile="${project.build.directory}/parley-cli.jar" update="false">
+                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/cli/**,io/parley/text/**,io/parley/verify/**"/>
+                  <zipfileset src="${project.build.directory}/parley-core.jar" includes="io/**"/>
+                  <zipfileset src="${info.picocli:picocli:jar}" includes="picocli/**"/>
+                  <zipfileset src="${com.google.code.gson:gson:jar}" includes="com/**,META-INF/maven/**"/>
+                  <metainf file="LICENSE"/>
+                  <metainf dir="${project.build.directory}/cli-notices"/>
+                  <manifest>
+                    <attribute name="Main-Class" value="io.parley.cli.Main"/>
+                    <attribute name="Implementation-Version" value="${project.version}"/>
+                  </manifest>
                 </jar>
               </target>
             </configuration>
@@ -1460,6 +1540,8 @@
                 <include>io/parley/local/**</include>
                 <include>io/parley/checkpoint/**</include>
                 <include>io/parley/group/**</include>
+                <include>io/parley/head/**</include>
+                <include>io/parley/tlog/**</include>
               </includes>
               <testIncludes>
                 <testInclude>io/parley/crdt/**</testInclude>
@@ -1470,6 +1552,8 @@
                 <testInclude>io/parley/local/**</testInclude>
                 <testInclude>io/parley/checkpoint/**</testInclude>
                 <testInclude>io/parley/group/**</testInclude>
+                <testInclude>io/parley/head/**</testInclude>
+                <testInclude>io/parley/tlog/**</testInclude>
               </testIncludes>
             </configuration>
           </plugin>
@@ -1494,7 +1578,7 @@
       <id>mutation</id>
       <properties>
         <mutation.threads>2</mutation.threads>
-        <mutation.packages>io.parley.crdt.*,io.parley.merkle.*,io.parley.replica.*,io.parley.gossip.*,io.parley.checkpoint.*,io.parley.group.*</mutation.packages>
+        <mutation.packages>io.parley.crdt.*,io.parley.merkle.*,io.parley.replica.*,io.parley.gossip.*,io.parley.checkpoint.*,io.parley.group.*,io.parley.head.*,io.parley.tlog.*</mutation.packages>
       </properties>
       <build>
         <plugins>

@@ -4,7 +4,9 @@ module io.parley.core {
   exports io.parley.crdt;
   exports io.parley.gossip;
   exports io.parley.group;
+  exports io.parley.head;
   exports io.parley.local;
   exports io.parley.merkle;
   exports io.parley.replica;
+  exports io.parley.tlog;
 }

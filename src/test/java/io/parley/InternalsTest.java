@@ -52,6 +52,9 @@ class InternalsTest {
   static final ArchRule librariesAreConfined =
       CompositeArchRule.of(confined("com.hazelcast", "hazelcast"))
           .and(confined("com.google.protobuf", "wire", "hazelcast"))
+          .and(confined("com.google.gson", "cli"))
+          .and(confined("picocli", "cli"))
+          .and(confined("io.parley.cli", "cli"))
           .and(confined("org.bouncycastle", "identity"))
           .and(confined("org.flywaydb", "persistence.schema"));
 

@@ -41,6 +41,9 @@ public final class Benchmarks {
     // Created late: it holds 256 MiB, and the members' processes load this class too.
     ALL.put("checkpoint", folder -> new StateStorage().and(new CheckpointOpening()).run(folder));
     ALL.put("proof", ProofBenchmark::measure);
+    ALL.put("signing", new SigningCost());
+    ALL.put("receipt", new ReceiptCost());
+    ALL.put("audit", new AuditRate());
     ALL.put("login", LoginBenchmark::measure);
     ALL.put("bootstrap", new Bootstrap());
   }

@@ -66,7 +66,7 @@ public final class Verify {
   /**
    * Runs the command and returns the exit status without exiting. Reads files and changes nothing.
    */
-  static int run(List<String> args, PrintStream out, PrintStream err) {
+  public static int run(List<String> args, PrintStream out, PrintStream err) {
     if (args.contains("--help")) {
       out.print(HELP);
       return PROVED;

@@ -3,8 +3,8 @@
  * command {@code java -cp parley-classes.jar io.parley.verify.Verify}.
  *
  * <p>Plain Java; may use {@code checkpoint}, {@code replica}, {@code crdt}, {@code merkle} and
- * {@code java.*}; nothing else of Parley uses it. A user should have to trust only one jar and a
- * JDK. So this package has its own strict JSON parser. It refuses input that two parsers might read
+ * {@code java.*}; only {@code cli} uses it. A user should have to trust only one jar and a JDK. So
+ * this package has its own strict JSON parser. It refuses input that two parsers might read
  * differently.
  */
 @NullMarked

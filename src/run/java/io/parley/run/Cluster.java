@@ -29,6 +29,7 @@ public final class Cluster {
 
   private final RunSettings settings;
   private final Path curlHome;
+  private final Path cli;
   private final boolean ownAdmin;
   private final List<NodeProcess> nodes;
   private final List<LocalPostgres> databases;
@@ -38,6 +39,7 @@ public final class Cluster {
       throws IOException, RunFailure {
     this.settings = settings;
     this.curlHome = directory.toAbsolutePath();
+    this.cli = war.toAbsolutePath().resolveSibling("parley-cli.jar");
     String members =
         IntStream.range(0, settings.nodes())
             .mapToObj(index -> "127.0.0.1:" + settings.ports(index).get(2).number())
@@ -76,6 +78,9 @@ public final class Cluster {
                 index -> {
                   String id = "n" + (index + 1);
                   Map<String, String> own = new HashMap<>(shared);
+                  own.put(
+                      "parley.tlog.key-file",
+                      directory.toAbsolutePath().resolve(id + ".key").toString());
                   if (!databases.isEmpty()) {
                     own.putAll(databases.get(index).settings());
                   }
@@ -258,7 +263,9 @@ public final class Cluster {
     }
     text.append(" -H 'Content-Type: application/json' -d '{\"hello\":\"world\"}' ")
         .append(nodes.get(0).url())
-        .append("/log/entries\nStop:  Ctrl-C\n");
+        .append("/log/entries\n       java -jar '")
+        .append(cli)
+        .append("' --help\nStop:  Ctrl-C\n");
     System.out.println(text);
   }
 

@@ -1,0 +1,70 @@
+package io.parley.cli;
+
+import io.parley.tlog.Policy;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** The options of {@code audit}. */
+@Command(
+    name = "audit",
+    customSynopsis = "parley audit URL (--policy=FILE | --key=VKEY) [OPTIONS]",
+    description = {
+      "Checks whole logs, and proves that they only grew since last time.",
+      "Needs the role parley-auditor, and reads no payload.%n"
+    })
+final class AuditCommand implements Callable<Integer> {
+  @ParentCommand @Nullable Main main;
+
+  @Parameters(
+      paramLabel = "URL",
+      description =
+          "A node, for all its logs; one log, at /parley/api/v1/tlog/ORIGIN; or the URL or folder of any C2SP tlog-tiles log.")
+  String url = "";
+
+  @Mixin TrustOptions trust = new TrustOptions();
+
+  @Option(
+      names = "--state",
+      paramLabel = "FILE",
+      description =
+          "Where heads are remembered; one file for each cluster (default: ${DEFAULT-VALUE}).")
+  Path stateFile = Path.of("parley-audit.json");
+
+  @Option(names = "--full", description = "Read all entries, not only the new ones.")
+  boolean full;
+
+  @Option(
+      names = "--forget",
+      paramLabel = "LOG",
+      description = "First drop what is remembered of this log. Evidence files stay.")
+  List<String> forget = new ArrayList<>();
+
+  @Option(
+      names = "--progress",
+      negatable = true,
+      description = "Show a progress bar (default: on a terminal).")
+  @Nullable Boolean progress;
+
+  @Mixin ConnectionOptions connection = new ConnectionOptions();
+
+  @Override
+  public Integer call() {
+    Terminal terminal = Objects.requireNonNull(main).terminal;
+    Policy policy = trust.policy();
+    AuditTarget target = AuditTarget.of(url, () -> connection.connect(terminal));
+    boolean bar = Objects.requireNonNullElse(progress, terminal.interactive());
+    try (AuditState state = AuditState.open(stateFile)) {
+      state.forget(forget);
+      return new Audit(policy, state, terminal, full, bar, connection.retry).run(target).code;
+    }
+  }
+}

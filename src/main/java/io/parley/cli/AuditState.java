@@ -1,0 +1,173 @@
+package io.parley.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.merkle.Hash;
+import io.parley.text.Utf8;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The file in which audits remember heads. One audit at a time may use it. */
+final class AuditState implements AutoCloseable {
+  private static final String FORMAT = "parley-audit-1";
+
+  /** Saving after each of thousands of small logs would take longer than auditing them. */
+  private static final long SAVE_NANOS = 1_000_000_000;
+
+  private final Path file;
+  private final FileChannel lock;
+  private final Map<String, KnownLog> logs = new TreeMap<>();
+  private boolean changed;
+  private long saved = System.nanoTime();
+
+  private record Stored(@Nullable String format, @Nullable Map<String, StoredLog> logs) {}
+
+  private record StoredLog(
+      @Nullable String location,
+      long audited,
+      @Nullable List<String> heads,
+      @Nullable String evidence) {}
+
+  private AuditState(Path file, FileChannel lock) {
+    this.file = file;
+    this.lock = lock;
+  }
+
+  /** A missing file is an empty state. An unreadable one is an error, and stays as it is. */
+  static AuditState open(Path path) {
+    if (Files.exists(path) && !Files.isRegularFile(path)) {
+      throw CommandException.usage(path + ": the state must be a regular file");
+    }
+    try {
+      Path file = Files.exists(path) ? path.toRealPath() : path.toAbsolutePath();
+      // The state itself cannot carry the lock, because saving replaces it.
+      FileChannel lock =
+          FileChannel.open(
+              Path.of(file + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+      try {
+        if (!acquire(lock)) {
+          throw new IOException("another audit is using this file");
+        }
+        AuditState state = new AuditState(file, lock);
+        if (!Files.notExists(file)) {
+          state.load();
+        }
+        return state;
+      } catch (IOException | RuntimeException e) {
+        lock.close();
+        throw e;
+      }
+    } catch (IOException e) {
+      throw CommandException.file(path, e);
+    }
+  }
+
+  private static boolean acquire(FileChannel lock) throws IOException {
+    try {
+      return lock.tryLock() != null;
+    } catch (OverlappingFileLockException e) {
+      return false;
+    }
+  }
+
+  private void load() throws IOException {
+    try {
+      Stored stored = Json.read(Utf8.decode(Files.readAllBytes(file)), Stored.class);
+      if (!FORMAT.equals(stored.format())) {
+        throw new IllegalArgumentException(
+            "format: got %s, want %s".formatted(stored.format(), FORMAT));
+      }
+      Json.required(stored.logs(), "logs")
+          .forEach((name, log) -> logs.put(name, known(name, Json.required(log, name))));
+    } catch (IllegalArgumentException e) {
+      throw new IOException(
+          "not the state of an audit (%s); restore it, or choose another --state"
+              .formatted(e.getMessage()),
+          e);
+    }
+  }
+
+  private static KnownLog known(String name, StoredLog stored) {
+    List<SignedHead> heads =
+        Json.required(stored.heads(), "heads").stream()
+            .map(text -> SignedHead.parse(Json.required(text, "a head")))
+            .toList();
+    KnownLog log =
+        new KnownLog(
+            Json.required(stored.location(), "location"),
+            stored.audited(),
+            heads,
+            stored.evidence());
+    if (log.audited() < 0
+        || log.audited() > log.size()
+        || heads.stream().anyMatch(head -> !head.name().equals(name))) {
+      throw new IllegalArgumentException(name + " does not fit its heads");
+    }
+    return log;
+  }
+
+  Map<String, KnownLog> logs() {
+    return Collections.unmodifiableMap(logs);
+  }
+
+  void update(String name, UnaryOperator<KnownLog> change) {
+    KnownLog next = change.apply(logs.getOrDefault(name, KnownLog.NEW));
+    changed |= !next.equals(logs.put(name, next));
+    if (System.nanoTime() - saved > SAVE_NANOS) {
+      save();
+    }
+  }
+
+  void forget(List<String> names) {
+    for (String name : names) {
+      if (!logs.containsKey(name)) {
+        throw CommandException.usage("--forget: %s has no log named %s".formatted(file, name));
+      }
+    }
+    changed |= logs.keySet().removeAll(names);
+  }
+
+  /** Writes both notes to a file of their own, which outlasts {@link #forget}. */
+  Path keepEvidence(SignedHead earlier, SignedHead later) {
+    String text = earlier.note() + "\n" + later.note();
+    Path evidence =
+        Path.of(file + ".evidence-" + Hash.sha256(text.getBytes(UTF_8)).hex().substring(0, 16));
+    UserFiles.replace(evidence, text);
+    update(later.name(), log -> log.contradicted(evidence));
+    save();
+    return evidence;
+  }
+
+  private void save() {
+    if (changed) {
+      Map<String, StoredLog> stored = new TreeMap<>();
+      logs.forEach(
+          (name, log) -> {
+            List<String> notes = log.heads().stream().map(head -> head.note().toString()).toList();
+            stored.put(name, new StoredLog(log.location(), log.audited(), notes, log.evidence()));
+          });
+      UserFiles.replace(file, Json.write(new Stored(FORMAT, stored)));
+      changed = false;
+      saved = System.nanoTime();
+    }
+  }
+
+  @Override
+  public void close() {
+    try (lock) {
+      save();
+    } catch (IOException e) {
+      throw CommandException.file(file, e);
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package io.parley.cli;
+
+import io.parley.merkle.Hash;
+import io.parley.merkle.MerkleTree;
+import io.parley.tlog.Tile;
+import io.parley.tlog.TileSource;
+import io.parley.tlog.TiledTree;
+import io.parley.tlog.TreeHead;
+import io.parley.tlog.VerificationException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * The tiles of one signed head, each checked before it is returned: partial tiles against the root,
+ * and a full one against its hash in the level above. So a damaged tile is named, and is never
+ * taken for a fork. Keeps two tiles for each level. For one thread.
+ */
+final class CheckedTree implements TileSource {
+  private final LogSource source;
+  private final TreeHead head;
+  private final Map<Tile, List<Hash>> partial = new LinkedHashMap<>();
+  private final Map<Integer, Cached> latest = new HashMap<>();
+
+  private record Cached(Tile tile, List<Hash> hashes) {}
+
+  CheckedTree(LogSource source, TreeHead head) {
+    this.source = source;
+    this.head = head;
+  }
+
+  /** The root of the first {@code size} entries. */
+  Hash rootAt(long size) {
+    if (size == 0) {
+      return MerkleTree.emptyRoot();
+    }
+    return size == head.size() ? head.root() : new TiledTree(this, size).root();
+  }
+
+  /** The tile at this place, with the width that it has under the head. */
+  Tile tile(int level, long index) {
+    long hashes = head.size() >> (Tile.HEIGHT * level);
+    return new Tile(level, index, (int) Math.min(Tile.WIDTH, hashes - index * Tile.WIDTH));
+  }
+
+  @Override
+  public List<Hash> read(Tile wanted) {
+    Tile tile = tile(wanted.level(), wanted.index());
+    Cached kept = latest.get(tile.level());
+    if (kept == null || !kept.tile().equals(tile)) {
+      kept = new Cached(tile, reader(tile).get());
+      latest.put(tile.level(), kept);
+    }
+    return kept.hashes().subList(0, wanted.width());
+  }
+
+  /** Reads the levels above a tile now, and returns what reads the tile itself on any thread. */
+  Supplier<List<Hash>> reader(Tile tile) {
+    if (tile.width() < Tile.WIDTH) {
+      List<Hash> hashes = Objects.requireNonNull(partialTiles().get(tile));
+      return () -> hashes;
+    }
+    Hash root =
+        read(tile(tile.level() + 1, tile.index() / Tile.WIDTH))
+            .get((int) (tile.index() % Tile.WIDTH));
+    return () -> {
+      List<Hash> hashes = source.hashes(tile);
+      if (!MerkleTree.root(hashes).equals(root)) {
+        throw new VerificationException(tile.path() + " does not match the signed root");
+      }
+      return hashes;
+    };
+  }
+
+  private Map<Tile, List<Hash>> partialTiles() {
+    if (partial.isEmpty()) {
+      // The root is made of all hashes of all partial tiles.
+      Map<Tile, List<Hash>> read = new LinkedHashMap<>();
+      Hash root =
+          new TiledTree(tile -> read.computeIfAbsent(tile, source::hashes), head.size()).root();
+      if (!root.equals(head.root())) {
+        throw new VerificationException(
+            read.keySet().stream().map(Tile::path).collect(Collectors.joining(" or "))
+                + " does not match the signed root");
+      }
+      partial.putAll(read);
+    }
+    return partial;
+  }
+}

@@ -1,0 +1,46 @@
+package io.parley.cli;
+
+import java.net.UnknownHostException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** An expected failure, which the user sees as one line. */
+final class CommandException extends RuntimeException {
+  final Exit exit;
+
+  CommandException(Exit exit, String message) {
+    this(exit, message, null);
+  }
+
+  CommandException(Exit exit, String message, @Nullable Throwable cause) {
+    super(message, cause);
+    this.exit = exit;
+  }
+
+  static CommandException usage(String message) {
+    return new CommandException(Exit.USAGE, message);
+  }
+
+  /** A file of the user's cannot be read, parsed or written. */
+  static CommandException file(Path file, Exception cause) {
+    return new CommandException(Exit.USAGE, file + ": " + reason(cause), cause);
+  }
+
+  /** Some exceptions have only a path or a host as their message. */
+  static String reason(Exception cause) {
+    if (cause instanceof NoSuchFileException) {
+      return "no such file or folder";
+    } else if (cause instanceof AccessDeniedException) {
+      return "permission denied";
+    } else if (cause instanceof FileAlreadyExistsException) {
+      return "already exists";
+    } else if (cause instanceof UnknownHostException) {
+      return "unknown host";
+    }
+    return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+  }
+}

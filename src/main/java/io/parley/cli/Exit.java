@@ -1,0 +1,23 @@
+package io.parley.cli;
+
+/** How a command ends, from the best outcome to the worst. */
+enum Exit {
+  OK(0, "Verified"),
+  UNAVAILABLE(3, "The log could not be read: network, login or a missing tile"),
+  BEHIND(4, "The source lacks entries or logs that an earlier audit saw"),
+  USAGE(2, "Wrong arguments, or a local file that cannot be used"),
+  FAILED(1, "Verification failed"),
+  BUG(70, "Internal error");
+
+  final int code;
+  final String meaning;
+
+  Exit(int code, String meaning) {
+    this.code = code;
+    this.meaning = meaning;
+  }
+
+  Exit worst(Exit other) {
+    return compareTo(other) >= 0 ? this : other;
+  }
+}

@@ -1,0 +1,127 @@
+package io.parley.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.SocketException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.zip.GZIPInputStream;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends GET requests, and retries temporary failures. Thread-safe. Unlike {@code HttpClient}, a
+ * {@link HttpURLConnection} also times out in the middle of a body.
+ */
+final class Http {
+  private static final Set<Integer> TEMPORARY = Set.of(429, 502, 503, 504);
+  private static final int MAX_PROBLEM_BYTES = 8192;
+
+  private final @Nullable String authorization;
+  private final @Nullable SSLSocketFactory tls;
+  private final int timeoutMillis;
+  private final Duration retry;
+
+  Http(
+      @Nullable String authorization,
+      @Nullable SSLSocketFactory tls,
+      Duration timeout,
+      Duration retry) {
+    this.authorization = authorization;
+    this.tls = tls;
+    this.timeoutMillis = Math.toIntExact(timeout.toMillis());
+    this.retry = retry;
+  }
+
+  /** The first {@code limit} bytes of the body; empty if the server has no such resource. */
+  Optional<byte[]> get(URI url, int limit) {
+    Backoff backoff = new Backoff(retry);
+    while (true) {
+      try {
+        HttpURLConnection connection = open(url);
+        int status = connection.getResponseCode();
+        if (status == 200) {
+          return Optional.of(body(connection, limit));
+        }
+        String detail = detail(connection);
+        if (status == 404 || status == 410) {
+          return Optional.empty();
+        }
+        Duration wanted = Duration.ofSeconds(connection.getHeaderFieldInt("Retry-After", 0));
+        if (!TEMPORARY.contains(status) || !backoff.pause(wanted)) {
+          throw new CommandException(
+              Exit.UNAVAILABLE, url + ": HTTP " + status + detail + hint(status, connection));
+        }
+      } catch (IOException e) {
+        boolean brokenOff =
+            e instanceof EOFException
+                || (e instanceof SocketException && !(e instanceof ConnectException));
+        if (!brokenOff || !backoff.pause(Duration.ZERO)) {
+          String hint =
+              e instanceof SSLHandshakeException ? " (for a private CA, use --cacert)" : "";
+          throw new CommandException(
+              Exit.UNAVAILABLE, url + ": " + CommandException.reason(e) + hint, e);
+        }
+      }
+    }
+  }
+
+  private HttpURLConnection open(URI url) throws IOException {
+    HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
+    if (tls != null && connection instanceof HttpsURLConnection secure) {
+      secure.setSSLSocketFactory(tls);
+    }
+    connection.setConnectTimeout(timeoutMillis);
+    connection.setReadTimeout(timeoutMillis);
+    // The login is only for the server that the user named.
+    connection.setInstanceFollowRedirects(false);
+    connection.setRequestProperty("Accept", "*/*");
+    connection.setRequestProperty("Accept-Encoding", "gzip");
+    if (authorization != null) {
+      connection.setRequestProperty("Authorization", authorization);
+    }
+    return connection;
+  }
+
+  private static byte[] body(HttpURLConnection connection, int limit) throws IOException {
+    boolean gzip = "gzip".equalsIgnoreCase(connection.getContentEncoding());
+    try (InputStream raw = connection.getInputStream();
+        InputStream in = gzip ? new GZIPInputStream(raw, 8192) : raw) {
+      byte[] body = in.readNBytes(limit);
+      // A broken connection must not look like a tampered tile.
+      if (!gzip && body.length < Math.min(limit, connection.getContentLengthLong())) {
+        throw new EOFException("the response ended early");
+      }
+      return body;
+    }
+  }
+
+  private static String detail(HttpURLConnection connection) {
+    try (InputStream in = connection.getErrorStream()) {
+      String body = in == null ? "" : new String(in.readNBytes(MAX_PROBLEM_BYTES), UTF_8);
+      return Json.problemDetail(body).map(detail -> ": " + detail).orElse("");
+    } catch (IOException e) {
+      return "";
+    }
+  }
+
+  private static String hint(int status, HttpURLConnection connection) {
+    if (status / 100 == 3) {
+      return " (the redirect to %s is not followed)"
+          .formatted(connection.getHeaderField("Location"));
+    }
+    if (status == 401) {
+      return " (check --user and its password, or --token-file)";
+    }
+    return TEMPORARY.contains(status) ? " (try later, or with a longer --retry)" : "";
+  }
+}

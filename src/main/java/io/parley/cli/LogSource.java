@@ -1,0 +1,102 @@
+package io.parley.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.merkle.Hash;
+import io.parley.tlog.Bundle;
+import io.parley.tlog.Tile;
+import io.parley.tlog.VerificationException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files of one C2SP tlog-tiles log. Nothing that it returns is verified. Thread-safe.
+ *
+ * @param location the URL or folder, without a slash at its end
+ * @param name the name that the log must have, if the location tells
+ */
+record LogSource(String location, @Nullable String name, Fetch fetch) {
+  private static final int MAX_HEAD_BYTES = 1 << 20;
+  private static final int MAX_BUNDLED_ENTRY_BYTES = 2 + 0xffff;
+
+  interface Fetch {
+    /** The first {@code limit} bytes of a file; empty if there is no such file. */
+    Optional<byte[]> read(String path, int limit);
+  }
+
+  static LogSource at(Http http, String prefix, @Nullable String name) {
+    return new LogSource(
+        prefix, name, (path, limit) -> http.get(URI.create(prefix + "/" + path), limit));
+  }
+
+  static LogSource in(Path folder) {
+    return new LogSource(
+        folder.toAbsolutePath().normalize().toString(),
+        null,
+        (path, limit) -> readFile(folder.resolve(path), limit));
+  }
+
+  private static Optional<byte[]> readFile(Path file, int limit) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return Optional.of(in.readNBytes(limit));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    } catch (IOException e) {
+      throw new CommandException(Exit.UNAVAILABLE, file + ": " + CommandException.reason(e), e);
+    }
+  }
+
+  boolean exists() {
+    return fetch.read("checkpoint", MAX_HEAD_BYTES).isPresent();
+  }
+
+  Optional<SignedHead> head() {
+    return read("checkpoint", MAX_HEAD_BYTES, bytes -> SignedHead.parse(new String(bytes, UTF_8)));
+  }
+
+  List<Hash> hashes(Tile tile) {
+    return items(tile, Tile::path, Hash.SIZE, Tile::decode);
+  }
+
+  List<byte[]> entries(Tile tile) {
+    return items(tile, Tile::bundlePath, MAX_BUNDLED_ENTRY_BYTES, Bundle::decode);
+  }
+
+  private <T> List<T> items(
+      Tile tile, Function<Tile, String> path, int itemBytes, Function<byte[], List<T>> decoder) {
+    // A log may delete a partial tile once the full one exists.
+    Tile full = new Tile(tile.level(), tile.index(), Tile.WIDTH);
+    for (Tile stored : tile.equals(full) ? List.of(full) : List.of(tile, full)) {
+      List<T> items = read(path.apply(stored), stored.width() * itemBytes, decoder).orElse(null);
+      if (items != null) {
+        if (items.size() != stored.width()) {
+          throw new VerificationException(
+              "%s: got %s items, want %s"
+                  .formatted(path.apply(stored), items.size(), stored.width()));
+        }
+        return items.subList(0, tile.width());
+      }
+    }
+    throw new CommandException(Exit.UNAVAILABLE, location + "/" + path.apply(tile) + ": not found");
+  }
+
+  private <T> Optional<T> read(String path, int limit, Function<byte[], T> decoder) {
+    Optional<byte[]> bytes = fetch.read(path, limit + 1);
+    if (bytes.isPresent() && bytes.get().length > limit) {
+      throw new VerificationException("%s: longer than %s bytes".formatted(path, limit));
+    }
+    try {
+      return bytes.map(decoder);
+    } catch (IllegalArgumentException e) {
+      throw new VerificationException(path + ": " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.parley.cli;
+
+import io.parley.text.EncodingException;
+import io.parley.text.TextFile;
+import io.parley.text.Utf8;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Reads and writes the files that the user names. */
+final class UserFiles {
+  /** More than a receipt with the largest payload needs. */
+  private static final int MAX_BYTES = 16 << 20;
+
+  private UserFiles() {}
+
+  /** Also reads pipes, such as {@code /dev/stdin}. */
+  static byte[] bytes(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+      if (bytes.length > MAX_BYTES) {
+        throw new IOException("larger than %s MiB".formatted(MAX_BYTES >> 20));
+      }
+      return bytes;
+    } catch (IOException e) {
+      throw CommandException.file(file, e);
+    }
+  }
+
+  /** Parses a text file, whatever an editor or a mail program did to the ends of its lines. */
+  static <T> T parse(Path file, Function<String, T> parser) {
+    try {
+      String text =
+          Utf8.decode(bytes(file)).lines().map(TextFile::trim).collect(Collectors.joining("\n"));
+      if (text.isBlank()) {
+        throw new IllegalArgumentException("the file is empty");
+      }
+      return parser.apply(text.stripTrailing() + "\n");
+    } catch (EncodingException | IllegalArgumentException e) {
+      throw CommandException.file(file, e);
+    }
+  }
+
+  /** After a crash, the file has either its old text or the new one. */
+  static void replace(Path file, String text) {
+    Path temporary = Path.of(file + ".tmp");
+    try {
+      Files.writeString(temporary, text);
+      try (FileChannel written = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
+        written.force(true);
+      }
+      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw CommandException.file(file, e);
+    }
+  }
+}

@@ -1,0 +1,163 @@
+package io.parley.cli;
+
+import io.parley.tlog.Policy;
+import io.parley.tlog.ProvedEntry;
+import io.parley.tlog.Receipt;
+import io.parley.tlog.VerificationException;
+import io.parley.verify.Verify;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** Checks a receipt, or hands a checkpoint's proof to {@link Verify}. */
+@Command(
+    name = "verify",
+    customSynopsis = {
+      "parley verify RECEIPT (--policy=FILE | --key=VKEY) [OPTIONS]",
+      "   or: parley verify PROOF --root=HEX (--state=FILE | --chunk=FILE) [--id=ID]"
+    },
+    description = "Checks an entry's receipt or a checkpoint's proof, offline.%n")
+final class VerifyCommand implements Callable<Integer> {
+  @ParentCommand @Nullable Main main;
+
+  @Parameters(paramLabel = "FILE", description = "The receipt (.tlog-proof) or the proof (JSON).")
+  Path file = Path.of("");
+
+  @Mixin TrustOptions trust = new TrustOptions();
+
+  @Option(
+      names = "--payload",
+      paramLabel = "FILE",
+      description = "Fail unless the entry's payload equals this file.")
+  @Nullable Path expected;
+
+  @Option(
+      names = "--extract",
+      paramLabel = "FILE",
+      description = "Write the proved payload to this new file; - is standard output.")
+  @Nullable Path extract;
+
+  @ArgGroup(validate = false, heading = "%nFor a checkpoint's proof:%n")
+  CheckpointOptions checkpoint = new CheckpointOptions();
+
+  static final class CheckpointOptions {
+    @Option(names = "--root", paramLabel = "HEX", description = "The combined root that you trust.")
+    @Nullable String root;
+
+    @Option(names = "--state", paramLabel = "FILE", description = "The node's whole state.")
+    @Nullable String state;
+
+    @Option(
+        names = "--chunk",
+        paramLabel = "FILE",
+        description = "Or the chunk that the proof is for.")
+    @Nullable String chunk;
+
+    @Option(
+        names = "--id",
+        paramLabel = "ID",
+        description = "Fail unless it is of this checkpoint.")
+    @Nullable String id;
+
+    List<String> arguments() {
+      return Stream.of(
+              option("--root", root),
+              option("--state", state),
+              option("--chunk", chunk),
+              option("--id", id))
+          .flatMap(List::stream)
+          .toList();
+    }
+
+    private static List<String> option(String name, @Nullable String value) {
+      return value == null ? List.of() : List.of(name, value);
+    }
+  }
+
+  @Override
+  public Integer call() {
+    Terminal terminal = Objects.requireNonNull(main).terminal;
+    List<String> arguments = new ArrayList<>(checkpoint.arguments());
+    boolean receipt = trust.given() || expected != null || extract != null;
+    if (receipt != arguments.isEmpty()) {
+      throw CommandException.usage(
+          "give either the options of a receipt (--policy or --key) or those of a checkpoint's proof (--root, and --state or --chunk)");
+    }
+    if (!receipt) {
+      arguments.addAll(List.of("--proof", file.toString()));
+      return Verify.run(arguments, terminal.out(), terminal.err());
+    }
+    Policy policy = trust.policy();
+    ProvedEntry entry = UserFiles.parse(file, text -> receipt(text).verify(policy));
+    if (expected != null) {
+      compare(payload(entry), expected);
+    }
+    boolean piped = Path.of("-").equals(extract);
+    if (piped) {
+      terminal.out().writeBytes(payload(entry));
+      if (terminal.out().checkError()) {
+        throw CommandException.usage("could not write the payload to standard output");
+      }
+    } else if (extract != null) {
+      write(payload(entry), extract);
+    }
+    ReceiptSummary.of(entry).forEach(piped ? terminal::error : terminal::print);
+    return Exit.OK.code;
+  }
+
+  private static Receipt receipt(String text) {
+    if (text.stripLeading().startsWith("{")) {
+      // Without --fail, curl saves an error response like any other.
+      throw new IllegalArgumentException(
+          Json.problemDetail(text)
+              .map(detail -> "not a receipt, but the server's error: " + detail)
+              .orElse("got JSON, not a receipt; a checkpoint's proof needs --root"));
+    }
+    return Receipt.parse(text);
+  }
+
+  private static byte[] payload(ProvedEntry entry) {
+    byte[] payload = entry.payload();
+    if (payload == null) {
+      throw new VerificationException(
+          "the receipt has no payload; fetch it as a reader, without payload=false");
+    }
+    return payload;
+  }
+
+  private static void compare(byte[] payload, Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      int at = Arrays.mismatch(payload, in.readNBytes(payload.length + 1));
+      if (at >= 0) {
+        throw new VerificationException(
+            "%s differs from the entry's payload of %s bytes at offset %s"
+                .formatted(file, payload.length, at));
+      }
+    } catch (IOException e) {
+      throw CommandException.file(file, e);
+    }
+  }
+
+  private static void write(byte[] payload, Path file) {
+    try {
+      Files.write(file, payload, StandardOpenOption.CREATE_NEW);
+    } catch (IOException e) {
+      throw CommandException.file(file, e);
+    }
+  }
+}

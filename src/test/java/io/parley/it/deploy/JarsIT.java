@@ -1,0 +1,89 @@
+package io.parley.it.deploy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.Program;
+import io.parley.cli.SampleLog;
+import io.parley.it.Tier;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.lang.module.ModuleFinder;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.spi.ToolProvider;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The packaged command line and client have all that they need, and nothing that clashes. */
+@NullMarked
+@Tag(Tier.DEFAULT)
+class JarsIT {
+  private static final Path WAR =
+      Path.of(System.getProperty("it.war", "target/parley.war")).toAbsolutePath();
+
+  private static Path jar(String name) {
+    return WAR.resolveSibling("parley-" + name + ".jar");
+  }
+
+  @Test
+  void theCommandLineRunsAloneAndIsNotInTheWar(@TempDir Path folder) throws Exception {
+    SampleLog log = new SampleLog(folder, 1).growTo(300, "tea");
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    String output =
+        Program.output(
+            folder,
+            java,
+            "-jar",
+            jar("cli").toString(),
+            "audit",
+            log.folder.toString(),
+            "--key",
+            SampleLog.NODE_KEY.toString());
+    assertTrue(output.contains("300 entries checked"), output);
+    try (ZipFile war = new ZipFile(WAR.toFile())) {
+      assertFalse(war.stream().anyMatch(entry -> entry.getName().contains("io/parley/cli/")));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cli", "client", "core"})
+  void aJarHasEveryClassOfParleyThatItUses(String name) {
+    StringWriter text = new StringWriter();
+    PrintWriter out = new PrintWriter(text);
+    int status =
+        ToolProvider.findFirst("jdeps")
+            .orElseThrow()
+            .run(out, out, "-verbose:class", jar(name).toString());
+    assertEquals(0, status, text::toString);
+    assertEquals(
+        List.of(),
+        text.toString()
+            .lines()
+            .filter(line -> line.matches(".*-> io\\.parley\\..*not found"))
+            .toList());
+  }
+
+  @Test
+  void theClientSharesNoPackageWithTheCoreOrTheTestJar() {
+    Set<String> client = packages("client", "io.parley.client");
+    assertTrue(client.contains("io.parley.client.internal.tlog"), client::toString);
+    Set<String> shared = packages("core", "io.parley.core");
+    shared.addAll(packages("testing", "io.parley.client.testing"));
+    shared.retainAll(client);
+    assertEquals(Set.of(), shared);
+  }
+
+  private static Set<String> packages(String jar, String module) {
+    return new TreeSet<>(
+        ModuleFinder.of(jar(jar)).find(module).orElseThrow().descriptor().packages());
+  }
+}
