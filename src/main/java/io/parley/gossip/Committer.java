@@ -1,5 +1,6 @@
 package io.parley.gossip;
 
+import io.parley.crdt.Origin;
 import io.parley.replica.Changes;
 import io.parley.replica.OriginState;
 import io.parley.replica.Replica;
@@ -106,7 +107,7 @@ public final class Committer {
 
   /**
    * Gives cells new timestamps, between turns, if there still are any. Later rounds bring these
-   * cells to the others.
+   * cells to the others. If this node signs heads, its restamped entries move to a new incarnation.
    *
    * @throws StoreException if the store fails
    */
@@ -115,7 +116,23 @@ public final class Committer {
       return;
     }
     abandon();
-    replica.store().restamp(restamping);
+    if (gossip.signs()) {
+      replica.reissue(restamping, gossip.newIncarnation(), gossip.compatibility());
+    } else {
+      replica.store().restamp(restamping);
+    }
+    refresh();
+  }
+
+  /**
+   * Runs {@link Replica#truncate} between turns.
+   *
+   * @throws StoreException if the store fails
+   */
+  public void truncate(Origin origin, long version, long timestamp) {
+    refresh();
+    abandon();
+    replica.truncate(origin, version, timestamp);
     refresh();
   }
 }

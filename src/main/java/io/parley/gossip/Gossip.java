@@ -269,6 +269,14 @@ public final class Gossip {
     return compatibility;
   }
 
+  boolean signs() {
+    return group.heads.isConnected();
+  }
+
+  long newIncarnation() {
+    return random.nextLong();
+  }
+
   /** Called when the writer has begun a turn. */
   void begun(ClockReading reading, WriteBatch batch) {
     now = reading;

@@ -32,6 +32,10 @@ final class HeadChannel {
     tasks = queue;
   }
 
+  boolean isConnected() {
+    return tiles != null;
+  }
+
   HeadsState state() {
     return state.get();
   }

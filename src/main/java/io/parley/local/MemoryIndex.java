@@ -58,6 +58,18 @@ final class MemoryIndex implements LogIndex {
     }
   }
 
+  /** Leaves the totals to {@link #recount}. */
+  void remove(Entry entry) {
+    Hash hash = entry.header().identity();
+    Location location = new Location(entry.origin(), entry.sequence(), entry.version());
+    identities.computeIfPresent(
+        hash, (same, known) -> known.stream().filter(one -> !one.equals(location)).toList());
+    Identity identity = entry.attributes().identity();
+    if (identities.remove(hash, List.of()) && identity != null) {
+      sources.getOrDefault(identity.source(), new TreeSet<>()).remove(identity.sequence());
+    }
+  }
+
   /** Computes the streams' totals again, after timestamps have changed. */
   void recount(Stream<Entry> all) {
     streams.clear();

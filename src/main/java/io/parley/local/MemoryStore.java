@@ -12,10 +12,12 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.LogIndex;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
+import io.parley.replica.Reissue;
 import io.parley.replica.Restamping;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.StoreException;
+import io.parley.replica.Truncation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -198,6 +200,12 @@ public final class MemoryStore implements Store {
   @Override
   public void write(Changes changes) {
     beforeCommit.accept(changes);
+    apply(changes);
+    commits++;
+    afterCommit.accept(changes);
+  }
+
+  private void apply(Changes changes) {
     changes.entries().forEach(this::insert);
     changes.removed().forEach(this::take);
     changes.put().forEach(this::put);
@@ -208,8 +216,6 @@ public final class MemoryStore implements Store {
       }
     }
     current = Optional.of(changes.current());
-    commits++;
-    afterCommit.accept(changes);
   }
 
   @Override
@@ -235,6 +241,31 @@ public final class MemoryStore implements Store {
     index.recount(entries.values().stream().flatMap(log -> log.values().stream()));
     origins.put(origin, restamping.state());
     commits++;
+  }
+
+  @Override
+  public void reissue(Reissue reissue) {
+    reissue.copy(this::entries, this::apply);
+    removeEntries(reissue.restamping().state().origin(), reissue.restamping().first());
+    restamp(reissue.restamping());
+  }
+
+  @Override
+  public void truncate(Truncation truncation) {
+    OriginState state = truncation.state();
+    removeEntries(state.origin(), state.version() + 1);
+    List.copyOf(cellsOf(state.origin()).tailMap(state.version() + 1).values())
+        .forEach(cell -> take((NamedCell) cell));
+    index.recount(entries.values().stream().flatMap(log -> log.values().stream()));
+    origins.compute(state.origin(), (same, before) -> state.version() == 0 ? null : state);
+    commits++;
+  }
+
+  private void removeEntries(Origin origin, long firstVersion) {
+    SortedMap<Long, Entry> removed = logOf(origin).tailMap(firstVersion);
+    removed.values().forEach(index::remove);
+    cellsOf(origin).keySet().removeAll(removed.keySet());
+    removed.clear();
   }
 
   private SortedMap<Long, Cell> cellsOf(Origin origin) {

@@ -3,6 +3,7 @@ package io.parley.persistence;
 import io.parley.checkpoint.Checkpoint;
 import io.parley.replica.Changes;
 import io.parley.replica.CheckpointCells;
+import io.parley.replica.Truncation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,13 +40,24 @@ public record CheckpointChanges(List<CompletedCheckpoint> completed, List<String
     Set<String> touched = new HashSet<>();
     changes.checkpoints().forEach(cell -> touched.add(cell.id()));
     changes.removedCheckpoints().forEach(cell -> touched.add(cell.id()));
+    return of(touched, changes.checkpointsBefore(), changes.checkpointsAfter());
+  }
+
+  static CheckpointChanges of(Truncation truncation) {
+    Set<String> touched = new HashSet<>();
+    truncation.removedCheckpoints().forEach(cell -> touched.add(cell.id()));
+    return of(touched, truncation.checkpointsBefore(), truncation.checkpointsAfter());
+  }
+
+  private static CheckpointChanges of(
+      Set<String> touched, CheckpointCells cellsBefore, CheckpointCells cellsAfter) {
     // A remove-all cell has no id, but the cells that it removed do.
     touched.remove(null);
     List<CompletedCheckpoint> completed = new ArrayList<>();
     List<String> gone = new ArrayList<>();
     for (String id : touched) {
-      Optional<CompletedCheckpoint> before = completed(changes.checkpointsBefore(), id);
-      Optional<CompletedCheckpoint> after = completed(changes.checkpointsAfter(), id);
+      Optional<CompletedCheckpoint> before = completed(cellsBefore, id);
+      Optional<CompletedCheckpoint> after = completed(cellsAfter, id);
       if (!after.equals(before)) {
         after.ifPresentOrElse(completed::add, () -> gone.add(id));
       }

@@ -31,6 +31,7 @@ final class Commits {
   private final Origins origins;
   private final IndexWriter index;
   private final Durability durability;
+  private final Runnable force;
 
   private final OpenTiles tiles = new OpenTiles();
   private CommittedState written = CommittedState.UNKNOWN;
@@ -46,12 +47,14 @@ final class Commits {
     this.origins = origins;
     if (transactions instanceof H2Transactions h2) {
       this.settled = h2::runInMemory;
+      this.force = h2::force;
       this.durability =
           h2.isLogged()
               ? new RedoLog(h2, counter, this::redo)
               : new DirectCommits(factory, h2, settled, h2::prepare, counter);
     } else {
       this.settled = transactions;
+      this.force = () -> {};
       this.durability = new DirectCommits(factory, transactions, settled, () -> {}, counter);
     }
   }
@@ -83,6 +86,12 @@ final class Commits {
     tiles.clear();
     failing(() -> durability.commit(work));
     written = CommittedState.UNKNOWN;
+  }
+
+  /** As {@link #run}, for work without which the redo log's later commits could not be replayed. */
+  void runForced(Consumer<EntityManager> work) {
+    run(work);
+    failing(force);
   }
 
   private void failing(Runnable write) {

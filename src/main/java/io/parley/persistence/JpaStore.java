@@ -29,10 +29,12 @@ import io.parley.replica.Entry;
 import io.parley.replica.Limits;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
+import io.parley.replica.Reissue;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Restamping;
 import io.parley.replica.Store;
 import io.parley.replica.StoreException;
+import io.parley.replica.Truncation;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.LockModeType;
@@ -202,7 +204,8 @@ public final class JpaStore implements Store {
               .setLockMode(LockModeType.PESSIMISTIC_WRITE)
               .getResultList();
       for (OriginRow row : rows) {
-        states.add(row.state());
+        // A truncated origin keeps its number.
+        Optional.of(row.state()).filter(state -> state.version() > 0).ifPresent(states::add);
         origins.add(row.origin(), row.originNo);
       }
       em.clear();
@@ -376,6 +379,17 @@ public final class JpaStore implements Store {
           indexWriter.restamp(
               table, origins.sequenceAfter(table, restamping.first() - 1), restamping.offset());
         });
+  }
+
+  @Override
+  public void reissue(Reissue reissue) {
+    bounds.forgetTimestamps(reissue.restamping().state().origin());
+    commits.runForced(em -> new SuffixWriter(em, origins, indexWriter).reissue(reissue));
+  }
+
+  @Override
+  public void truncate(Truncation truncation) {
+    commits.runForced(em -> new SuffixWriter(em, origins, indexWriter).truncate(truncation));
   }
 
   /** {@inheritDoc} Writes to database pages that nothing else uses. */

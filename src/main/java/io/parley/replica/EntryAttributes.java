@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param writer the user or token subject that appended the entry
  * @param fingerprint a hash of the payload's meaning, for formats with several encodings of one
  *     content. It is compared in place of the payload
- * @param copyOf reserved for an entry that is written again under another origin: names the
- *     original
+ * @param copyOf for an entry that is written again under another origin: names the original
  */
 public record EntryAttributes(
     @Nullable String key,

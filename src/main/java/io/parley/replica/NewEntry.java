@@ -1,6 +1,8 @@
 package io.parley.replica;
 
 import io.parley.merkle.Hash;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,28 @@ public record NewEntry(
   /** An entry of the default stream, without attributes. */
   public NewEntry(String mediaType, byte[] payload) {
     this(Entry.DEFAULT_STREAM, mediaType, payload, EntryAttributes.NONE);
+  }
+
+  /**
+   * An entry's content, to be written again.
+   *
+   * @param noted whether it names the original, as {@code origin/sequence at time}
+   */
+  public static NewEntry copyOf(Entry entry, boolean noted) {
+    EntryAttributes its = entry.attributes();
+    String note =
+        entry.origin()
+            + "/"
+            + entry.sequence()
+            + " at "
+            + Instant.EPOCH.plus(entry.timestamp(), ChronoUnit.MICROS);
+    return new NewEntry(
+        entry.stream(),
+        entry.mediaType(),
+        entry.payload(),
+        noted
+            ? new EntryAttributes(its.key(), its.identity(), its.writer(), its.fingerprint(), note)
+            : its);
   }
 
   /** The {@link EntryHeader#identity} that it will have. */

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's replica: the committed state in memory, and the hybrid clock. Writes are staged in a
@@ -22,6 +23,9 @@ public final class Replica {
   private final long maxAhead;
   private ReplicaState state;
   private CounterCache counters;
+
+  /** May have a lower version at the next reload. */
+  private @Nullable Origin truncated;
 
   private Replica(Store store, ReplicaState state, Duration maxAhead, RandomGenerator random) {
     this.store = store;
@@ -86,6 +90,7 @@ public final class Replica {
       // Peers may return the lost writes, and later ones must win over them (I4).
       issued = latest(state);
     }
+    truncated = null;
     state = restored(current, contents);
     counters = new CounterCache(store);
     clock = new HybridClock(Math.max(issued, latest(state)));
@@ -98,6 +103,7 @@ public final class Replica {
       return true;
     }
     return state.origins().values().stream()
+        .filter(known -> !known.origin().equals(truncated))
         .anyMatch(
             known -> {
               OriginState stored = contents.states().get(known.origin());
@@ -149,6 +155,31 @@ public final class Replica {
             .max()
             .orElse(0);
     return Restamping.of(store, own, latest, nowMicros, seen);
+  }
+
+  /**
+   * Removes the cells after a version of an origin other than the current one. Reads all others of
+   * that origin. Call {@link #reload} afterwards, even if it fails.
+   *
+   * @param timestamp of that version
+   */
+  public void truncate(Origin origin, long version, long timestamp) {
+    if (origin.equals(state.current()) || version > state.version(origin)) {
+      throw new IllegalArgumentException(
+          "truncation: got version "
+              + version
+              + " of "
+              + origin
+              + ", want a stored one of an ended origin");
+    }
+    truncated = origin;
+    store.truncate(Truncation.of(store, origin, version, timestamp));
+  }
+
+  /** Restamps without changing a leaf. Call {@link #reload} afterwards, even if it fails. */
+  public void reissue(Restamping restamping, long incarnation, Compatibility peers) {
+    Reissue.of(store, restamping, incarnation, peers)
+        .ifPresentOrElse(store::reissue, () -> store.restamp(restamping));
   }
 
   /** Makes a batch visible, after the store has committed its changes. */

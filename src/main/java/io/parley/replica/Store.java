@@ -115,6 +115,18 @@ public interface Store {
   void restamp(Restamping restamping);
 
   /**
+   * Restamps and starts a new incarnation, in one durable transaction. A node that signs needs it.
+   */
+  default void reissue(Reissue reissue) {
+    throw new UnsupportedOperationException("This store cannot move entries");
+  }
+
+  /** Removes an origin's last cells, in one durable transaction. Resolving a fork needs it. */
+  default void truncate(Truncation truncation) {
+    throw new UnsupportedOperationException("This store cannot remove entries");
+  }
+
+  /**
    * Commits this many bytes of extra dummy data, then removes them. An update in place would not
    * reveal a full disk.
    */

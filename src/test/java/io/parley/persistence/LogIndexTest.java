@@ -254,6 +254,24 @@ class LogIndexTest {
   }
 
   @Test
+  void truncationRemovesIndexRowsAndTheLogGrowsAgain() {
+    fill(10);
+    for (int thirds = 2; thirds >= 0; thirds--) {
+      long version = states.get(A).version() * thirds / 3;
+      Replica replica =
+          Replica.open("other", store, 1, Replicas.MAX_AHEAD, new SplittableRandom(1));
+      replica.truncate(A, version, states.get(A).timestamp());
+      replica.reload();
+      states.put(A, replica.state().of(A));
+      all.removeIf(e -> e.origin().equals(A) && e.version() > version);
+      states.values().removeIf(state -> state.version() == 0);
+      check(5);
+      fill(5);
+      check(5);
+    }
+  }
+
+  @Test
   void aDamagedEntryIsWithheldUntilItsRepair() {
     write(A, 600, i -> entry(i % 50 == 0 ? "orders" : "default", null, null));
     EntryFilter orders = inStream("orders");

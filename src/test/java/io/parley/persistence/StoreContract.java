@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.checkpoint.Checkpoint;
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
+import io.parley.local.MemoryStore;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
@@ -21,10 +22,14 @@ import io.parley.replica.Cell;
 import io.parley.replica.CellKind;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
+import io.parley.replica.Compatibility;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.Identity;
 import io.parley.replica.Limits;
 import io.parley.replica.NamedCell;
+import io.parley.replica.NewEntry;
 import io.parley.replica.OriginState;
 import io.parley.replica.RandomCells;
 import io.parley.replica.RegisterCell;
@@ -296,6 +301,78 @@ abstract class StoreContract {
         after.get(after.size() - 1).timestamp() + 1,
         replica.begin(Replicas.NOW).nextTimestamp(),
         "the clock goes on behind them");
+  }
+
+  /**
+   * Writes 300 entries, and 600 more an hour ahead. Each part also counts and opens a checkpoint.
+   */
+  private Replica writeTwoParts() {
+    Replica replica = Replica.open("a", store, 1, Replicas.MAX_AHEAD, new SplittableRandom(1));
+    for (int part : List.of(1, 2)) {
+      Replicas.write(
+          replica,
+          Replicas.NOW + (part - 1) * 3_600_000_000L,
+          batch -> {
+            batch.increment("c" + part, 1);
+            batch.open("k" + part, new TreeSet<>(List.of("a")), Duration.ofSeconds(9), false);
+            for (int i = 0; i < 300 * part; i++) {
+              batch.append(
+                  new NewEntry(
+                      "s" + i % (part + 1),
+                      "x",
+                      new byte[1],
+                      new EntryAttributes("key", Identity.of("till", 300L * part + i), "ann")));
+            }
+          });
+    }
+    return replica;
+  }
+
+  /** A peer that fetches everything computes the same hashes and totals. */
+  private void assertConsistent(Replica replica) {
+    MemoryStore copy = new MemoryStore();
+    Replica peer = Replica.open("b", copy, 1, Replicas.MAX_AHEAD, new SplittableRandom(1));
+    Replicas.merge(peer, replica, 1 << 20);
+    assertEquals(peer.digest(), replica.digest());
+    assertEquals(peer.state().usage(), replica.state().usage());
+    assertEquals(copy.index().streams(), store.index().streams());
+    assertEquals(copy.index().sequences("till", 9), store.index().sequences("till", 9));
+  }
+
+  @Test
+  void i17ReissuedEntriesMoveToANewIncarnationAndNoLeafChanges() {
+    Replica replica = writeTwoParts();
+    Origin old = replica.state().current();
+    List<Entry> before = store.entries(old, 0, 999, 999, 1 << 20);
+    replica.reissue(
+        replica.restamping(Replicas.NOW, Replicas.NOW + 1_000_000), 2, Compatibility.NEWEST);
+    replica.reload();
+
+    assertEquals(new Origin("a", 2), replica.state().current());
+    assertEquals(before.subList(0, 300), store.entries(old, 0, 999, 999, 1 << 20));
+    assertEquals(
+        before.stream().skip(300).map(entry -> NewEntry.copyOf(entry, true).attributes()).toList(),
+        store.entries(new Origin("a", 2), 0, 600, 999, 1 << 20).stream()
+            .map(Entry::attributes)
+            .toList());
+    Replicas.write(replica, batch -> batch.append("x", new byte[1]));
+    assertConsistent(replica);
+  }
+
+  @Test
+  void aTruncationRemovesAllLaterCellsAndIsNoLoss() {
+    Replica replica = writeTwoParts();
+    Origin old = replica.state().current();
+    assertThrows(IllegalArgumentException.class, () -> replica.truncate(old, 0, 0));
+    Replicas.write(replica, batch -> batch.startIncarnation(2));
+    for (long version : List.of(302L, 258L, 0L)) {
+      replica.truncate(old, version, Replicas.NOW + version - 1);
+      replica.reload();
+      assertEquals(version, replica.state().version(old));
+      assertEquals(version, store.cells(old, 0, 999, 999, 1 << 20).size());
+      assertEquals(new Origin("a", 2), replica.state().current());
+      assertConsistent(replica);
+    }
   }
 
   private static Checkpoint.Status status(Replica replica) {

@@ -122,7 +122,7 @@ public final class IndexWriter {
         OriginKey.of(table.originNo() + 1, 0));
   }
 
-  private static void copyTimestamps(EntryTable table) {
+  static void copyTimestamps(EntryTable table) {
     table
         .em()
         .createQuery(

@@ -51,6 +51,25 @@ final class SourceRanges {
         .forEach(range -> merge(em, range));
   }
 
+  static void remove(EntityManager em, String source, long sequence) {
+    UUID hash = ShortHash.of(source).uuid();
+    for (SequenceRange range : read(em, hash, sequence, 1)) {
+      if (range.first() <= sequence) {
+        Statements.update(
+            em,
+            "delete from parley_source_range where source_hash = ? and last_sequence = ?",
+            hash,
+            range.last());
+        if (range.first() < sequence) {
+          Statements.insert(em, List.of(new SourceRangeRow(hash, range.first(), sequence - 1)));
+        }
+        if (sequence < range.last()) {
+          Statements.insert(em, List.of(new SourceRangeRow(hash, sequence + 1, range.last())));
+        }
+      }
+    }
+  }
+
   private static List<SourceRangeRow> ranges(List<Entry> entries) {
     Map<String, SortedSet<Long>> sources = new HashMap<>();
     for (Entry entry : entries) {

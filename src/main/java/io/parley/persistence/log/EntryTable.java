@@ -192,6 +192,15 @@ public record EntryTable(EntityManager em, int originNo, Origin origin, long fir
     insert(em, List.of(entry), same -> originNo);
   }
 
+  /** Deletes the entries from a sequence on, with their tiles. */
+  public void truncate(long from) {
+    em.createQuery("delete from EntryRow e where e.id between :from and :last")
+        .setParameter("from", OriginKey.of(originNo, from))
+        .setParameter("last", OriginKey.of(originNo, Limits.MAX_VERSION))
+        .executeUpdate();
+    new TileWriter(this).changed(from, from);
+  }
+
   /** From a sequence on, sets each timestamp to the entry's version plus {@code offset}. */
   public void restamp(long from, long offset) {
     em.createQuery(

@@ -1,0 +1,74 @@
+package io.parley.persistence;
+
+import io.parley.crdt.Origin;
+import io.parley.persistence.cell.CellReader;
+import io.parley.persistence.cell.TimestampWriter;
+import io.parley.persistence.index.IndexTruncation;
+import io.parley.persistence.index.IndexWriter;
+import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.log.OpenTiles;
+import io.parley.persistence.log.OriginKey;
+import io.parley.persistence.log.OriginRow;
+import io.parley.persistence.log.Origins;
+import io.parley.persistence.transaction.Statements;
+import io.parley.replica.Entry;
+import io.parley.replica.Limits;
+import io.parley.replica.OriginPages;
+import io.parley.replica.OriginState;
+import io.parley.replica.Reissue;
+import io.parley.replica.Truncation;
+import jakarta.persistence.EntityManager;
+import java.util.List;
+
+/** The statements that remove an origin's last entries, or move them, in one transaction. */
+record SuffixWriter(EntityManager em, Origins origins, IndexWriter index) {
+  void truncate(Truncation truncation) {
+    OriginState state = truncation.state();
+    EntryTable table = table(state.origin());
+    removeEntries(state, state.version());
+    Statements.update(
+        em,
+        "delete from parley_cell where id > ? and id < ?",
+        OriginKey.of(table.originNo(), state.version()),
+        OriginKey.of(table.originNo() + 1, 0));
+    GlobalCheckpoints.write(em, CheckpointChanges.of(truncation));
+    index.load(em);
+  }
+
+  void reissue(Reissue reissue) {
+    OpenTiles tiles = new OpenTiles();
+    reissue.copy(
+        this::entries,
+        copies -> {
+          new ChangeWriter(em, origins, CommittedState.UNKNOWN, tiles, index)
+              .write(new Commit(copies, List.of(), CheckpointChanges.NONE));
+          // It would otherwise add this page to the totals again.
+          index.forget();
+        });
+    removeEntries(reissue.restamping().state(), reissue.restamping().first() - 1);
+    new TimestampWriter(em, origins).write(reissue.restamping());
+    index.load(em);
+  }
+
+  private void removeEntries(OriginState left, long afterVersion) {
+    EntryTable table = table(left.origin());
+    OriginPages.Read<Entry> removed =
+        (origin, after, upTo, max, bytes) ->
+            entries(origin, Math.max(after, afterVersion), upTo, max, bytes);
+    new IndexTruncation(origins, table, left.log().size())
+        .run(new OriginPages<>(removed, left.origin(), Limits.MAX_VERSION));
+    index.forget();
+    table.truncate(left.log().size());
+    em.merge(new OriginRow(table.originNo(), left));
+    em.flush();
+    em.clear();
+  }
+
+  private List<Entry> entries(Origin origin, long after, long upTo, int max, long bytes) {
+    return new CellReader(origins, table(origin), after).entries(upTo, max, bytes);
+  }
+
+  private EntryTable table(Origin origin) {
+    return origins.entries(em, origin).orElseThrow();
+  }
+}

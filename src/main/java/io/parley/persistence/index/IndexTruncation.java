@@ -1,0 +1,102 @@
+package io.parley.persistence.index;
+
+import io.parley.merkle.Hash;
+import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.log.OriginKey;
+import io.parley.persistence.log.Origins;
+import io.parley.persistence.transaction.Statements;
+import io.parley.replica.Entry;
+import io.parley.replica.Identity;
+import io.parley.replica.Limits;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Removes the index rows of a log's entries from a sequence on. Call {@link IndexWriter#forget}
+ * afterwards.
+ */
+public record IndexTruncation(Origins origins, EntryTable table, long from) {
+  /** Takes the removed entries, page by page. */
+  public void run(Iterable<List<Entry>> removed) {
+    delete("parley_entry_key", "id", 0);
+    delete("parley_identity", "id", 0);
+    delete("parley_identity", "id", IdentityRow.KEPT);
+    delete("parley_stream_run", "first_id", 0);
+    long openEnd = StreamRunRow.openEnd(table.originNo());
+    Statements.update(
+        table.em(),
+        "update parley_stream_run set last_id = ? where last_id between ? and ?",
+        openEnd,
+        id(Math.max(0, from - 1)),
+        openEnd);
+    Map<String, StreamRow> totals = new HashMap<>();
+    for (List<Entry> page : removed) {
+      page.forEach(
+          entry ->
+              totals.computeIfAbsent(entry.stream(), name -> new StreamRow(0, name)).add(0, entry));
+      removeSequences(page);
+    }
+    subtract(totals);
+  }
+
+  private long id(long sequence) {
+    return OriginKey.of(table.originNo(), sequence);
+  }
+
+  private void delete(String rows, String column, long flag) {
+    Statements.update(
+        table.em(),
+        "delete from " + rows + " where " + column + " between ? and ?",
+        id(from) | flag,
+        id(Limits.MAX_VERSION) | flag);
+  }
+
+  /** A source keeps the numbers of which another copy is left. */
+  private void removeSequences(List<Entry> page) {
+    Map<Hash, Identity> numbered = new HashMap<>();
+    for (Entry entry : page) {
+      Identity identity = entry.attributes().identity();
+      if (identity != null && identity.sequence() > 0) {
+        numbered.put(identity.hash(entry.stream()), identity);
+      }
+    }
+    numbered
+        .keySet()
+        .removeAll(new Identities(table.em(), origins).locate(numbered.keySet()).keySet());
+    numbered
+        .values()
+        .forEach(
+            one ->
+                SourceRanges.remove(
+                    table.em(), Objects.requireNonNull(one.source()), one.sequence()));
+  }
+
+  private void subtract(Map<String, StreamRow> totals) {
+    StreamCatalog catalog = StreamCatalog.read(table.em());
+    for (StreamRow row : totals.values()) {
+      int streamNo = Objects.requireNonNull(catalog.number(row.name));
+      List<Long> runEnd =
+          Statements.query(
+              table.em(),
+              "select last_id from parley_stream_run where stream_no = ? and first_id >= ? and first_id < ? order by first_id desc fetch first 1 row only",
+              columns -> columns.getLong(1),
+              streamNo,
+              id(0),
+              id(from));
+      if (runEnd.isEmpty()) {
+        Statements.update(table.em(), "delete from parley_stream where id = ?", id(streamNo));
+      } else {
+        Statements.update(
+            table.em(),
+            "update parley_stream set entries = entries - ?, size_bytes = size_bytes - ?, last_id = ? where id = ?",
+            row.entries,
+            row.sizeBytes,
+            Math.min(runEnd.get(0), id(from - 1)),
+            id(streamNo));
+      }
+    }
+    IndexWriter.copyTimestamps(table);
+  }
+}
