@@ -1,7 +1,6 @@
 package io.parley.tlog;
 
 import io.parley.merkle.Hash;
-import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Objects;
 
@@ -21,19 +20,23 @@ public record Leaf(
     int size,
     Hash digest,
     String stream) {
-  /** Reads an entry's canonical bytes. */
+  /**
+   * Reads an entry's canonical bytes. Ignores the fields after the stream, as releases add more.
+   */
   public static Leaf decode(byte[] bytes) {
-    ByteBuffer in = ByteBuffer.wrap(bytes);
-    CborFields stamp = new CborFields("leaf", in);
-    String origin = stamp.required(stamp.text()) + "~" + HexFormat.of().toHexDigits(stamp.number());
-    long version = stamp.number();
-    long timestamp = stamp.number();
-    CborFields header = new CborFields("leaf", in).tagged();
-    long sequence = header.number();
-    String mediaType = header.required(header.text());
-    long size = header.number();
-    if ((version | timestamp | sequence | size) < 0 || size > Integer.MAX_VALUE) {
-      throw header.malformed();
+    return Syntax.within("leaf", () -> read(new CborReader(bytes)));
+  }
+
+  private static Leaf read(CborReader stamp) {
+    String origin = stamp.name() + "~" + HexFormat.of().toHexDigits(stamp.number());
+    long version = stamp.natural();
+    long timestamp = stamp.natural();
+    CborReader header = stamp.nested().tagged(1);
+    long sequence = header.natural();
+    String mediaType = header.name();
+    long size = header.natural();
+    if (size > Integer.MAX_VALUE) {
+      throw new IllegalArgumentException("size: got " + size + ", want below 2^31");
     }
     return new Leaf(
         origin,
@@ -42,7 +45,7 @@ public record Leaf(
         sequence,
         mediaType,
         (int) size,
-        Hash.of(header.required(header.bytes())),
+        header.hash(),
         Objects.requireNonNullElse(header.text(), "default"));
   }
 
@@ -53,7 +56,11 @@ public record Leaf(
           "index: got " + index + ", but the entry's sequence is " + sequence);
     }
     if (!logName.endsWith("/" + origin)) {
-      throw new VerificationException("the entry's origin does not belong to the log " + logName);
+      throw new VerificationException(
+          "the entry's origin does not belong to the log "
+              + logName
+              + ": it is "
+              + Syntax.shown(origin));
     }
   }
 }

@@ -1,10 +1,14 @@
 package io.parley.tlog;
 
 import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -15,8 +19,13 @@ public final class Policy {
   /** A valid cosignature: its key's name, and its time in seconds since 1970. */
   public record Witnessed(String name, long seconds) {}
 
-  /** A head that meets a policy, and the policy's key that signed it. */
+  /**
+   * A head that meets a policy, and the policy's key that signed it: the node's, if several did.
+   */
   public record Verified(TreeHead head, VerifierKey key, List<Witnessed> witnesses) {}
+
+  private static final Pattern NODE_LOG =
+      Pattern.compile("(?<prefix>.*/|)(?<node>[^/]+)~[0-9a-f]{16}");
 
   private final List<VerifierKey> logs;
   private final List<VerifierKey> witnesses;
@@ -58,17 +67,12 @@ public final class Policy {
   /** Checks a signed head. Signatures by unknown keys are ignored. */
   public Verified verify(SignedNote note) {
     TreeHead head = TreeHead.parse(note.text());
-    String node = head.name().replaceFirst("~[0-9a-f]{16}$", "");
-    List<VerifierKey> signers =
-        logs.stream()
-            .filter(key -> key.name().equals(head.name()) || key.name().equals(node))
-            .filter(key -> signature(note, key.withName(head.name())).isPresent())
-            .toList();
-    if (signers.isEmpty()) {
-      throw new VerificationException(
-          "unknown key: no trusted key has signed the head of " + head.name());
-    }
-    String itself = node.replaceFirst("/([^/]*)$", "/witness/$1");
+    Matcher parts = NODE_LOG.matcher(head.name());
+    boolean ofNode = parts.matches();
+    VerifierKey signer =
+        signer(
+            note, head.name(), ofNode ? parts.group("prefix") + parts.group("node") : head.name());
+    String itself = ofNode ? parts.group("prefix") + "witness/" + parts.group("node") : "";
     Map<VerifierKey, Witnessed> cosigned = new LinkedHashMap<>();
     for (VerifierKey key : witnesses) {
       if (!key.name().equals(itself)) {
@@ -91,11 +95,36 @@ public final class Policy {
                           .collect(Collectors.joining(", ")),
                   quorum));
     }
-    return new Verified(head, signers.get(0), List.copyOf(cosigned.values()));
+    return new Verified(head, signer, List.copyOf(cosigned.values()));
+  }
+
+  private VerifierKey signer(SignedNote note, String log, String node) {
+    return logs.stream()
+        .filter(key -> key.name().equals(log) || key.name().equals(node))
+        .filter(key -> signature(note, key.withName(log)).isPresent())
+        .max(Comparator.comparing(key -> key.name().equals(node)))
+        .orElseThrow(() -> unknownKey(note, log));
+  }
+
+  private static VerificationException unknownKey(SignedNote note, String log) {
+    String ids =
+        note.signatures().stream()
+            .filter(line -> line.name().equals(log))
+            .map(line -> HexFormat.of().toHexDigits(line.keyId()))
+            .collect(Collectors.joining(", "));
+    return new VerificationException(
+        "unknown key: no trusted key has signed the head of "
+            + Syntax.shown(log)
+            + (ids.isEmpty()
+                ? "; it has no signature in that name"
+                : "; it names the key id "
+                    + ids
+                    + ". A new key, or a custodian's, must be trusted separately"));
   }
 
   private static Optional<NoteSignature> signature(SignedNote note, VerifierKey key) {
-    List<NoteSignature> lines = note.signatures().stream().filter(line -> line.isBy(key)).toList();
+    List<NoteSignature> lines =
+        note.signatures().stream().filter(line -> line.isBy(key)).distinct().toList();
     if (!lines.stream().allMatch(line -> key.verifies(note.text(), line.signature()))) {
       throw new VerificationException(
           "invalid signature by "

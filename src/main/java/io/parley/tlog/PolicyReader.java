@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a policy file (C2SP tlog-policy). */
@@ -21,10 +22,13 @@ final class PolicyReader {
   private @Nullable Quorum quorum;
 
   Policy read(String text) {
-    List<String> lines = Syntax.file(text).lines().toList();
+    List<String> lines = Syntax.lines(text);
     for (int i = 0; i < lines.size(); i++) {
       try {
-        line(lines.get(i).replaceFirst("(^|\\s)#.*", "").strip());
+        line(
+            Stream.of(lines.get(i).split(" ", -1))
+                .takeWhile(word -> !word.isEmpty() && !word.startsWith("#"))
+                .toList());
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException("policy, line " + (i + 1) + ": " + e.getMessage(), e);
       }
@@ -39,22 +43,43 @@ final class PolicyReader {
     return new Policy(logs, witnesses, quorum);
   }
 
-  private void line(String line) {
-    List<String> words = List.of(line.split("\\s+", -1));
-    int count = words.size();
-    if (words.get(0).equals("log") && (count == 2 || count == 3)) {
-      logs.add(Policy.require(VerifierKey.parse(words.get(1)), VerifierKey.Type.SIGNATURE));
-    } else if (words.get(0).equals("witness") && (count == 3 || count == 4)) {
-      witness(
-          words.get(1),
-          Policy.require(VerifierKey.parse(words.get(2)), VerifierKey.Type.COSIGNATURE));
-    } else if (words.get(0).equals("group") && count > 3) {
-      group(words.get(1), words.get(2), words.subList(3, count));
-    } else if (words.get(0).equals("quorum") && count == 2 && quorum == null) {
-      quorum = words.get(1).equals("none") ? Quorum.NONE : find(words.get(1));
-    } else if (!line.isEmpty()) {
-      throw Syntax.invalid(
-          "line", line, "log KEY, witness NAME KEY, group NAME COUNT MEMBERS, or one quorum NAME");
+  private void line(List<String> words) {
+    if (words.isEmpty()) {
+      return;
+    }
+    switch (words.get(0)) {
+      case "log" -> logs.add(key(words, 1, VerifierKey.Type.SIGNATURE, "log KEY [URL]"));
+      case "witness" -> {
+        VerifierKey key = key(words, 2, VerifierKey.Type.COSIGNATURE, "witness NAME KEY [URL]");
+        witness(words.get(1), key);
+      }
+      case "group" -> {
+        require(words.size() > 3, words, "group NAME COUNT MEMBERS");
+        group(words.get(1), words.get(2), words.subList(3, words.size()));
+      }
+      case "quorum" -> {
+        require(words.size() == 2, words, "quorum NAME or quorum none");
+        require(quorum == null, words, "only one quorum");
+        quorum = words.get(1).equals("none") ? Quorum.NONE : find(words.get(1));
+      }
+      default -> throw Syntax.invalid("keyword", words.get(0), "log, witness, group or quorum");
+    }
+  }
+
+  private static VerifierKey key(List<String> words, int at, VerifierKey.Type type, String form) {
+    boolean hasUrl = words.size() == at + 2;
+    require(hasUrl || words.size() == at + 1, words, form);
+    // A second key would be taken for the URL, and ignored.
+    require(
+        !hasUrl || !words.get(at + 1).matches("[^+]+\\+[0-9a-f]{8}\\+.{44}"),
+        words,
+        form + ", with one key");
+    return Policy.require(VerifierKey.parse(words.get(at)), type);
+  }
+
+  private static void require(boolean holds, List<String> words, String want) {
+    if (!holds) {
+      throw Syntax.invalid(words.get(0), String.join(" ", words), want);
     }
   }
 
@@ -67,10 +92,12 @@ final class PolicyReader {
   }
 
   private void group(String name, String count, List<String> members) {
-    long needed =
-        count.equals("any")
-            ? 1
-            : count.equals("all") ? members.size() : Syntax.number("count", count);
+    int needed =
+        switch (count) {
+          case "any" -> 1;
+          case "all" -> members.size();
+          default -> count.matches("[0-9]{1,9}") ? Integer.parseInt(count) : 0;
+        };
     if (needed < 1 || needed > members.size()) {
       throw Syntax.invalid("count", count, "any, all or 1 to " + members.size());
     }
@@ -79,14 +106,15 @@ final class PolicyReader {
         throw Syntax.invalid("member", member, "one that is in no group yet");
       }
     }
-    define(new Quorum(name, null, (int) needed, members.stream().map(this::find).toList()));
+    define(new Quorum(name, null, needed, members.stream().map(this::find).toList()));
   }
 
   private void define(Quorum one) {
-    if (one.name().equals("none")
-        || named.size() == MAX_NAMES
-        || named.putIfAbsent(one.name(), one) != null) {
-      throw Syntax.invalid("name", one.name(), "a new one, and at most " + MAX_NAMES + " names");
+    if (one.name().equals("none") || named.putIfAbsent(one.name(), one) != null) {
+      throw Syntax.invalid("name", one.name(), "one that is not defined yet");
+    }
+    if (named.size() > MAX_NAMES) {
+      throw new IllegalArgumentException("more than " + MAX_NAMES + " witnesses and groups");
     }
   }
 

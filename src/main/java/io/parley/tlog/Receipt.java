@@ -45,15 +45,18 @@ public final class Receipt {
     return new Receipt(extra.toByteArray(), proof.index(), proof.path(), note);
   }
 
-  /** Reads a receipt's file, also with a byte order mark, CR LF or other blank lines around it. */
+  /** Reads a receipt's file, whatever an editor did to its line endings and blanks. */
   public static Receipt parse(String file) {
-    String[] parts = (Syntax.file(file).strip() + "\n").split("\n\n", 2);
+    String[] parts = (String.join("\n", Syntax.lines(file)).strip() + "\n").split("\n\n", 2);
     List<String> lines = List.of(parts[0].split("\n", -1));
     if (!lines.get(0).equals(HEADER)) {
       throw Syntax.invalid("first line", lines.get(0), HEADER);
     }
     if (parts.length < 2) {
       throw new IllegalArgumentException("receipt: truncated before its signed head");
+    }
+    if (parts[1].contains("\n" + HEADER + "\n")) {
+      throw new IllegalArgumentException("receipt: got several in one file, want one");
     }
     return new Receipt(
         Syntax.bytes("extra", value(lines, 1, "extra")),
@@ -114,13 +117,17 @@ public final class Receipt {
     if (prefix.length <= SALT_BYTES) {
       return new ProvedEntry(leaf, null, null, null, null, 0, null, payload, signed);
     }
-    CborFields fields =
-        new CborFields("attributes", ByteBuffer.wrap(prefix).position(SALT_BYTES)).tagged();
+    return Syntax.within("attributes", () -> withAttributes(leaf, prefix, payload, signed));
+  }
+
+  private static ProvedEntry withAttributes(
+      Leaf leaf, byte[] prefix, byte[] payload, Policy.Verified signed) {
+    CborReader fields = new CborReader(prefix, SALT_BYTES).tagged(1);
     String writer = fields.text();
     String key = fields.text();
     String id = fields.text();
     String source = fields.text();
-    long sourceSequence = fields.number();
+    long sourceSequence = fields.natural();
     fields.bytes(); // The fingerprint.
     return new ProvedEntry(
         leaf, writer, key, id, source, sourceSequence, fields.text(), payload, signed);

@@ -2,17 +2,38 @@ package io.parley.tlog;
 
 import io.parley.merkle.Hash;
 import java.util.Base64;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Reads the values that the text formats share. Each has exactly one valid spelling. */
 final class Syntax {
-  private static final int MAX_QUOTED = 80;
+  private static final int MAX_QUOTED = 100;
+  private static final Pattern KEY_NAME = Pattern.compile("[^+\\p{Z}\\p{Cc}\\p{Cs}]+");
+
+  /** Includes the no-break spaces of web pages, and the byte order marks of joined files. */
+  private static final Pattern BLANKS = Pattern.compile("[\\h\\uFEFF]+");
 
   private Syntax() {}
 
   static IllegalArgumentException invalid(String field, String got, String want) {
-    String shown = got.length() > MAX_QUOTED ? got.substring(0, MAX_QUOTED) + "..." : got;
     return new IllegalArgumentException(
-        "%s: got \"%s\", want %s".formatted(field, shown.replaceAll("\\p{C}", "?"), want));
+        "%s: got \"%s\", want %s".formatted(field, shown(got), want));
+  }
+
+  /** Makes unverified text short, and safe for a terminal. */
+  static String shown(String text) {
+    String start = text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) + "..." : text;
+    return start.replaceAll("[\\p{C}\\v]", "?");
+  }
+
+  /** Names the part that was being read in any syntax error. */
+  static <T> T within(String part, Supplier<T> reading) {
+    try {
+      return reading.get();
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(part + ": " + e.getMessage(), e);
+    }
   }
 
   static long number(String field, String text) {
@@ -47,13 +68,13 @@ final class Syntax {
   }
 
   static void keyName(String name) {
-    if (!name.matches("[^+\\p{Z}\\p{Cc}\\p{Cs}]+")) {
+    if (!KEY_NAME.matcher(name).matches()) {
       throw invalid("key name", name, "one without spaces or +");
     }
   }
 
-  /** Undoes what editors and mail programs add: a byte order mark and CR LF. */
-  static String file(String text) {
-    return (text.startsWith("\uFEFF") ? text.substring(1) : text).replace("\r\n", "\n");
+  /** The trimmed lines of a user's file, with any line ending, and one space between words. */
+  static List<String> lines(String file) {
+    return file.lines().map(line -> BLANKS.matcher(line).replaceAll(" ").strip()).toList();
   }
 }

@@ -20,6 +20,9 @@ public final class TiledTree {
 
   /** The tree over a log's first {@code size} entries. */
   public TiledTree(TileSource source, long size) {
+    if (size < 0) {
+      throw new IllegalArgumentException("size: got " + size + ", want 0 or more");
+    }
     this.source = source;
     this.size = size;
   }
@@ -66,6 +69,15 @@ public final class TiledTree {
     return new ConsistencyProof(oldSize, size, path);
   }
 
+  private List<Hash> read(Tile tile) {
+    List<Hash> hashes = source.read(tile);
+    if (hashes.size() != tile.width()) {
+      throw new VerificationException(
+          tile.path() + ": got " + hashes.size() + " hashes, want " + tile.width());
+    }
+    return hashes;
+  }
+
   private static long split(long from, long to) {
     return from + Long.highestOneBit(to - from - 1);
   }
@@ -80,8 +92,7 @@ public final class TiledTree {
     long index = position / Tile.WIDTH;
     int first = (int) (position % Tile.WIDTH);
     List<Hash> hashes =
-        tiles.computeIfAbsent(
-            new Tile(level, index, Tile.widthAt(level, index, size)), source::read);
+        tiles.computeIfAbsent(new Tile(level, index, Tile.widthAt(level, index, size)), this::read);
     return MerkleTree.root(hashes.subList(first, first + (1 << (height % Tile.HEIGHT))));
   }
 }
