@@ -64,6 +64,7 @@ public final class Committer {
     ReplicaState before = replica.state();
     if (!batch.isEmpty()) {
       try {
+        gossip.committing(batch);
         replica.store().write(batch.changes());
       } catch (RuntimeException | Error e) {
         abandon();

@@ -100,6 +100,7 @@ final class DigestHandler {
     peers.states(message.sender(), theirs.get(message.sender()));
     forks.hasOfThisNode(from, theirs.get(batch.current()), batch);
     forks.compare(from, replica.digest(), message.digest());
+    forks.confirm(from, batch.current(), replica.digest(), message.digest());
     acks.onDigest(from, theirs);
     group.reported(from, message.exchange(), theirs, replica.state().version());
     if (!joining.done()) {

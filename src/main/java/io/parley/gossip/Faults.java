@@ -1,16 +1,20 @@
 package io.parley.gossip;
 
 import io.parley.crdt.Origin;
+import io.parley.replica.Digest;
+import io.parley.replica.EntryRef;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks current faults between this node and its peers: forks, and timestamps that are too far
@@ -32,12 +36,18 @@ final class Faults {
   /** How many forks are reported at once. */
   private static final int AT_ONCE = 8;
 
+  /** A claim ends after this many of its peer's digests, unless the peer repeats it. */
+  private static final int CLAIM_DIGESTS = 32;
+
+  /** A peer's report, and how many digests the peer has sent since it last made it. */
+  private record Claim(Fork fork, int age) {}
+
   private record Ahead(long micros, long round) {}
 
   private record Suspect(Fork fork, long firstRound, long lastRound) {}
 
   private final Map<String, Map<Origin, Fork>> forks = new TreeMap<>();
-  private final Map<String, Map<Origin, Fork>> claims = new TreeMap<>();
+  private final Map<String, Map<Origin, Claim>> claims = new TreeMap<>();
   private final Map<String, Map<Origin, Suspect>> suspects = new TreeMap<>();
 
   /** For each forked origin, the peers that have the same history as this node. */
@@ -47,6 +57,49 @@ final class Faults {
 
   final Witnesses witnesses = new Witnesses();
 
+  /** For each doubted origin, what each peer has reported last. */
+  private final Map<Origin, Map<String, Digest.Summary>> summaries = new TreeMap<>();
+
+  /** For each peer, the last version at which it had exactly this node's own history. */
+  private final Map<String, EntryRef> confirmed = new TreeMap<>();
+
+  private @Nullable ForkResolution resolving;
+
+  void reported(String peer, Origin origin, Digest.Summary there) {
+    summaries.computeIfAbsent(origin, o -> new TreeMap<>()).put(peer, there);
+  }
+
+  Optional<Digest.Summary> summary(String peer, Origin origin) {
+    return Optional.ofNullable(summaries.getOrDefault(origin, Map.of()).get(peer));
+  }
+
+  void confirms(String peer, Origin own, long version) {
+    confirmed.put(peer, new EntryRef(own, version));
+  }
+
+  /** The version of this node's origin that all these peers have confirmed; -1 if there is none. */
+  long confirmed(Collection<String> peers, Origin own) {
+    return peers.stream()
+        .map(confirmed::get)
+        .mapToLong(last -> last != null && last.origin().equals(own) ? last.version() : -1)
+        .min()
+        .orElse(-1);
+  }
+
+  /** During a resolution, its origin comes only from its peer, and only when it is fetched. */
+  void resolving(@Nullable ForkResolution progress) {
+    resolving = progress;
+  }
+
+  /** Forgets the forks of an origin whose history has changed here. */
+  void resolved(Origin origin) {
+    for (Map<String, ? extends Map<Origin, ?>> byPeer : List.of(forks, claims, suspects)) {
+      byPeer.values().forEach(byOrigin -> byOrigin.remove(origin));
+      byPeer.values().removeIf(Map::isEmpty);
+    }
+    agreeing.remove(origin);
+  }
+
   /** Records a fork that this node found; true if it is new. */
   boolean fork(String peer, Fork fork) {
     return forks.computeIfAbsent(peer, p -> new TreeMap<>()).putIfAbsent(fork.origin(), fork)
@@ -55,11 +108,34 @@ final class Faults {
 
   /** Records a fork that a peer reports. Keeps at most one per peer and origin. */
   void claim(String peer, Fork fork) {
-    claims.computeIfAbsent(peer, p -> new TreeMap<>()).putIfAbsent(fork.origin(), fork);
+    claims
+        .computeIfAbsent(peer, p -> new TreeMap<>())
+        .merge(fork.origin(), new Claim(fork, 0), (first, again) -> new Claim(first.fork(), 0));
+  }
+
+  /**
+   * Counts a peer's digest against its claims. A claim stops the origin's cells, so a peer that has
+   * forgotten the fork could never find it again.
+   */
+  void ageClaims(String peer) {
+    Map<Origin, Claim> its = claims.get(peer);
+    if (its != null) {
+      int limit = CLAIM_DIGESTS * (1 + its.size() / AT_ONCE);
+      its.replaceAll((origin, claim) -> new Claim(claim.fork(), claim.age() + 1));
+      its.values().removeIf(claim -> claim.age() > limit);
+      claims.remove(peer, Map.of());
+    }
   }
 
   Set<Origin> forkedWith(String peer) {
-    return forks.getOrDefault(peer, Map.of()).keySet();
+    Set<Origin> found = forks.getOrDefault(peer, Map.of()).keySet();
+    if (resolving == null
+        || (resolving.phase() == ForkResolution.Phase.FETCHING && resolving.peer().equals(peer))) {
+      return found;
+    }
+    Set<Origin> all = new TreeSet<>(found);
+    all.add(resolving.origin());
+    return all;
   }
 
   /** Origins whose history differs between this node and the peer, whichever of them found it. */
@@ -79,6 +155,7 @@ final class Faults {
     suspects.remove(peer);
     agreeing.values().forEach(peers -> peers.remove(peer));
     witnesses.forget(peer);
+    summaries.values().forEach(byPeer -> byPeer.remove(peer));
   }
 
   /** Some of the forks that were found with this peer; each round returns the next ones. */
@@ -122,6 +199,9 @@ final class Faults {
     Stream.of(forks, claims, suspects)
         .flatMap(byPeer -> byPeer.values().stream())
         .forEach(byOrigin -> doubted.addAll(byOrigin.keySet()));
+    if (resolving != null) {
+      doubted.add(resolving.origin());
+    }
     return doubted;
   }
 
@@ -134,7 +214,7 @@ final class Faults {
             some.values().stream()
                 .filter(suspect -> suspect.lastRound() - suspect.firstRound() >= rounds)
                 .forEach(suspect -> add(all, peer, suspect.fork())));
-    claims.forEach((peer, some) -> some.values().forEach(fork -> add(all, peer, fork)));
+    claims.forEach((peer, some) -> some.values().forEach(claim -> add(all, peer, claim.fork())));
     Map<String, List<Fork>> copy = new TreeMap<>();
     all.forEach((peer, found) -> copy.put(peer, List.copyOf(found.values())));
     return copy;
@@ -183,6 +263,7 @@ final class Faults {
 
   /** Forgets a peer that was removed. */
   void forget(String peer) {
+    confirmed.remove(peer);
     restarted(peer);
   }
 
@@ -202,6 +283,7 @@ final class Faults {
     Set<Origin> doubted = doubted();
     agreeing.keySet().retainAll(doubted);
     witnesses.retain(doubted);
+    summaries.keySet().retainAll(doubted);
   }
 
   /** How far ahead the given node's refused cells are. */

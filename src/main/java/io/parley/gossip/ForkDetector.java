@@ -28,6 +28,7 @@ final class ForkDetector {
 
   /** Equal versions must have equal hashes. */
   void compare(String from, Digest ours, Digest theirs) {
+    faults.ageClaims(from);
     boolean level = ours.vector().equals(theirs.vector());
     for (Map.Entry<Origin, Digest.Summary> one : theirs.summaries().differences(ours.summaries())) {
       Digest.Summary there = one.getValue();
@@ -51,6 +52,7 @@ final class ForkDetector {
         continue;
       }
       faults.witnesses.reported(from, origin, here, there);
+      faults.reported(from, origin, there);
       if (here.equals(there)) {
         faults.agrees(from, origin);
       }
@@ -58,6 +60,14 @@ final class ForkDetector {
     faults
         .some(from, turn.round())
         .forEach(fork -> turn.afterCommit(() -> outgoing.fork(from, fork)));
+  }
+
+  /** A peer with exactly this node's own history has no other side of it. */
+  void confirm(String from, Origin own, Digest ours, Digest theirs) {
+    Digest.Summary here = ours.summaries().get(own);
+    if (here != null && here.equals(theirs.summaries().get(own))) {
+      faults.confirms(from, own, here.version());
+    }
   }
 
   /** Counts a refused delta, and notes the fork if that was the reason. */

@@ -7,6 +7,7 @@ import io.parley.gossip.DigestMessage.Want;
 import io.parley.head.HeadsState;
 import io.parley.head.LogTiles;
 import io.parley.replica.Compatibility;
+import io.parley.replica.CounterBaselines;
 import io.parley.replica.LostWrites;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
@@ -24,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One node's part in the protocol. {@link Committer} tells it what was committed, and it sends only
@@ -58,6 +60,7 @@ public final class Gossip {
   private long round;
   private boolean duplicate;
   private boolean incarnationDue;
+  private @Nullable CounterBaselines baselines;
 
   /**
    * @param random seeded by the caller
@@ -442,6 +445,38 @@ public final class Gossip {
           wish.apply(recovery.want(node, now.elapsed())),
           Answer.IF_BEHIND);
     }
+  }
+
+  // ---- for ForkResolver ----
+
+  Group group() {
+    return group;
+  }
+
+  void keep(CounterBaselines kept) {
+    baselines = kept;
+  }
+
+  /** Called before a batch is written to the store. */
+  void committing(WriteBatch batch) {
+    Origin own = batch.current();
+    if (baselines != null && batch.version(own) > state().version(own)) {
+      baselines.attach(batch, () -> faults.confirmed(peers.expected(), own));
+    }
+  }
+
+  /** Makes the next turn start a new incarnation. */
+  void endIncarnation() {
+    incarnationDue = true;
+  }
+
+  /** Makes a peer forget its forks with this node, and send what is missing here. */
+  void compareAnew(String node, ClockReading reading) {
+    outgoing.digest(node, random.nextLong(), reading, Want.ALL, Answer.ALWAYS);
+  }
+
+  void send(String node, Message message) {
+    outgoing.send(node, message);
   }
 
   // ---- status ----

@@ -7,6 +7,7 @@ import io.parley.node.admin.AuditTrail;
 import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
+import io.parley.node.fork.ForkService;
 import io.parley.node.group.PartitionStates;
 import io.parley.node.head.HeadService;
 import io.parley.node.monitor.NodeMonitor;
@@ -71,6 +72,7 @@ public class Node implements NodeStatus {
   @Produces final Service<NamedCellReader> cellReader = () -> running().cellReader;
   @Produces final Service<HeadService> heads = () -> running().heads;
   @Produces final Service<Verifier> verifier = () -> running().verifier;
+  @Produces final Service<ForkService> forks = () -> running().forks;
   @Produces final Service<CommitEvents> commits = () -> running()::onCommit;
   @Produces final Service<PrometheusMeterRegistry> metrics = () -> running().metrics.registry();
 

@@ -1,12 +1,15 @@
 package io.parley.node;
 
 import io.parley.concurrent.SerialTask;
+import io.parley.crdt.Origin;
 import io.parley.gossip.Committer;
+import io.parley.gossip.ForkResolver;
 import io.parley.gossip.Gossip;
 import io.parley.gossip.Heads;
 import io.parley.gossip.Peer;
 import io.parley.gossip.Repairs;
 import io.parley.hazelcast.HazelcastTransport;
+import io.parley.head.Evidence;
 import io.parley.head.LogTiles;
 import io.parley.head.NodeKeys;
 import io.parley.node.admin.Access;
@@ -21,6 +24,7 @@ import io.parley.node.config.MemberSettings;
 import io.parley.node.config.ProtocolSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.config.SigningSettings;
+import io.parley.node.fork.ForkService;
 import io.parley.node.group.PartitionStates;
 import io.parley.node.head.NodeHeads;
 import io.parley.node.head.SigningSeed;
@@ -34,6 +38,7 @@ import io.parley.node.writer.WriterObserver;
 import io.parley.persistence.GlobalCheckpoints;
 import io.parley.persistence.JpaRepairStore;
 import io.parley.persistence.JpaStore;
+import io.parley.persistence.LocalRecords;
 import io.parley.persistence.admin.StoredAudit;
 import io.parley.persistence.admin.StoredClusterEvents;
 import io.parley.persistence.admin.StoredPeers;
@@ -112,6 +117,7 @@ final class RunningNode implements AutoCloseable {
   private final SerialTask relieving;
   private final SerialTask expiringUploads;
   final NodeHeads heads;
+  final ForkService forks;
   final Verifier verifier;
   private final Integrity integrity;
 
@@ -195,7 +201,23 @@ final class RunningNode implements AutoCloseable {
     RepairStore rows = new JpaRepairStore(store);
     Repairs repairs =
         new Repairs(replica, rows, gossip, committer, transport, new Random(entropy.nextLong()));
-    gossip.onRepair(repairs::receive);
+    this.forks =
+        new ForkService(
+            new ForkResolver(
+                replica,
+                rows,
+                new LocalRecords(store),
+                gossip,
+                committer,
+                clock::read,
+                this::hasForkEvidence),
+            writer,
+            executor);
+    gossip.onRepair(
+        message -> {
+          repairs.receive(message);
+          forks.receive(message);
+        });
     this.integrity = new Integrity(rows, repairs, writer, executor);
     integrity.register(metrics);
     metrics.watchLosses(database::losses);
@@ -213,7 +235,7 @@ final class RunningNode implements AutoCloseable {
             clock,
             executor,
             settings.get(Settings.READY_CAUGHT_UP),
-            database::problems,
+            this::problems,
             this::warnings,
             integrity::damage);
     LogTiles tiles = new JpaLogTiles(store.reads(), store.origins());
@@ -301,6 +323,15 @@ final class RunningNode implements AutoCloseable {
                     .count();
   }
 
+  private boolean hasForkEvidence(Origin origin) {
+    return heads.state().log(origin).evidence().stream()
+        .anyMatch(one -> one.kind() == Evidence.Kind.FORK);
+  }
+
+  private List<String> problems() {
+    return Stream.concat(database.problems().stream(), forks.problems().stream()).toList();
+  }
+
   private List<String> warnings() {
     return Stream.concat(database.warnings().stream(), heads.warnings(clock.time()).stream())
         .toList();
@@ -378,6 +409,7 @@ final class RunningNode implements AutoCloseable {
     administration.drain().tick();
     relieving.ask();
     integrity.tick();
+    forks.tick();
     monitor.beat();
     if (audit.isDue()) {
       auditing.ask();

@@ -16,6 +16,7 @@ import io.parley.persistence.transaction.SettingRow;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
+import io.parley.replica.LocalRecord;
 import io.parley.replica.OriginState;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
@@ -80,6 +81,7 @@ final class ChangeWriter {
     changes.put().forEach(cell -> em.persist(new CellRow(number(cell.origin()), cell)));
     answers.forEach(answer -> em.persist(new IdempotentAnswerRow(answer)));
     GlobalCheckpoints.write(em, commit.checkpoints());
+    LocalRecords.write(em, changes.attached(LocalRecord.class));
   }
 
   private void writeTiles(List<Entry> entries) {

@@ -4,12 +4,15 @@ import io.parley.crdt.Origin;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
 import io.parley.merkle.SetHash;
+import io.parley.replica.Attachment;
 import io.parley.replica.Cell;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
+import io.parley.replica.CheckpointCells;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryBody;
 import io.parley.replica.EntryHeader;
+import io.parley.replica.LocalRecord;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.Stamp;
@@ -31,7 +34,10 @@ final class RedoRecord {
   /**
    * The first byte. A release must read all earlier formats, because a killed node leaves records.
    */
-  private static final int FORM = 2;
+  private static final int FORM = 3;
+
+  /** Ends before the local records. */
+  private static final int FORM_WITHOUT_RECORDS = 2;
 
   /** Has an entry's sequence and media type in place of its header. */
   private static final int FORM_WITHOUT_HEADERS = 1;
@@ -84,7 +90,8 @@ final class RedoRecord {
   private record Output(DataOutputStream out) {
     void commit(Commit commit, CommittedState before) throws IOException {
       Changes changes = commit.changes();
-      out.write(FORM);
+      List<LocalRecord> records = changes.attached(LocalRecord.class);
+      out.write(records.isEmpty() ? FORM_WITHOUT_RECORDS : FORM);
       out.writeUTF(changes.current().toString());
       all(
           changes.origins(),
@@ -136,6 +143,17 @@ final class RedoRecord {
             out.writeLong(checkpoint.maxLogicalTime());
           });
       all(commit.checkpoints().removedIds(), out::writeUTF);
+      if (!records.isEmpty()) {
+        all(records, this::record);
+      }
+    }
+
+    private void record(LocalRecord record) throws IOException {
+      out.writeUTF(record.key());
+      out.writeBoolean(record.text() != null);
+      if (record.text() != null) {
+        out.writeUTF(record.text());
+      }
     }
 
     private <T> void all(List<T> elements, Writing<T> writing) throws IOException {
@@ -160,18 +178,34 @@ final class RedoRecord {
   private record Input(DataInputStream in, Stored stored) {
     Commit commit() throws IOException {
       int form = in.read();
-      if (form != FORM && form != FORM_WITHOUT_HEADERS) {
+      if (form < FORM_WITHOUT_HEADERS || form > FORM) {
         throw new IOException("form: got " + form + ", want 1 to " + FORM);
       }
+      Origin current = origin();
+      List<OriginState> states = all(this::state);
+      List<Entry> entries = all(() -> entry(form));
+      List<NamedCell> put = all(this::put);
+      List<NamedCell> removed = all(this::removed);
+      List<IdempotentAnswer> answers = all(this::answer);
+      CheckpointChanges checkpoints =
+          new CheckpointChanges(all(this::checkpoint), all(in::readUTF));
+      List<Attachment> records = form == FORM ? all(this::record) : List.of();
       return new Commit(
           new Changes(
-              origin(),
-              all(this::state),
-              all(() -> entry(form)),
-              all(this::put),
-              all(this::removed)),
-          all(this::answer),
-          new CheckpointChanges(all(this::checkpoint), all(in::readUTF)));
+              current,
+              states,
+              entries,
+              put,
+              removed,
+              records,
+              CheckpointCells.EMPTY,
+              CheckpointCells.EMPTY),
+          answers,
+          checkpoints);
+    }
+
+    private LocalRecord record() throws IOException {
+      return new LocalRecord(in.readUTF(), in.readBoolean() ? in.readUTF() : null);
     }
 
     private <T> List<T> all(Reading<T> reading) throws IOException {

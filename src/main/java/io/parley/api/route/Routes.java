@@ -68,6 +68,7 @@ public final class Routes {
               .with(Trait.STREAMED_BODY, "checkpoints/*/nodes/*"),
           path("checkpoints/*/nodes/**", READER).accepts(NODES, ROOT),
           path("checkpoints/**", READER),
+          path("replica/forks/**", ADMIN),
           path("replica/**", READER).indexed(),
           path("peers/**", READER).indexed(),
           path("gossip/**", READER).indexed(),

@@ -96,7 +96,8 @@ public final class ReadinessProblems {
 
   static String text(String peer, Fork fork) {
     return "fork: the history of %s is not the one that %s has, at version %d: here %s, there %s"
-        .formatted(fork.origin(), peer, fork.version(), fork.here().hex(), fork.there().hex());
+            .formatted(fork.origin(), peer, fork.version(), fork.here().hex(), fork.there().hex())
+        + "; GET /replica/forks lists what only this node has";
   }
 
   static List<String> of(ClockStatus clock) {

@@ -41,7 +41,8 @@ public final class Migration {
           "V10__events.sql",
           "V12__log_starts.sql",
           "V13__streams.sql",
-          "V15__heads.sql");
+          "V15__heads.sql",
+          "V16__local_records.sql");
 
   private static final String FOLDER = "db/migration/";
 

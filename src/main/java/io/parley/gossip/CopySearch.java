@@ -1,0 +1,68 @@
+package io.parley.gossip;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.Entry;
+import io.parley.replica.NewEntry;
+import io.parley.replica.RepairStore;
+import io.parley.replica.ReplicaState;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Looks for an entry's copy in its node's other logs, from their ends, a block at a time. */
+final class CopySearch {
+  private final RepairStore rows;
+  private final Entry original;
+  private final NewEntry copy;
+
+  /** How much of each log is still to be read. */
+  private final NavigableMap<Origin, Long> unread = new TreeMap<>();
+
+  private boolean found;
+
+  CopySearch(ReplicaState state, RepairStore rows, Entry original) {
+    this.rows = rows;
+    this.original = original;
+    this.copy = NewEntry.copyOf(original, true);
+    state
+        .states()
+        .forEach(
+            (origin, of) -> {
+              if (origin.node().equals(original.origin().node())
+                  && !origin.equals(original.origin())
+                  && of.log().size() > 0) {
+                unread.put(origin, of.log().size());
+              }
+            });
+  }
+
+  boolean found() {
+    return found;
+  }
+
+  /** Returns whether the search has ended. */
+  boolean step() {
+    if (found || unread.isEmpty()) {
+      return true;
+    }
+    Map.Entry<Origin, Long> log = unread.firstEntry();
+    long first = (log.getValue() - 1) / RepairStore.BLOCK * RepairStore.BLOCK;
+    boolean older = false;
+    for (long next = first; next < log.getValue(); ) {
+      List<Optional<Entry>> page = rows.entries(log.getKey(), next, RepairResponder.BYTES);
+      for (Entry entry : page.stream().flatMap(Optional::stream).toList()) {
+        older |= entry.timestamp() <= original.timestamp();
+        found |= entry.attributes().equals(copy.attributes()) && copy.hasContentOf(entry);
+      }
+      next += Math.max(1, page.size());
+    }
+    if (older || first == 0) {
+      unread.remove(log.getKey());
+    } else {
+      unread.put(log.getKey(), first);
+    }
+    return false;
+  }
+}

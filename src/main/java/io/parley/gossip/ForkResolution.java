@@ -1,0 +1,132 @@
+package io.parley.gossip;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.PnCounter;
+import io.parley.replica.CounterBaselines;
+import io.parley.replica.Entry;
+import io.parley.replica.ForkComparison;
+import io.parley.replica.ForkedWrite;
+import io.parley.replica.Limits;
+import io.parley.replica.LocalRecord;
+import io.parley.replica.WriteBatch;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The stored progress of giving up this node's side of a fork.
+ *
+ * @param peer whose side is kept
+ * @param through the last version that was considered for writing again
+ * @param target the version to fetch from the peer
+ * @param entries how many entries were written again
+ * @param cells how many other cells were
+ */
+public record ForkResolution(
+    Origin origin,
+    String peer,
+    Phase phase,
+    ForkComparison.Bounds bounds,
+    long through,
+    long target,
+    long entries,
+    long cells) {
+  private static final String LATEST = "fork-latest";
+
+  /** The phases, in their order. Each can be repeated after a crash. */
+  public enum Phase {
+    /** Writes this side again; the copies commit together with the progress. */
+    REWRITING,
+    /** Removes this side. */
+    REMOVING,
+    /** Fetches the other side, and the cells that this side had replaced. */
+    FETCHING,
+    /** Nothing is left to do. */
+    DONE
+  }
+
+  ForkResolution in(Phase next) {
+    return new ForkResolution(origin, peer, next, bounds, through, target, entries, cells);
+  }
+
+  ForkResolution from(String other, long version) {
+    return new ForkResolution(origin, other, phase, bounds, through, version, entries, cells);
+  }
+
+  /** Writes the next cells again, and stores the progress with them. */
+  void rewrite(ForkComparison comparison, Map<String, PnCounter.Share> amounts, WriteBatch batch) {
+    ForkComparison.Writes writes =
+        comparison.writes(through, Limits.MAX_PAGE_CELLS, ForkResolver.WRITE_BYTES);
+    long allEntries = entries;
+    long allCells = cells;
+    for (ForkedWrite write : writes.items()) {
+      if (write.rewrite(batch, amounts)) {
+        allEntries += write.cell() instanceof Entry ? 1 : 0;
+        allCells += write.cell() instanceof Entry ? 0 : 1;
+      }
+    }
+    Phase next = writes.through() < comparison.version() ? phase : Phase.REMOVING;
+    new ForkResolution(
+            origin,
+            peer,
+            next,
+            comparison.bounds(),
+            writes.through(),
+            comparison.peerVersion(),
+            allEntries,
+            allCells)
+        .attach(batch);
+  }
+
+  void attach(WriteBatch batch) {
+    batch.attach(new LocalRecord(LATEST, origin.toString()));
+    batch.attach(
+        new LocalRecord(
+            key(origin),
+            Stream.<Object>of(
+                    peer,
+                    phase,
+                    bounds.common(),
+                    bounds.timestamp(),
+                    bounds.different(),
+                    through,
+                    target,
+                    entries,
+                    cells)
+                .map(Object::toString)
+                .collect(Collectors.joining(" "))));
+    if (phase == Phase.DONE) {
+      CounterBaselines.forget(origin, batch);
+    }
+  }
+
+  static Optional<ForkResolution> unfinished(LocalRecord.Source records) {
+    return records
+        .read(LATEST)
+        .flatMap(origin -> read(records, Origin.parse(origin)))
+        .filter(one -> one.phase != Phase.DONE);
+  }
+
+  static Optional<ForkResolution> read(LocalRecord.Source records, Origin origin) {
+    return records.read(key(origin)).map(text -> parse(origin, text.split(" ", -1)));
+  }
+
+  private static ForkResolution parse(Origin origin, String[] fields) {
+    long[] numbers = Arrays.stream(fields).skip(2).mapToLong(Long::parseLong).toArray();
+    return new ForkResolution(
+        origin,
+        fields[0],
+        Phase.valueOf(fields[1]),
+        new ForkComparison.Bounds(numbers[0], numbers[1], numbers[2]),
+        numbers[3],
+        numbers[4],
+        numbers[5],
+        numbers[6]);
+  }
+
+  private static String key(Origin origin) {
+    return "fork/" + origin;
+  }
+}

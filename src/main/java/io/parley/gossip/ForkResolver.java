@@ -1,0 +1,472 @@
+package io.parley.gossip;
+
+import io.parley.crdt.InvalidInputException;
+import io.parley.crdt.Origin;
+import io.parley.crdt.PnCounter;
+import io.parley.crdt.VersionVector;
+import io.parley.gossip.ForkRefusedException.Reason;
+import io.parley.gossip.ForkResolution.Phase;
+import io.parley.replica.CounterBaselines;
+import io.parley.replica.Digest;
+import io.parley.replica.Entry;
+import io.parley.replica.ForkComparison;
+import io.parley.replica.LocalRecord;
+import io.parley.replica.RepairStore;
+import io.parley.replica.Replica;
+import io.parley.replica.WriteBatch;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists and gives up this node's side of a fork. Only the origin's own node writes that side again,
+ * and only once, so no combination of calls doubles a write.
+ *
+ * <p>A call is a series of short steps between the writer's turns: {@link #begin}, then {@link
+ * #compare} or {@link #resolve} with the same arguments until it is done or throws. One call runs
+ * at a time. Only the writer may use it.
+ */
+public final class ForkResolver {
+  /** About the most that {@link #write} stages. */
+  static final int WRITE_BYTES = 4 << 20;
+
+  /** A call fails after this many ticks without progress. */
+  private static final int TIMEOUT_TICKS = 30;
+
+  /** A side that was never signed gives no evidence, so the wait for it must end. */
+  private static final int EVIDENCE_TICKS = 10;
+
+  /** What the caller does after a step. */
+  public enum Next {
+    /** Takes the next step. */
+    STEP,
+    /** Takes the next step after a tick or a response. */
+    WAIT,
+    /** Commits {@link #write}, and then takes the next step. */
+    WRITE,
+    /** Takes the result. */
+    DONE
+  }
+
+  /**
+   * What an administrator asks for.
+   *
+   * @param peer whose side is kept; null if that is evident
+   * @param discard whether to give up this side although nobody writes it again
+   * @param amounts what this side has added to counters
+   */
+  public record Request(
+      Origin origin, @Nullable String peer, boolean discard, Map<String, PnCounter.Share> amounts) {
+    /** Refuses a contradictory request with an {@link InvalidInputException}. */
+    public Request {
+      amounts = Map.copyOf(amounts);
+      if (discard && (peer == null || !amounts.isEmpty())) {
+        throw new InvalidInputException(
+            "discard: want it with the \"peer\" whose history is kept, and without amounts");
+      }
+    }
+
+    /** A request without options. */
+    public static Request of(Origin origin) {
+      return new Request(origin, null, false, Map.of());
+    }
+  }
+
+  private final Replica replica;
+  private final RepairStore rows;
+  private final LocalRecord.Source records;
+  private final Gossip gossip;
+  private final Committer committer;
+  private final Supplier<ClockReading> clock;
+  private final Predicate<Origin> hasEvidence;
+  private final Faults faults;
+  private final ForkSides sides;
+  private final PeerReader reader;
+  private final CounterBaselines baselines;
+  private @Nullable ForkResolution unfinished;
+  private @Nullable ForkComparison comparison;
+  private String comparedWith = "";
+  private VersionVector peerHas = VersionVector.EMPTY;
+  private @Nullable CopySearch search;
+  private @Nullable ForkFetch fetch;
+  private int idleTicks;
+
+  /**
+   * Create it before the node's first turn, and pass the messages of {@link Gossip#onRepair} to
+   * {@link #receive} too.
+   *
+   * @param hasEvidence whether the signed heads of an origin's two sides are kept
+   */
+  public ForkResolver(
+      Replica replica,
+      RepairStore rows,
+      LocalRecord.Source records,
+      Gossip gossip,
+      Committer committer,
+      Supplier<ClockReading> clock,
+      Predicate<Origin> hasEvidence) {
+    this.replica = replica;
+    this.rows = rows;
+    this.records = records;
+    this.gossip = gossip;
+    this.committer = committer;
+    this.clock = clock;
+    this.hasEvidence = hasEvidence;
+    this.faults = gossip.group().faults;
+    this.sides = new ForkSides(gossip);
+    this.reader = new PeerReader(gossip);
+    this.baselines = new CounterBaselines(records, replica.state());
+    gossip.keep(baselines);
+    follow(ForkResolution.unfinished(records).orElse(null));
+  }
+
+  /** The origins that can be compared. */
+  public SortedSet<Origin> origins() {
+    SortedSet<Origin> origins = sides.origins();
+    if (unfinished != null && unfinished.phase() == Phase.REWRITING) {
+      origins.add(unfinished.origin());
+    } else if (unfinished != null) {
+      origins.remove(unfinished.origin());
+    }
+    return origins;
+  }
+
+  /** The origin whose resolution was begun and must be continued. */
+  public Optional<Origin> unfinished() {
+    return Optional.ofNullable(unfinished).map(ForkResolution::origin);
+  }
+
+  /** Call it about once a second. */
+  public void tick() {
+    idleTicks++;
+    reader.tick();
+    if (fetch != null) {
+      fetch.tick();
+    }
+  }
+
+  /** Returns whether a step waits for this message. */
+  public boolean receive(RepairMessage message) {
+    return reader.receive(message);
+  }
+
+  /**
+   * Begins a call.
+   *
+   * @param fresh false to reuse the last comparison, as for the next page of a list
+   */
+  public void begin(boolean fresh) {
+    idleTicks = 0;
+    search = null;
+    reader.reset();
+    if (fresh) {
+      comparison = null;
+    }
+  }
+
+  /** A step of comparing with a peer; with the best one, if null. */
+  public Next compare(Origin origin, @Nullable String peer) {
+    committer.refresh();
+    boolean resumed = peer == null && unfinished != null && unfinished.origin().equals(origin);
+    return timed(
+        origin,
+        compareWith(
+            origin,
+            resumed ? Objects.requireNonNull(unfinished).peer() : sides.choose(origin, peer)));
+  }
+
+  /** The result of {@link #compare}. */
+  public ForkComparison comparison() {
+    return Objects.requireNonNull(comparison);
+  }
+
+  /** The peer of the {@link #comparison}. */
+  public String comparedWith() {
+    return comparedWith;
+  }
+
+  private Next timed(Origin origin, Next next) {
+    if (next != Next.WAIT) {
+      idleTicks = 0;
+    } else if (idleTicks > TIMEOUT_TICKS) {
+      throw new ForkRefusedException(
+          Reason.UNAVAILABLE,
+          "fork: the peer does not deliver its history of %s; check that gossip runs, and call again"
+              .formatted(origin));
+    }
+    return next;
+  }
+
+  private Next compareWith(Origin origin, String peer) {
+    sides.requireReadable(peer);
+    if (comparison == null || !comparison.origin().equals(origin) || !comparedWith.equals(peer)) {
+      Digest.Summary there = faults.summary(peer, origin).orElse(null);
+      if (there == null) {
+        return Next.WAIT;
+      }
+      ForkComparison.Bounds known =
+          unfinished != null && unfinished.origin().equals(origin)
+              ? unfinished.bounds()
+              : ForkComparison.Bounds.NONE;
+      comparison = new ForkComparison(replica, rows, baselines, origin, there, known);
+      comparedWith = peer;
+      peerHas = gossip.group().peers.known(peer);
+      search = null;
+    }
+    ForkComparison running = comparison;
+    if (running.nextEntry().isPresent()) {
+      var response = reader.entries(peer, origin, running.nextEntry().getAsLong());
+      response.ifPresent(one -> running.compare(one.copies().get(0), one.leaves()));
+      return response.isPresent() ? Next.STEP : Next.WAIT;
+    }
+    if (running.nextCells().isPresent()) {
+      var response = reader.cells(peer, origin, running.nextCells().getAsLong());
+      response.ifPresent(
+          one -> {
+            peerHas = peerHas.merge(one.has());
+            running.compare(one.delta());
+          });
+      return response.isPresent() ? Next.STEP : Next.WAIT;
+    }
+    if (!faults.apart(peer).containsAll(peerHas.above(replica.state().version()).keySet())) {
+      return Next.WAIT;
+    }
+    return running.classify() ? Next.DONE : Next.STEP;
+  }
+
+  /** A step of giving up this node's side. */
+  public Next resolve(Request request) {
+    committer.refresh();
+    follow(ForkResolution.unfinished(records).orElse(null));
+    if (!gossip.writable()) {
+      throw new ForkRefusedException(
+          Reason.UNAVAILABLE, "node: still joining; try again in a moment");
+    }
+    return timed(
+        request.origin(), unfinished == null ? start(request) : advance(unfinished, request));
+  }
+
+  /** A step of the {@link #unfinished} resolution. Never begins one. */
+  public Next resume() {
+    committer.refresh();
+    follow(ForkResolution.unfinished(records).orElse(null));
+    return unfinished == null ? Next.DONE : resolve(Request.of(unfinished.origin()));
+  }
+
+  /** The result of {@link #resolve}. */
+  public ForkResolution resolution(Origin origin) {
+    return ForkResolution.read(records, origin).orElseThrow();
+  }
+
+  private Next start(Request request) {
+    Origin origin = request.origin();
+    boolean own = origin.node().equals(replica.state().current().node());
+    String named = request.peer();
+    ForkResolution done = ForkResolution.read(records, origin).orElse(null);
+    if (done != null) {
+      named = named == null ? done.peer() : named;
+      if (!sides.others(origin).contains(named)) {
+        return Next.DONE;
+      }
+      if (own && !request.discard()) {
+        throw new ForkRefusedException(
+            Reason.UNSAFE,
+            "fork: this node has already given up a side of %s; resolve it at %s now"
+                .formatted(origin, named));
+      }
+    }
+    String peer = sides.choose(origin, named);
+    if (own && named == null) {
+      if (!sides.areKnown(origin)) {
+        return Next.WAIT;
+      }
+      sides.requireMinority(origin);
+    }
+    if (origin.equals(replica.state().current())) {
+      gossip.endIncarnation();
+      committer.commit(committer.begin(clock.get()));
+      return Next.STEP;
+    }
+    Next next = compareWith(origin, peer);
+    return next == Next.DONE ? decide(request, own && !request.discard()) : next;
+  }
+
+  private Next decide(Request request, boolean rewrites) {
+    Origin origin = request.origin();
+    ForkComparison found = comparison();
+    if (!request.discard() && !checkCopies(found, rewrites)) {
+      return Next.STEP;
+    }
+    // A peer that has refused nothing may still take this side's last writes.
+    boolean flowing =
+        rewrites
+            && found.version() != found.peerVersion()
+            && !faults.apart(comparedWith).contains(origin);
+    if (flowing || (!request.discard() && found.version() != replica.state().version(origin))) {
+      comparison = null;
+      return Next.WAIT;
+    }
+    if (rewrites) {
+      requireAmounts(request, 0);
+      gossip
+          .compatibility()
+          .without(Entry.STREAMS_SINCE)
+          .ifPresent(
+              node -> {
+                throw new ForkRefusedException(
+                    Reason.UNSAFE,
+                    "peer %s: runs an older release, which cannot read the copies; upgrade or remove it"
+                        .formatted(node));
+              });
+    }
+    if (found.logsDiffer() && !hasEvidence.test(origin) && idleTicks < EVIDENCE_TICKS) {
+      return Next.WAIT;
+    }
+    return save(
+        new ForkResolution(
+            origin,
+            comparedWith,
+            rewrites ? Phase.REWRITING : Phase.REMOVING,
+            found.bounds(),
+            0,
+            found.peerVersion(),
+            0,
+            0));
+  }
+
+  /**
+   * Returns false while it searches, and throws if giving up this side could lose or double writes.
+   */
+  private boolean checkCopies(ForkComparison found, boolean rewrites) {
+    if (search == null) {
+      search =
+          found.lastEntry().map(last -> new CopySearch(replica.state(), rows, last)).orElse(null);
+    }
+    if (search != null && !search.step()) {
+      return false;
+    }
+    if (rewrites && search != null && search.found()) {
+      throw new ForkRefusedException(
+          Reason.UNSAFE,
+          "fork: an earlier database of this node has already written this side of %s again; give it up with \"discard\" and \"peer\""
+              .formatted(found.origin()));
+    }
+    if (!rewrites && (search == null ? found.cells() > 0 : !search.found())) {
+      throw new ForkRefusedException(
+          Reason.UNSAFE,
+          "fork: this node has %d writes of %s that %s lacks, and finds no copies of them; resolve the fork at %s first, or give them up with \"discard\" and \"peer\""
+              .formatted(
+                  found.entries() + found.cells(),
+                  found.origin(),
+                  comparedWith,
+                  found.origin().node()));
+    }
+    return true;
+  }
+
+  private void requireAmounts(Request request, long after) {
+    request
+        .amounts()
+        .forEach(
+            (name, amount) -> {
+              PnCounter.Share share =
+                  comparison()
+                      .share(name)
+                      .orElseThrow(
+                          () ->
+                              new InvalidInputException(
+                                  "amounts: got \""
+                                      + name
+                                      + "\", want a counter of the fork's list"));
+              if (!share.merge(amount).equals(share)) {
+                throw new InvalidInputException(
+                    "amounts: got more for \"%s\" than its share of %d increments and %d decrements"
+                        .formatted(name, share.increments(), share.decrements()));
+              }
+            });
+    List<String> missing =
+        comparison().unknownAmounts(after).stream()
+            .filter(name -> !request.amounts().containsKey(name))
+            .toList();
+    if (!missing.isEmpty()) {
+      throw new ForkRefusedException(
+          Reason.UNSAFE,
+          "amounts: this node cannot tell what its side added to some counters (%d in all): %s; state that in \"amounts\""
+              .formatted(missing.size(), missing.stream().limit(10).toList()));
+    }
+  }
+
+  private Next advance(ForkResolution begun, Request request) {
+    Origin origin = begun.origin();
+    Peers peers = gossip.group().peers;
+    String peer = Objects.requireNonNullElse(request.peer(), begun.peer());
+    if (!origin.equals(request.origin())
+        || (!peer.equals(begun.peer()) && peers.isMember(begun.peer()))) {
+      throw new ForkRefusedException(
+          Reason.UNSAFE,
+          "fork: the resolution of %s with %s is under way, want one at a time"
+              .formatted(origin, begun.peer()));
+    }
+    if (begun.phase() == Phase.REMOVING) {
+      comparison = null;
+      committer.truncate(origin, begun.bounds().common(), begun.bounds().timestamp());
+      return save(begun.in(Phase.FETCHING));
+    }
+    sides.requireReadable(peer);
+    if (!peer.equals(begun.peer())) {
+      long version = peers.known(peer).get(origin);
+      return version < begun.bounds().different() ? Next.WAIT : save(begun.from(peer, version));
+    }
+    if (begun.phase() == Phase.REWRITING) {
+      if (request.discard()) {
+        return save(begun.in(Phase.REMOVING));
+      }
+      Next next = compareWith(origin, peer);
+      if (next != Next.DONE) {
+        return next;
+      }
+      requireAmounts(request, begun.through());
+      return Next.WRITE;
+    }
+    if (fetch == null) {
+      fetch = new ForkFetch(begun, replica, rows, gossip, committer, reader);
+    }
+    Next next = fetch.step(clock.get());
+    if (next == Next.DONE) {
+      save(begun.in(Phase.DONE));
+      faults.resolved(origin);
+      peers.members().forEach(member -> gossip.compareAnew(member, clock.get()));
+    }
+    return next;
+  }
+
+  /** Stages what {@link Next#WRITE} asks for: all of it, or nothing if it throws. */
+  public void write(Request request, WriteBatch batch) {
+    batch.together(
+        () -> resolution(request.origin()).rewrite(comparison(), request.amounts(), batch));
+  }
+
+  private Next save(ForkResolution progress) {
+    fetch = null;
+    if (unfinished == null) {
+      // A failed commit may have stored it. The next step reads which it is.
+      follow(progress);
+    }
+    WriteBatch batch = committer.begin(clock.get());
+    progress.attach(batch);
+    committer.commit(batch);
+    follow(progress.phase() == Phase.DONE ? null : progress);
+    return Next.STEP;
+  }
+
+  /** Keeps other holders of the given-up side from bringing it back. */
+  private void follow(@Nullable ForkResolution progress) {
+    unfinished = progress;
+    faults.resolving(progress);
+  }
+}

@@ -1,0 +1,171 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.PnCounter;
+import io.parley.merkle.Hash;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps this node's counter shares as they were when its process started. A fork begins at a start,
+ * and both sides then replace the share that tells how much each has added.
+ *
+ * <p>Nothing is kept for a start once every peer has had exactly this node's history. Only the
+ * writer may use it.
+ */
+public final class CounterBaselines {
+  /** A node without peers never has a start confirmed. */
+  private static final int MAX_STARTS = 8;
+
+  /** The version and timestamp that an origin had at a start. */
+  record Start(long version, long timestamp) {}
+
+  /**
+   * An origin's unconfirmed starts, oldest first.
+   *
+   * @param since starts below this version may be missing
+   */
+  private record Starts(long since, List<Start> all) {
+    static Starts parse(String text) {
+      long[] numbers = numbers(text);
+      List<Start> all = new ArrayList<>();
+      for (int i = 1; i < numbers.length; i += 2) {
+        all.add(new Start(numbers[i], numbers[i + 1]));
+      }
+      return new Starts(numbers[0], all);
+    }
+
+    String text() {
+      return since
+          + all.stream()
+              .map(one -> " " + one.version() + " " + one.timestamp())
+              .collect(Collectors.joining());
+    }
+  }
+
+  private final LocalRecord.Source records;
+  private final OriginState started;
+  private final Map<Origin, Starts> committed = new HashMap<>();
+
+  /** Create it before the process writes anything. */
+  public CounterBaselines(LocalRecord.Source records, ReplicaState state) {
+    this.records = records;
+    this.started = state.of(state.current());
+  }
+
+  /**
+   * Attaches what a batch with local writes must keep.
+   *
+   * @param confirmed the version of the current origin that all peers have had exactly; or -1
+   */
+  public void attach(WriteBatch batch, LongSupplier confirmed) {
+    Origin origin = batch.current();
+    boolean continued = origin.equals(started.origin());
+    Starts before = committed.computeIfAbsent(origin, same -> starts(origin).orElse(null));
+    List<Start> all = new ArrayList<>(before == null ? List.of() : before.all());
+    long since = before != null ? before.since() : continued ? started.version() : 0;
+    if (continued
+        && started.version() > 0
+        && all.stream().noneMatch(one -> one.version() == started.version())) {
+      all.add(new Start(started.version(), started.timestamp()));
+    }
+    long safe = all.isEmpty() ? -1 : confirmed.getAsLong();
+    while (!all.isEmpty() && (all.get(0).version() <= safe || all.size() > MAX_STARTS)) {
+      Start oldest = all.remove(0);
+      since = oldest.version() <= safe ? 0 : oldest.version() + 1;
+      if (before != null && before.all().contains(oldest)) {
+        batch.attach(new LocalRecord(prefix(origin, oldest), null));
+      }
+    }
+    Starts after = new Starts(since, all);
+    if (!after.equals(before)) {
+      batch.attach(new LocalRecord(prefix(origin), after.text()));
+      // The commit may fail.
+      committed.clear();
+    }
+    if (!all.isEmpty()) {
+      keepShares(batch, all.get(all.size() - 1));
+    }
+  }
+
+  private static void keepShares(WriteBatch batch, Start start) {
+    for (NamedCell replaced : batch.changes().removed()) {
+      if (replaced instanceof CounterCell cell
+          && cell.origin().equals(batch.current())
+          && cell.version() <= start.version()) {
+        batch.attach(
+            new LocalRecord(
+                key(cell, start),
+                cell.version()
+                    + " "
+                    + cell.share().increments()
+                    + " "
+                    + cell.share().decrements()));
+      }
+    }
+  }
+
+  /** Deletes all that is kept for an origin. */
+  public static void forget(Origin origin, WriteBatch batch) {
+    batch.attach(new LocalRecord(prefix(origin), null));
+  }
+
+  /**
+   * The shares that a counter had at those starts where a fork may have begun; none if such a start
+   * may be missing.
+   *
+   * @param cell the counter's latest cell
+   * @param from the least version at which the fork may have begun
+   */
+  Set<PnCounter.Share> shares(CounterCell cell, long from, Predicate<Start> possible) {
+    List<Start> all =
+        starts(cell.origin()).filter(one -> one.since() <= from).map(Starts::all).orElse(List.of());
+    Set<PnCounter.Share> shares = new HashSet<>();
+    long version = cell.version();
+    PnCounter.Share share = cell.share();
+    for (int i = all.size() - 1; i >= 0 && all.get(i).version() >= from; i--) {
+      Start start = all.get(i);
+      if (version > start.version()) {
+        // Without a record, the counter was first changed after this start.
+        long[] kept = numbers(records.read(key(cell, start)).orElse("0 0 0"));
+        version = kept[0];
+        share = new PnCounter.Share(kept[1], kept[2]);
+      }
+      if (possible.test(start)) {
+        shares.add(share);
+      }
+    }
+    return shares;
+  }
+
+  private Optional<Starts> starts(Origin origin) {
+    return records.read(prefix(origin)).map(Starts::parse);
+  }
+
+  private static long[] numbers(String text) {
+    return Arrays.stream(text.split(" ", -1)).mapToLong(Long::parseLong).toArray();
+  }
+
+  private static String prefix(Origin origin) {
+    return "baseline/" + origin + "/";
+  }
+
+  private static String prefix(Origin origin, Start start) {
+    return prefix(origin) + start.version() + "/";
+  }
+
+  private static String key(CounterCell cell, Start start) {
+    return prefix(cell.origin(), start)
+        + Hash.sha256(cell.name().getBytes(StandardCharsets.UTF_8)).hex();
+  }
+}

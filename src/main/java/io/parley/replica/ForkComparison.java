@@ -1,0 +1,399 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.PnCounter;
+import io.parley.merkle.Hash;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Finds the writes of one origin that this node has and a peer has not. Give it the peer's leaves,
+ * then the peer's named cells, and then call {@link #classify}.
+ *
+ * <p>Replaced cells leave no trace, so the version at which the histories part is known only within
+ * {@link Bounds}. Later cells can still be on both sides, because a node takes whatever fits the
+ * end of its own history. So every cell is compared.
+ *
+ * <p>It holds a bit for each entry after the first difference, and about 200 bytes for each named
+ * cell that differs. Only the writer may use it.
+ */
+public final class ForkComparison {
+  private static final int PAGE_CELLS = 512;
+  private static final long PAGE_BYTES = 1L << 20;
+
+  /**
+   * Where two histories part.
+   *
+   * @param common the last version that is known to be the same write on both sides; 0: none
+   * @param timestamp of that write
+   * @param different the first version that is known not to be
+   */
+  public record Bounds(long common, long timestamp, long different) {
+    /** Nothing is known. */
+    public static final Bounds NONE = new Bounds(0, 0, Long.MAX_VALUE);
+  }
+
+  /** The writes that only this node has, of a range of versions that ends at {@code through}. */
+  public record Writes(List<ForkedWrite> items, long through) {}
+
+  private final Replica replica;
+  private final RepairStore rows;
+  private final CounterBaselines baselines;
+  private final Origin origin;
+  private final OriginState here;
+  private final Digest.Summary there;
+
+  /** By sequence, counted from {@link #firstDifferentEntry}. */
+  private final BitSet sharedEntries = new BitSet();
+
+  private final Set<Long> unsharedCells = new HashSet<>();
+  private final Set<Long> superseded = new HashSet<>();
+  private final Map<String, CounterCell> peerShares = new HashMap<>();
+  private final SortedMap<String, Long> unknownAmounts = new TreeMap<>();
+  private long firstDifferentEntry;
+  private long nextLeaf;
+  private long compared;
+  private long bounded;
+  private long counted = -1;
+  private long common;
+  private long commonTimestamp;
+  private long different;
+
+  /** Of the first write that is known to be only the peer's. */
+  private long peerTimestamp = Long.MAX_VALUE;
+
+  private long cells;
+
+  /**
+   * @param there what the peer has of the origin
+   * @param known from an earlier comparison, whose evidence may have been replaced since
+   */
+  public ForkComparison(
+      Replica replica,
+      RepairStore rows,
+      CounterBaselines baselines,
+      Origin origin,
+      Digest.Summary there,
+      Bounds known) {
+    this.replica = replica;
+    this.rows = rows;
+    this.baselines = baselines;
+    this.origin = origin;
+    this.here = replica.state().of(origin);
+    this.there = there;
+    this.firstDifferentEntry = commonSize();
+    this.nextLeaf = logsDiffer() ? 0 : commonSize();
+    this.common = known.common();
+    this.commonTimestamp = known.timestamp();
+    this.different = Math.min(known.different(), Math.min(here.version(), there.version()));
+  }
+
+  /** The origin whose histories are compared. */
+  public Origin origin() {
+    return origin;
+  }
+
+  /** The version that this node had when the comparison began. */
+  public long version() {
+    return here.version();
+  }
+
+  /** The version that the peer had then. */
+  public long peerVersion() {
+    return there.version();
+  }
+
+  /** Whether the two logs have different heads. */
+  public boolean logsDiffer() {
+    return !here.head().equals(there.log());
+  }
+
+  private long commonSize() {
+    return Math.min(here.log().size(), there.log().size());
+  }
+
+  // ---- comparing ----
+
+  /** The sequence of the peer's entry that is needed next, with the leaves of its block. */
+  public OptionalLong nextEntry() {
+    if (nextLeaf < commonSize()) {
+      // The last one of a block comes alone.
+      return OptionalLong.of(Math.min(nextLeaf + RepairStore.BLOCK, commonSize()) - 1);
+    }
+    return firstDifferentEntry < there.log().size() && peerTimestamp == Long.MAX_VALUE
+        ? OptionalLong.of(firstDifferentEntry)
+        : OptionalLong.empty();
+  }
+
+  /** Takes the {@link #nextEntry}, and the leaves of its block up to it or further. */
+  public void compare(Entry entry, List<Hash> leaves) {
+    if (nextLeaf == commonSize()) {
+      onlyThere(entry);
+      return;
+    }
+    List<Hash> own = rows.leaves(origin, nextLeaf);
+    for (int i = 0; nextLeaf <= entry.sequence(); i++, nextLeaf++) {
+      if (!own.get(i).equals(leaves.get(i))) {
+        firstDifferentEntry = Math.min(firstDifferentEntry, nextLeaf);
+      } else if (nextLeaf > firstDifferentEntry) {
+        sharedEntries.set(Math.toIntExact(nextLeaf - firstDifferentEntry));
+      }
+    }
+  }
+
+  /** Takes the peer's named cells after {@link #nextCells}. */
+  public void compare(Delta delta) {
+    Map<Long, Cell> theirs = new TreeMap<>();
+    delta.cells().forEach(cell -> theirs.put(cell.version(), cell));
+    long end = Math.min(delta.to(), version());
+    for (long after = delta.from(); after < end; ) {
+      List<NamedCell> page = named(after, end);
+      for (NamedCell cell : page) {
+        if (!theirs.remove(cell.version(), cell)) {
+          unsharedCells.add(cell.version());
+          if (theirs.containsKey(cell.version())) {
+            differsAt(cell.version());
+          }
+        }
+      }
+      after = end(page, end);
+    }
+    for (Cell cell : theirs.values()) {
+      if (cell instanceof NamedCell named) {
+        compareRivals(named);
+      }
+    }
+    compared = delta.to();
+  }
+
+  /** The version after which the peer's named cells are needed next. */
+  public OptionalLong nextCells() {
+    return compared < there.version() ? OptionalLong.of(compared) : OptionalLong.empty();
+  }
+
+  private void compareRivals(NamedCell theirs) {
+    LateMerge merge = new LateMerge(replica);
+    if (!merge.isReplaced(theirs)) {
+      onlyThere(theirs);
+    }
+    Collection<? extends NamedCell> rivals =
+        theirs instanceof CheckpointCell
+            ? replica.state().checkpoints().all()
+            : merge.rivals(theirs);
+    for (NamedCell own : rivals) {
+      if (!own.origin().equals(origin)) {
+        continue;
+      }
+      boolean replaced = theirs.replaces(own);
+      if (replaced) {
+        superseded.add(own.version());
+      }
+      if (theirs instanceof CounterCell share) {
+        peerShares.put(share.name(), share);
+      }
+      NamedCell first = own.version() < theirs.version() ? own : theirs;
+      NamedCell second = own.version() < theirs.version() ? theirs : own;
+      if (first.timestamp() >= second.timestamp() || !second.follows(first)) {
+        differsAt(first.version());
+      }
+    }
+  }
+
+  private void onlyThere(Cell cell) {
+    differsAt(cell.version());
+    peerTimestamp = Math.min(peerTimestamp, cell.timestamp());
+  }
+
+  private void differsAt(long version) {
+    different = Math.min(different, version);
+  }
+
+  /**
+   * Reads a page of this node's cells, and returns whether the comparison is complete. This node
+   * must have the peer's writes of other origins, or a cell that they replaced would seem unshared.
+   */
+  public boolean classify() {
+    if (counted < 0) {
+      narrowBounds();
+    } else if (counted < version()) {
+      List<NamedCell> page = named(counted, version());
+      for (ForkedWrite write : unshared(page)) {
+        cells++;
+        if (write.action() == ForkedWrite.Action.NEEDS_AMOUNT) {
+          unknownAmounts.put(((NamedCell) write.cell()).name(), write.cell().version());
+        }
+      }
+      counted = end(page, version());
+    }
+    return counted >= version();
+  }
+
+  private void narrowBounds() {
+    if (bounded == 0 && firstDifferentEntry < here.log().size()) {
+      differsAt(entry(firstDifferentEntry).version());
+    }
+    if (bounded < different - 1) {
+      List<NamedCell> page = named(bounded, different - 1);
+      for (NamedCell cell : page) {
+        if (isShared(cell)) {
+          sameAt(cell);
+        } else if (!superseded.contains(cell.version())) {
+          differsAt(cell.version());
+        }
+      }
+      bounded = end(page, different - 1);
+      return;
+    }
+    List<Entry> next = replica.store().entries(origin, different - 1, version(), 1, 1);
+    long size = next.isEmpty() ? here.log().size() : next.get(0).sequence();
+    if (size > 0) {
+      sameAt(entry(size - 1));
+    }
+    counted = common;
+  }
+
+  private void sameAt(Cell cell) {
+    if (cell.version() > common && cell.version() < different) {
+      common = cell.version();
+      commonTimestamp = cell.timestamp();
+    }
+  }
+
+  private Entry entry(long sequence) {
+    return rows.entries(origin, sequence, 1)
+        .get(0)
+        .orElseThrow(
+            () -> new DamagedException(List.of(Damage.entry(origin, sequence)), List.of()));
+  }
+
+  private List<NamedCell> named(long after, long upTo) {
+    return replica.store().named(origin, after, upTo, PAGE_CELLS, PAGE_BYTES);
+  }
+
+  private static long end(List<? extends Cell> page, long ifEmpty) {
+    return page.isEmpty() ? ifEmpty : page.get(page.size() - 1).version();
+  }
+
+  // ---- results ----
+
+  /** Where the histories part. */
+  public Bounds bounds() {
+    return new Bounds(common, commonTimestamp, different);
+  }
+
+  /** The number of entries that only this node has. */
+  public long entries() {
+    return here.log().size() - firstDifferentEntry - sharedEntries.cardinality();
+  }
+
+  /** The number of named cells that only this node has. */
+  public long cells() {
+    return cells;
+  }
+
+  /** The last entry that only this node has. */
+  public Optional<Entry> lastEntry() {
+    int last = Math.toIntExact(here.log().size() - 1 - firstDifferentEntry);
+    return last < 0
+        ? Optional.empty()
+        : Optional.of(entry(firstDifferentEntry + sharedEntries.previousClearBit(last)));
+  }
+
+  /** The counters after a version whose amounts the caller must state. */
+  public List<String> unknownAmounts(long after) {
+    return unknownAmounts.entrySet().stream()
+        .filter(one -> one.getValue() > after)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** This node's share of a counter, if only this node has it. */
+  public Optional<PnCounter.Share> share(String counter) {
+    return replica.store().named(CounterCell.KIND, counter, origin).stream()
+        .filter(cell -> cell.version() > common && !isShared(cell))
+        .map(CounterCell::share)
+        .findFirst();
+  }
+
+  /** Reads up to {@code max} cells after a version. Ends between commits where it can (I13). */
+  public Writes writes(long after, int max, long bytes) {
+    List<Cell> page =
+        replica
+            .store()
+            .cells(origin, Math.min(Math.max(after, common), version()), version(), max, bytes);
+    if (end(page, version()) < version()) {
+      List<Cell> next = replica.store().cells(origin, end(page, 0), version(), 1, 1);
+      if (next.isEmpty()) {
+        return new Writes(unshared(page), version());
+      }
+      List<Cell> whole =
+          page.stream().filter(cell -> !PageEnd.sameCommit(cell, next.get(0))).toList();
+      page = whole.isEmpty() ? page : whole;
+    }
+    return new Writes(unshared(page), end(page, version()));
+  }
+
+  private boolean isShared(Cell cell) {
+    if (cell instanceof Entry entry) {
+      long offset = entry.sequence() - firstDifferentEntry;
+      return offset < 0 || sharedEntries.get(Math.toIntExact(offset));
+    }
+    return cell.version() <= compared && !unsharedCells.contains(cell.version());
+  }
+
+  private List<ForkedWrite> unshared(List<? extends Cell> page) {
+    return page.stream()
+        .filter(cell -> !isShared(cell))
+        .map(
+            cell ->
+                cell instanceof CounterCell counter
+                    ? counterWrite(counter)
+                    : ForkedWrite.of(cell, superseded.contains(cell.version())))
+        .toList();
+  }
+
+  private ForkedWrite counterWrite(CounterCell own) {
+    CounterCell theirs = peerShares.get(own.name());
+    PnCounter.Share peer = theirs == null ? PnCounter.Share.ZERO : theirs.share();
+    Set<PnCounter.Share> possible =
+        theirs == null || theirs.version() <= common
+            ? Set.of(peer)
+            : baselines.shares(own, common, start -> mayBeForkPoint(start, theirs));
+    List<PnCounter.Share> bases =
+        possible.stream()
+            .filter(
+                base ->
+                    base.merge(peer).equals(peer) && base.merge(own.share()).equals(own.share()))
+            .toList();
+    if (bases.size() != 1) {
+      return new ForkedWrite(own, ForkedWrite.Action.NEEDS_AMOUNT, peer, null);
+    }
+    PnCounter.Share amount =
+        new PnCounter.Share(
+            own.share().increments() - bases.get(0).increments(),
+            own.share().decrements() - bases.get(0).decrements());
+    return new ForkedWrite(
+        own,
+        amount.equals(PnCounter.Share.ZERO)
+            ? ForkedWrite.Action.SUPERSEDED
+            : ForkedWrite.Action.REWRITE,
+        peer,
+        amount);
+  }
+
+  /** The peer's later writes must be able to follow it. */
+  private boolean mayBeForkPoint(CounterBaselines.Start start, CounterCell theirs) {
+    return start.version() < different
+        && start.timestamp() < peerTimestamp
+        && (theirs.version() <= start.version() || theirs.timestamp() > start.timestamp());
+  }
+}

@@ -1,0 +1,139 @@
+package io.parley.it.cluster;
+
+import static io.parley.it.support.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.it.Tier;
+import io.parley.it.server.Server;
+import io.parley.it.support.LogEntry;
+import io.parley.it.support.NodeClient;
+import io.parley.it.support.SignedHeads;
+import jakarta.json.JsonObject;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A backup that starts alone forks its history, and one call brings both sides together. */
+@Tag(Tier.FULL)
+class ForkIT extends ClusterTest {
+  /** Each has two entries, an increment and a register. */
+  private static final int ROUNDS = 250;
+
+  @Test
+  void aThousandWritesOfEachSideAreEverywhereOnce() throws Exception {
+    Server server = cluster.server(2);
+    NodeClient node = server.client();
+    Path backup = server.data().resolveSibling("before-fork");
+    node.append("{\"id\":\"fork.common\"}");
+    node.increment("fork", 7);
+    cluster.awaitEqual();
+    server.copyDatabase(backup);
+    String origin = node.origin();
+    int before = node.entries().size();
+    String keptRoot = write(node, "kept", 1000);
+    cluster.awaitEqual();
+    cluster.servers().forEach(each -> SignedHeads.awaitAll(each.client()));
+
+    cluster.servers().forEach(Server::stop);
+    server.restoreDatabase(backup);
+    server.start();
+    assertEquals(origin, node.origin());
+    String givenUpRoot = write(node, "copied", 1);
+    cluster.without(server).forEach(Server::start);
+    eventually(
+        "the fork is reported", () -> assertTrue(node.problems().contains("/replica/forks")));
+
+    assertEquals(
+        Map.of("entry", 2 * ROUNDS, "register", ROUNDS, "counter", 1), listed(node, origin));
+    String resolution = "/replica/forks/" + origin + "/resolution";
+    cluster.client(1).call("POST", resolution, NodeClient.JSON, "{}").expect(409);
+    node.call("POST", resolution, NodeClient.JSON, "{\"discard\":true}").expect(400);
+    node.call("POST", "/replica/forks/nonsense/resolution", NodeClient.JSON, "{}").expect(400);
+    node.call("POST", resolution, NodeClient.JSON, "{\"peer\":\"n9\"}").expect(404);
+    JsonObject done = node.call("POST", resolution, NodeClient.JSON, "{}").expect(200).json();
+    assertEquals(2 * ROUNDS, done.getInt("entries"));
+    assertEquals(done, node.call("POST", resolution, NodeClient.JSON, "{}").expect(200).json());
+
+    cluster.awaitEqual();
+    for (Server each : cluster.servers()) {
+      check(each.client(), origin, before);
+      each.awaitReady();
+    }
+    String evidence = get(node, "/tlog/evidence").toString();
+    assertTrue(evidence.contains(keptRoot) && evidence.contains(givenUpRoot), evidence);
+    eventually("the audit", () -> assertTrue(get(node, "/audit").toString().contains(resolution)));
+  }
+
+  /** Returns the root of the side's signed head, as a note has it. */
+  private static String write(NodeClient node, String side, long by) {
+    for (int i = 0; i < ROUNDS; i++) {
+      node.increment("fork", by);
+      node.put("fork." + side + i, "value " + i);
+      node.append("{\"id\":\"fork." + side + i + "a\"}");
+      node.append("{\"id\":\"fork." + side + i + "b\"}");
+    }
+    String root = SignedHeads.awaitAll(node).get(node.origin()).getString("root");
+    return Base64.getEncoder().encodeToString(HexFormat.of().parseHex(root));
+  }
+
+  private static Map<String, Integer> listed(NodeClient node, String origin) {
+    Map<String, Integer> kinds = new HashMap<>();
+    for (String query = ""; query != null; ) {
+      JsonObject writes =
+          get(node, "/replica/forks" + query)
+              .getJsonArray("items")
+              .getJsonObject(0)
+              .getJsonObject("writes");
+      writes.getJsonArray("items").getValuesAs(JsonObject.class).stream()
+          .filter(
+              write ->
+                  write.getString("action").equals("rewrite")
+                      && !write.getString("kind").equals("checkpoint"))
+          .forEach(write -> kinds.merge(write.getString("kind"), 1, Integer::sum));
+      query =
+          writes.containsKey("next")
+              ? "?origin=" + origin + "&after=" + writes.getString("next")
+              : null;
+    }
+    return kinds;
+  }
+
+  private static void check(NodeClient node, String origin, int before) {
+    List<LogEntry> entries = node.entries();
+    assertEquals(before + 4 * ROUNDS, entries.size());
+    Set<String> ids =
+        entries.subList(before, entries.size()).stream()
+            .map(entry -> entry.text("id"))
+            .collect(Collectors.toSet());
+    for (String side : List.of("fork.kept", "fork.copied")) {
+      for (int i = 0; i < ROUNDS; i++) {
+        assertTrue(ids.containsAll(List.of(side + i + "a", side + i + "b")), side + i);
+        assertEquals(Optional.of("value " + i), node.register(side + i));
+      }
+    }
+    assertEquals(7 + 1001L * ROUNDS, node.counter("fork"));
+    JsonObject last =
+        get(node, "/log/entries?order=desc&limit=1").getJsonArray("items").getJsonObject(0);
+    assertTrue(last.getString("copyOf").startsWith(origin + "/"), last.toString());
+    assertEquals(0, node.verify().getJsonArray("mismatches").size());
+    eventually(
+        "no fork is reported",
+        () -> assertFalse(get(node, "/status").toString().contains("fork: ")));
+    assertEquals(List.of(), get(node, "/replica/forks").getJsonArray("items"));
+    assertEquals("writer", SignedHeads.awaitAll(node).get(origin).getString("role"));
+  }
+
+  private static JsonObject get(NodeClient node, String path) {
+    return node.call("GET", path, null, null).expect(200).json();
+  }
+}
