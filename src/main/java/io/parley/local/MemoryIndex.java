@@ -30,6 +30,7 @@ final class MemoryIndex implements LogIndex {
   private final Map<Hash, List<Location>> identities = new LinkedHashMap<>();
   private final SortedMap<String, StreamSummary> streams = new TreeMap<>();
   private final Map<String, SortedSet<Long>> sources = new HashMap<>();
+  private long generation;
 
   MemoryIndex(MemoryStore store) {
     this.store = store;
@@ -58,6 +59,11 @@ final class MemoryIndex implements LogIndex {
     }
   }
 
+  @Override
+  public long generation() {
+    return generation;
+  }
+
   /** Leaves the totals to {@link #recount}. */
   void remove(Entry entry) {
     Hash hash = entry.header().identity();
@@ -72,6 +78,7 @@ final class MemoryIndex implements LogIndex {
 
   /** Computes the streams' totals again, after timestamps have changed. */
   void recount(Stream<Entry> all) {
+    generation++;
     streams.clear();
     all.forEach(this::count);
   }

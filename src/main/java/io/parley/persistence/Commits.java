@@ -18,6 +18,7 @@ import io.parley.replica.RegisterCell;
 import io.parley.replica.Stamp;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
@@ -27,6 +28,9 @@ import java.util.function.Consumer;
  * forgotten and read again. Only the writer may call it, except {@link #relieve}.
  */
 final class Commits {
+  /** A rewrite has no limit on its size, and would time out again at each retry. */
+  private static final Duration REWRITE_TIMEOUT = Duration.ofMinutes(10);
+
   private final Transactions settled;
   private final Origins origins;
   private final IndexWriter index;
@@ -83,14 +87,21 @@ final class Commits {
 
   /** Runs other work in a transaction and drops the cached committed state. */
   void run(Consumer<EntityManager> work) {
+    run(Transactions.TIMEOUT, work);
+  }
+
+  private void run(Duration timeout, Consumer<EntityManager> work) {
     tiles.clear();
-    failing(() -> durability.commit(work));
+    failing(() -> durability.commit(timeout, work));
     written = CommittedState.UNKNOWN;
   }
 
-  /** As {@link #run}, for work without which the redo log's later commits could not be replayed. */
-  void runForced(Consumer<EntityManager> work) {
-    run(work);
+  /**
+   * As {@link #run}, for a change of history. Forces it, because the redo log's later commits build
+   * on it.
+   */
+  void rewrite(Consumer<EntityManager> work) {
+    run(REWRITE_TIMEOUT, work);
     failing(force);
   }
 

@@ -10,6 +10,8 @@ import java.util.Optional;
 
 /** The answers that are stored under idempotency keys. */
 public final class IdempotentAnswers implements StoredKeys {
+  static final String COLUMNS = "request_hash, origin, first_seq, entry_count, stamp, created";
+
   private static final long NOT_COUNTED = -1;
 
   private final Reads reads;
@@ -28,15 +30,14 @@ public final class IdempotentAnswers implements StoredKeys {
         em ->
             Statements.query(
                     em,
-                    "select request_hash, origin, first_seq, entry_count, stamp, created"
-                        + " from parley_idempotent_answer where name = ?",
+                    "select " + COLUMNS + " from parley_idempotent_answer where name = ?",
                     row -> answer(key, row),
                     key)
                 .stream()
                 .findFirst());
   }
 
-  private static IdempotentAnswer answer(String key, ResultSet row) throws SQLException {
+  static IdempotentAnswer answer(String key, ResultSet row) throws SQLException {
     return IdempotentAnswer.stored(
         key,
         row.getBytes(1),

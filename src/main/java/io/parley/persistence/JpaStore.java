@@ -99,7 +99,8 @@ public final class JpaStore implements Store {
     this.commits = new Commits(factory, transactions, origins, indexWriter, counter);
     this.reads = new Reads(factory, counter, suspects::add);
     this.answers = new IdempotentAnswers(reads, this.commits);
-    this.index = new JpaLogIndex(reads, origins, indexWriter, commits::run, versions::require);
+    this.index =
+        new JpaLogIndex(reads, origins, indexWriter, commits::run, versions::require, loads::get);
   }
 
   /** Finds entries by stream, key, time and identity. */
@@ -369,27 +370,22 @@ public final class JpaStore implements Store {
     commits.end();
   }
 
+  /** {@inheritDoc} Refuses entries, which need {@link #reissue} (I17). */
   @Override
   public void restamp(Restamping restamping) {
     bounds.forgetTimestamps(restamping.state().origin());
-    commits.run(
-        em -> {
-          new TimestampWriter(em, origins).write(restamping);
-          EntryTable table = origins.entries(em, restamping.state().origin()).orElseThrow();
-          indexWriter.restamp(
-              table, origins.sequenceAfter(table, restamping.first() - 1), restamping.offset());
-        });
+    commits.rewrite(em -> new TimestampWriter(em, origins).write(restamping));
   }
 
   @Override
   public void reissue(Reissue reissue) {
     bounds.forgetTimestamps(reissue.restamping().state().origin());
-    commits.runForced(em -> new SuffixWriter(em, origins, indexWriter).reissue(reissue));
+    commits.rewrite(em -> new SuffixWriter(em, origins, indexWriter).reissue(reissue));
   }
 
   @Override
   public void truncate(Truncation truncation) {
-    commits.runForced(em -> new SuffixWriter(em, origins, indexWriter).truncate(truncation));
+    commits.rewrite(em -> new SuffixWriter(em, origins, indexWriter).truncate(truncation));
   }
 
   /** {@inheritDoc} Writes to database pages that nothing else uses. */

@@ -6,26 +6,27 @@ import io.parley.persistence.cell.TimestampWriter;
 import io.parley.persistence.index.IndexTruncation;
 import io.parley.persistence.index.IndexWriter;
 import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.log.LogTree;
 import io.parley.persistence.log.OpenTiles;
 import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.log.OriginRow;
 import io.parley.persistence.log.Origins;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Entry;
-import io.parley.replica.Limits;
-import io.parley.replica.OriginPages;
 import io.parley.replica.OriginState;
 import io.parley.replica.Reissue;
 import io.parley.replica.Truncation;
 import jakarta.persistence.EntityManager;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The statements that remove an origin's last entries, or move them, in one transaction. */
 record SuffixWriter(EntityManager em, Origins origins, IndexWriter index) {
   void truncate(Truncation truncation) {
     OriginState state = truncation.state();
     EntryTable table = table(state.origin());
-    removeEntries(state, state.version());
+    removeEntries(
+        state, state.version(), () -> EntryCopies.find(origins, table, state.timestamp()));
     Statements.update(
         em,
         "delete from parley_cell where id > ? and id < ?",
@@ -45,18 +46,22 @@ record SuffixWriter(EntityManager em, Origins origins, IndexWriter index) {
           // It would otherwise add this page to the totals again.
           index.forget();
         });
-    removeEntries(reissue.restamping().state(), reissue.restamping().first() - 1);
+    OriginState ended = reissue.restamping().state();
+    removeEntries(
+        ended,
+        reissue.restamping().first() - 1,
+        () -> EntryCopies.in(table(reissue.successor()), ended.log().size()));
     new TimestampWriter(em, origins).write(reissue.restamping());
     index.load(em);
   }
 
-  private void removeEntries(OriginState left, long afterVersion) {
+  private void removeEntries(OriginState left, long afterVersion, Supplier<EntryCopies> copies) {
     EntryTable table = table(left.origin());
-    OriginPages.Read<Entry> removed =
-        (origin, after, upTo, max, bytes) ->
-            entries(origin, Math.max(after, afterVersion), upTo, max, bytes);
+    if (left.log().size() < new LogTree(table).size()) {
+      new AnswerMover(table, left.log().size(), copies).run();
+    }
     new IndexTruncation(origins, table, left.log().size())
-        .run(new OriginPages<>(removed, left.origin(), Limits.MAX_VERSION));
+        .run(CellReader.entryPages(origins, table, afterVersion));
     index.forget();
     table.truncate(left.log().size());
     em.merge(new OriginRow(table.originNo(), left));

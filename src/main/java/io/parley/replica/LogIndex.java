@@ -63,4 +63,12 @@ public interface LogIndex {
    * @return whether more may be due
    */
   boolean expire(VersionVector stable, long before, int max);
+
+  /**
+   * Changes whenever entries may have been removed or changed, which outdates caches. It costs no
+   * query.
+   */
+  default long generation() {
+    return 0;
+  }
 }

@@ -1,8 +1,6 @@
 package io.parley.replica;
 
 import io.parley.merkle.Hash;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -25,16 +23,11 @@ public record NewEntry(
   /**
    * An entry's content, to be written again.
    *
-   * @param noted whether it names the original, as {@code origin/sequence at time}
+   * @param noted whether it names the original, in a {@link CopyNote}
    */
   public static NewEntry copyOf(Entry entry, boolean noted) {
     EntryAttributes its = entry.attributes();
-    String note =
-        entry.origin()
-            + "/"
-            + entry.sequence()
-            + " at "
-            + Instant.EPOCH.plus(entry.timestamp(), ChronoUnit.MICROS);
+    String note = new CopyNote(entry.origin(), entry.sequence(), entry.timestamp()).toString();
     return new NewEntry(
         entry.stream(),
         entry.mediaType(),

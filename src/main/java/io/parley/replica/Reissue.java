@@ -2,6 +2,7 @@ package io.parley.replica;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.Frontier;
+import io.parley.merkle.SetHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,28 +43,32 @@ public record Reissue(Restamping restamping, Origin successor, boolean noted) {
             peers.without(Entry.STREAMS_SINCE).isEmpty()));
   }
 
-  /** Reads the originals and passes on their copies, page by page. */
+  /**
+   * Reads the originals and passes on their copies, page by page. The successor leaves a version
+   * unused for each cell that stays behind. Peers then wait for the pages with those cells, as they
+   * do for replacements (I13).
+   */
   public void copy(OriginPages.Read<Entry> originals, Consumer<Changes> write) {
-    OriginState state = OriginState.empty(successor);
+    OriginState ended = restamping.state();
+    long kept = restamping.first() - 1;
+    Frontier log = Frontier.empty();
+    Usage usage = Usage.NONE;
     OriginPages.Read<Entry> moved =
         (origin, after, upTo, max, bytes) ->
-            originals.page(origin, Math.max(after, restamping.first() - 1), upTo, max, bytes);
-    for (List<Entry> page : OriginPages.of(moved, restamping.state())) {
+            originals.page(origin, Math.max(after, kept), upTo, max, bytes);
+    for (List<Entry> page : OriginPages.of(moved, ended)) {
       List<Entry> copies = new ArrayList<>();
       for (Entry entry : page) {
         Stamp stamp =
-            new Stamp(successor, state.version() + 1, restamping.timestamp(entry.version()));
-        Entry copy = NewEntry.copyOf(entry, noted).at(stamp, state.log().size(), entry.salt());
+            new Stamp(successor, entry.version() - kept, restamping.timestamp(entry.version()));
+        Entry copy = NewEntry.copyOf(entry, noted).at(stamp, log.size(), entry.salt());
         copies.add(copy);
-        state =
-            new OriginState(
-                successor,
-                stamp.version(),
-                stamp.timestamp(),
-                state.log().append(copy.leaf()),
-                state.cells(),
-                state.usage().plus(copy.usage()));
+        log = log.append(copy.leaf());
+        usage = usage.plus(copy.usage());
       }
+      OriginState state =
+          new OriginState(
+              successor, ended.version() - kept, ended.timestamp(), log, SetHash.empty(), usage);
       write.accept(new Changes(successor, List.of(state), copies, List.of(), List.of()));
     }
   }

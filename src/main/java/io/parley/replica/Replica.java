@@ -3,12 +3,13 @@ package io.parley.replica;
 import io.parley.crdt.HybridClock;
 import io.parley.crdt.Origin;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A node's replica: the committed state in memory, and the hybrid clock. Writes are staged in a
@@ -24,8 +25,8 @@ public final class Replica {
   private ReplicaState state;
   private CounterCache counters;
 
-  /** May have a lower version at the next reload. */
-  private @Nullable Origin truncated;
+  /** The versions down to which origins may go at the next reload. */
+  private final Map<Origin, Long> truncated = new HashMap<>();
 
   private Replica(Store store, ReplicaState state, Duration maxAhead, RandomGenerator random) {
     this.store = store;
@@ -90,7 +91,7 @@ public final class Replica {
       // Peers may return the lost writes, and later ones must win over them (I4).
       issued = latest(state);
     }
-    truncated = null;
+    truncated.clear();
     state = restored(current, contents);
     counters = new CounterCache(store);
     clock = new HybridClock(Math.max(issued, latest(state)));
@@ -103,11 +104,11 @@ public final class Replica {
       return true;
     }
     return state.origins().values().stream()
-        .filter(known -> !known.origin().equals(truncated))
         .anyMatch(
             known -> {
               OriginState stored = contents.states().get(known.origin());
-              return stored == null || stored.version() < known.version();
+              return (stored == null ? 0 : stored.version())
+                  < truncated.getOrDefault(known.origin(), known.version());
             });
   }
 
@@ -172,7 +173,7 @@ public final class Replica {
               + origin
               + ", want a stored one of an ended origin");
     }
-    truncated = origin;
+    truncated.put(origin, version);
     store.truncate(Truncation.of(store, origin, version, timestamp));
   }
 

@@ -13,10 +13,12 @@ import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
+import io.parley.replica.Reissue;
 import io.parley.replica.RepairStore;
 import io.parley.replica.Restamping;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
+import io.parley.replica.Truncation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -170,6 +172,21 @@ final class SimulatedDisk implements Store, RepairStore {
   @Override
   public void restamp(Restamping restamping) {
     memory.restamp(restamping);
+  }
+
+  @Override
+  public void reissue(Reissue reissue) {
+    memory.reissue(reissue);
+  }
+
+  @Override
+  public void truncate(Truncation truncation) {
+    memory.truncate(truncation);
+    damaged
+        .values()
+        .removeIf(
+            within(truncation.state().origin(), truncation.state().version(), Long.MAX_VALUE));
+    garbled.retainAll(damaged.keySet());
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.parley.persistence.query.LogReader;
 import io.parley.persistence.schema.Migration;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.Changes;
+import io.parley.replica.Compatibility;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
@@ -238,16 +239,23 @@ class LogIndexTest {
     states.put(
         A, new OriginState(A, own.version(), 2 * limit, own.log(), own.cells(), own.usage()));
     write(A, 9, i -> entry(i < 5 ? "orders" : "rare.ahead", null, Identity.of("ahead" + i)));
-    Restamping restamping =
-        Replica.open("a", store, 1, Replicas.MAX_AHEAD, new SplittableRandom(1))
-            .restamping(limit / 2, limit);
+    Replica replica = Replica.open("a", store, 1, Replicas.MAX_AHEAD, new SplittableRandom(1));
+    Restamping restamping = replica.restamping(limit / 2, limit);
     assertEquals(9, restamping.count());
-    store.restamp(restamping);
-    states.put(A, restamping.state());
+    replica.reissue(restamping, 99, Compatibility.NEWEST);
+    replica.reload();
+    states.putAll(replica.state().origins());
     all.replaceAll(
         e ->
             e.timestamp() > limit
-                ? e.at(new Stamp(A, e.version(), restamping.timestamp(e.version())))
+                ? NewEntry.copyOf(e, true)
+                    .at(
+                        new Stamp(
+                            new Origin("a", 99),
+                            e.version() - restamping.first() + 1,
+                            restamping.timestamp(e.version())),
+                        e.sequence() - own.log().size(),
+                        e.salt())
                 : e);
     check(10);
     expire(state().version(), limit);

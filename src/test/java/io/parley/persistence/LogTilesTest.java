@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
 import io.parley.head.LogTiles;
+import io.parley.local.MemoryStore;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import io.parley.persistence.log.JpaLogTiles;
@@ -18,6 +19,7 @@ import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
 import io.parley.replica.OriginState;
+import io.parley.replica.Replica;
 import io.parley.replica.Replicas;
 import io.parley.replica.StoreException;
 import io.parley.tlog.Tile;
@@ -26,6 +28,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -122,9 +126,14 @@ class LogTilesTest {
   void theCacheFollowsALogThatWasReplaced() {
     growTo(800);
     Hash before = tiles.tree(A, 800).root();
-    node.store.restamp(
-        node.replica.restamping(Replicas.NOW - 1_000_000_000, Replicas.NOW - 900_000_000));
+    Replicas.write(node.replica, batch -> batch.startIncarnation(2));
+    node.replica.truncate(A, 0, 0);
     node.replica.reload();
+    Replica fork =
+        Replica.open("a", new MemoryStore(), 1, Replicas.MAX_AHEAD, new SplittableRandom(2));
+    Replicas.write(
+        fork, batch -> IntStream.range(0, 800).forEach(i -> batch.append("x", new byte[1])));
+    Replicas.merge(node.replica, fork, 1 << 20);
     leaves.clear();
     node.store.entries(A, 0, 800, 800, 1 << 20).forEach(entry -> leaves.add(entry.leaf()));
     assertNotEquals(before, MerkleTree.root(leaves));

@@ -2,6 +2,7 @@ package io.parley.persistence;
 
 import io.parley.it.Tier;
 import io.parley.postgres.SharedPostgres;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +58,14 @@ class PostgresTest {
     @Override
     Address address() throws SQLException {
       return Address.postgres();
+    }
+  }
+
+  @Nested
+  class SuffixRemoval extends SuffixRemovalTest {
+    @Override
+    Database create(Path folder) throws SQLException {
+      return Database.postgres();
     }
   }
 

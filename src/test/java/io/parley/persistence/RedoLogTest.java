@@ -11,6 +11,7 @@ import io.parley.crdt.Origin;
 import io.parley.persistence.h2.RedoFiles;
 import io.parley.persistence.query.LogReader;
 import io.parley.replica.Changes;
+import io.parley.replica.Compatibility;
 import io.parley.replica.Replica;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
@@ -117,6 +118,29 @@ class RedoLogTest {
     write();
     database.crash();
     assertSameAfterLoad();
+  }
+
+  @Test
+  void aReplayBringsNoRemovedEntryBack() {
+    write(300);
+    Origin old = replica.state().current();
+    replica.reissue(replica.restamping(0, 600), 2, Compatibility.NEWEST);
+    database.crash();
+    replica.reload();
+    assertEquals(new Origin("a", 2), replica.state().current());
+    assertEquals(300, replica.state().entries());
+    write(3);
+    database.crash();
+    assertSameAfterLoad();
+
+    replica.truncate(old, 0, 0);
+    database.crash();
+    replica.reload();
+    assertEquals(Set.of(new Origin("a", 2)), replica.state().origins().keySet());
+    write(3);
+    database.crash();
+    assertSameAfterLoad();
+    assertEquals(new Origin("a", 2), replica.state().current());
   }
 
   @Test

@@ -198,8 +198,10 @@ abstract class StoreContract {
     }
     assertEquals(3, checkTiles(database, replica));
 
-    store.restamp(
-        replica.restamping(Replicas.NOW, Replicas.NOW + Replicas.MAX_AHEAD.toMillis() * 1000));
+    replica.reissue(
+        replica.restamping(Replicas.NOW, Replicas.NOW + Replicas.MAX_AHEAD.toMillis() * 1000),
+        8,
+        Compatibility.NEWEST);
     replica.reload();
     assertEquals(3, checkTiles(database, replica));
 
@@ -209,9 +211,25 @@ abstract class StoreContract {
     assertEquals(5, checkTiles(database, replica));
   }
 
-  /** Checks the tiles of the replica's own log and returns their number. */
+  /** Checks the tiles of the replica's logs and returns their number. */
   static int checkTiles(Database database, Replica replica) throws SQLException {
-    Origin origin = replica.state().current();
+    int tiles = 0;
+    try (Connection connection = database.connection();
+        ResultSet rows =
+            connection
+                .createStatement()
+                .executeQuery("select node, incarnation, origin_no from parley_origin")) {
+      while (rows.next()) {
+        tiles +=
+            checkTiles(
+                database, replica, new Origin(rows.getString(1), rows.getLong(2)), rows.getInt(3));
+      }
+    }
+    return tiles;
+  }
+
+  private static int checkTiles(Database database, Replica replica, Origin origin, int number)
+      throws SQLException {
     List<Hash> hashes =
         replica
             .store()
@@ -228,7 +246,7 @@ abstract class StoreContract {
         List<Hash> above = new ArrayList<>();
         for (int i = 0; i < hashes.size() / TileRow.WIDTH; i++) {
           List<Hash> tile = hashes.subList(i * TileRow.WIDTH, (i + 1) * TileRow.WIDTH);
-          select.setLong(1, TileRow.id(1, level, i));
+          select.setLong(1, TileRow.id(number, level, i));
           try (ResultSet row = select.executeQuery()) {
             assertTrue(row.next(), "tile " + level + " " + i);
             assertEquals(
@@ -242,7 +260,13 @@ abstract class StoreContract {
         hashes = above;
       }
       try (ResultSet all =
-          connection.createStatement().executeQuery("select count(*) from parley_tile")) {
+          connection
+              .createStatement()
+              .executeQuery(
+                  "select count(*) from parley_tile where id >= "
+                      + TileRow.id(number, 0, 0)
+                      + " and id < "
+                      + TileRow.id(number + 1, 0, 0))) {
         all.next();
         assertEquals(checked, all.getInt(1));
       }
@@ -280,12 +304,20 @@ abstract class StoreContract {
         replica.restamping(Replicas.NOW, Replicas.NOW + Replicas.MAX_AHEAD.toMillis() * 1000);
     assertEquals(6, restamping.count());
 
-    store.restamp(restamping);
+    replica.reissue(restamping, 8, Compatibility.NEWEST);
     replica.reload();
 
-    List<Cell> after = store.cells(origin, 0, 99, 99, 100_000);
+    List<Cell> after = new ArrayList<>(store.cells(origin, 0, 99, 99, 100_000));
     assertEquals(
-        before.stream().map(Cell::version).toList(), after.stream().map(Cell::version).toList());
+        before.stream()
+            .filter(cell -> cell instanceof NamedCell || cell.version() == 1)
+            .map(Cell::version)
+            .toList(),
+        after.stream().map(Cell::version).toList());
+    after.addAll(store.cells(replica.state().current(), 0, 99, 99, 100_000));
+    after.sort(Comparator.comparingLong(Cell::timestamp));
+    assertEquals(
+        before.stream().map(Cell::getClass).toList(), after.stream().map(Cell::getClass).toList());
     assertEquals(before.subList(0, 2), after.subList(0, 2));
     for (int i = 1; i < after.size(); i++) {
       assertTrue(after.get(i).timestamp() > after.get(i - 1).timestamp());
@@ -295,7 +327,8 @@ abstract class StoreContract {
     Restamping none =
         replica.restamping(Replicas.NOW, Replicas.NOW + Replicas.MAX_AHEAD.toMillis() * 1000);
     assertEquals(0, none.count());
-    assertEquals(replica.state().of(origin), none.state());
+    assertEquals(replica.state().of(replica.state().current()), none.state());
+    assertConsistent(replica);
     assertEquals(Checkpoint.Status.COMPLETE, status(replica));
     assertEquals(
         after.get(after.size() - 1).timestamp() + 1,
@@ -352,7 +385,7 @@ abstract class StoreContract {
     assertEquals(before.subList(0, 300), store.entries(old, 0, 999, 999, 1 << 20));
     assertEquals(
         before.stream().skip(300).map(entry -> NewEntry.copyOf(entry, true).attributes()).toList(),
-        store.entries(new Origin("a", 2), 0, 600, 999, 1 << 20).stream()
+        store.entries(new Origin("a", 2), 0, 999, 999, 1 << 20).stream()
             .map(Entry::attributes)
             .toList());
     Replicas.write(replica, batch -> batch.append("x", new byte[1]));

@@ -38,7 +38,7 @@ public final class GroupLag {
   /** The lag of a group, and of its partitions in order. */
   public record Report(Lag total, List<Lag> partitions) {}
 
-  private record Known(GroupEpoch epoch, Backlog backlog, long used) {}
+  private record Known(GroupEpoch epoch, long generation, Backlog backlog, long used) {}
 
   private final Writes writer;
   private final LogIndex index;
@@ -72,12 +72,13 @@ public final class GroupLag {
   }
 
   private synchronized Backlog backlog(Group group) {
+    long generation = index.generation();
     Known known = byGroup.get(group.name());
     Backlog backlog =
-        known != null && known.epoch().equals(group.epoch())
+        known != null && known.epoch().equals(group.epoch()) && known.generation() == generation
             ? known.backlog()
             : new Backlog(index, group.definition());
-    byGroup.put(group.name(), new Known(group.epoch(), backlog, group.now()));
+    byGroup.put(group.name(), new Known(group.epoch(), generation, backlog, group.now()));
     byGroup.values().removeIf(other -> group.now() - other.used() > FORGET_MICROS);
     return backlog;
   }

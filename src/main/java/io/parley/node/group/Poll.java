@@ -74,7 +74,7 @@ public final class Poll {
     if (page.items().isEmpty()) {
       reached = page.cursors();
     }
-    idle = page.items().isEmpty() && !page.more();
+    idle = page.items().isEmpty() && page.replayed().isEmpty() && !page.more();
     return page;
   }
 

@@ -57,10 +57,15 @@ public final class PollService {
   /** An entry for the member. */
   public record Item(Entry entry, int partition, boolean conflict, boolean replay) {}
 
-  /** A page; see {@link PartitionFeed}. */
+  /**
+   * A page; see {@link PartitionFeed}.
+   *
+   * @param replayed the replays that it settles, also those whose entries are no longer in the log
+   */
   public record Result(
       GroupEpoch epoch,
       List<Item> items,
+      List<EntryRef> replayed,
       SortedMap<Integer, VersionVector> cursors,
       boolean more,
       boolean behind) {}
@@ -188,16 +193,24 @@ public final class PollService {
     int partitions = start.definition().partitions();
     EntryFilter filter = start.definition().filter();
     List<Item> items = new ArrayList<>();
+    List<EntryRef> replayed = new ArrayList<>();
     long bytes = EventLog.PAGE_BYTES;
     for (EntryRef ref : start.replay()) {
       if (!ref.isCoveredBy(state.version())) {
-        return new Result(start.epoch(), items, cursors, true, true);
+        return new Result(start.epoch(), items, replayed, cursors, true, true);
+      }
+      replayed.add(ref);
+      if (index
+          .headers(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1)
+          .isEmpty()) {
+        // Restamping has moved it, and the group gets the copy like a new entry.
+        continue;
       }
       Item item = replay(start, filter, ref);
       items.add(item);
       bytes -= item.entry().weight();
       if (items.size() == max || bytes <= 0) {
-        return new Result(start.epoch(), items, cursors, true, false);
+        return new Result(start.epoch(), items, replayed, cursors, true, false);
       }
     }
     PartitionFeed page =
@@ -213,13 +226,16 @@ public final class PollService {
             bytes);
     for (Entry entry : page.entries()) {
       Boolean replay = start.ahead().get(EntryRef.of(entry));
+      if (replay != null && replay) {
+        replayed.add(EntryRef.of(entry));
+      }
       if (replay == null || replay) {
         items.add(
             new Item(
                 entry, Partitions.of(entry, partitions), page.isConflict(entry), replay != null));
       }
     }
-    return new Result(start.epoch(), items, page.cursors(), page.more(), page.behind());
+    return new Result(start.epoch(), items, replayed, page.cursors(), page.more(), page.behind());
   }
 
   private Item replay(Start start, EntryFilter filter, EntryRef ref) {

@@ -8,7 +8,9 @@ import io.parley.persistence.log.Origins;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Cell;
 import io.parley.replica.Entry;
+import io.parley.replica.Limits;
 import io.parley.replica.NamedCell;
+import io.parley.replica.OriginPages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,6 +39,15 @@ public final class CellReader {
     this.origins = origins;
     this.table = table;
     this.after = after;
+  }
+
+  /** All entries after a version, page by page. */
+  public static OriginPages<Entry> entryPages(Origins origins, EntryTable table, long version) {
+    return new OriginPages<>(
+        (origin, after, upTo, max, bytes) ->
+            new CellReader(origins, table, Math.max(after, version)).entries(upTo, max, bytes),
+        table.origin(),
+        Limits.MAX_VERSION);
   }
 
   public List<Entry> entries(long upTo, int max, long bytes) {

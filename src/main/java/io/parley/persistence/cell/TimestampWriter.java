@@ -1,8 +1,8 @@
 package io.parley.persistence.cell;
 
 import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.log.LogTree;
 import io.parley.persistence.log.Origins;
-import io.parley.persistence.log.TileWriter;
 import io.parley.replica.CellKinds;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.NamedCell;
@@ -13,7 +13,7 @@ import io.parley.replica.Stamp;
 import jakarta.persistence.EntityManager;
 import java.util.List;
 
-/** The statements that replace timestamps, in one transaction. */
+/** The statements that replace the timestamps of named cells, in one transaction. */
 public final class TimestampWriter {
   private final EntityManager em;
   private final Origins origins;
@@ -27,9 +27,10 @@ public final class TimestampWriter {
     OriginState state = restamping.state();
     EntryTable table = origins.entries(em, state.origin()).orElseThrow();
     int number = table.originNo();
-    long firstEntry = origins.sequenceAfter(table, restamping.first() - 1);
-    table.restamp(firstEntry, restamping.offset());
-    new TileWriter(table).changed(firstEntry, state.log().size());
+    if (origins.sequenceAfter(table, restamping.first() - 1) < new LogTree(table).size()) {
+      throw new IllegalArgumentException(
+          "Entries may be signed, so they cannot be restamped in place");
+    }
     OriginPages.Read<NamedCell> moved =
         (origin, after, upTo, max, bytes) ->
             new CellReader(origins, table, Math.max(after, restamping.first() - 1))
@@ -46,10 +47,9 @@ public final class TimestampWriter {
     // Checkpoint cells also contain the timestamps of other cells.
     restamping.checkpoints().forEach(cell -> update(new CellRow(number, cell)));
     em.createQuery(
-            "update OriginRow o set o.stamp = :stamp, o.frontier = :frontier, o.setHash = :hash"
+            "update OriginRow o set o.stamp = :stamp, o.setHash = :hash"
                 + " where o.originNo = :number")
         .setParameter("stamp", state.timestamp())
-        .setParameter("frontier", state.log().encode())
         .setParameter("hash", state.cells().encode())
         .setParameter("number", number)
         .executeUpdate();

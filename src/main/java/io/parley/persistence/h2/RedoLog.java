@@ -140,8 +140,9 @@ public final class RedoLog implements Durability {
   }
 
   @Override
-  public void commit(Consumer<EntityManager> work) {
+  public void commit(Duration timeout, Consumer<EntityManager> work) {
     database.run(
+        timeout,
         em -> {
           counter.check(em);
           work.accept(em);

@@ -3,7 +3,6 @@ package io.parley.persistence.index;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
-import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.log.Origins;
 import io.parley.persistence.transaction.Statements;
@@ -139,17 +138,5 @@ record Identities(EntityManager em, Origins origins) {
         "update parley_identity set id = ? where id = ?",
         kept,
         id -> new Object[] {id | IdentityRow.KEPT, id});
-  }
-
-  /** From a sequence on, sets each timestamp to the entry's version plus {@code offset}. */
-  static void restamp(EntryTable table, long from, long offset) {
-    for (long flag : new long[] {0, IdentityRow.KEPT}) {
-      Statements.update(
-          table.em(),
-          "update parley_identity set stamp = version + ? where id >= ? and id < ?",
-          offset,
-          OriginKey.of(table.originNo(), from) | flag,
-          OriginKey.of(table.originNo() + 1, 0) | flag);
-    }
   }
 }

@@ -7,7 +7,6 @@ import io.parley.persistence.log.Origins;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Entry;
 import io.parley.replica.Identity;
-import io.parley.replica.Limits;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,24 +19,26 @@ import java.util.Objects;
 public record IndexTruncation(Origins origins, EntryTable table, long from) {
   /** Takes the removed entries, page by page. */
   public void run(Iterable<List<Entry>> removed) {
-    delete("parley_entry_key", "id", 0);
-    delete("parley_identity", "id", 0);
-    delete("parley_identity", "id", IdentityRow.KEPT);
-    delete("parley_stream_run", "first_id", 0);
+    Map<String, StreamRow> totals = new HashMap<>();
+    // Page by page, because a database may limit the time of each statement.
+    for (List<Entry> page : removed) {
+      delete(page, "parley_entry_key", 0);
+      delete(page, "parley_identity", 0);
+      delete(page, "parley_identity", IdentityRow.KEPT);
+      deleteRunsEnding(id(page.get(0).sequence()), id(page.get(page.size() - 1).sequence()));
+      page.forEach(
+          entry ->
+              totals.computeIfAbsent(entry.stream(), name -> new StreamRow(0, name)).add(0, entry));
+      removeSequences(page);
+    }
     long openEnd = StreamRunRow.openEnd(table.originNo());
+    deleteRunsEnding(openEnd, openEnd);
     Statements.update(
         table.em(),
         "update parley_stream_run set last_id = ? where last_id between ? and ?",
         openEnd,
         id(Math.max(0, from - 1)),
         openEnd);
-    Map<String, StreamRow> totals = new HashMap<>();
-    for (List<Entry> page : removed) {
-      page.forEach(
-          entry ->
-              totals.computeIfAbsent(entry.stream(), name -> new StreamRow(0, name)).add(0, entry));
-      removeSequences(page);
-    }
     subtract(totals);
   }
 
@@ -45,12 +46,22 @@ public record IndexTruncation(Origins origins, EntryTable table, long from) {
     return OriginKey.of(table.originNo(), sequence);
   }
 
-  private void delete(String rows, String column, long flag) {
+  private void delete(List<Entry> page, String rows, long flag) {
     Statements.update(
         table.em(),
-        "delete from " + rows + " where " + column + " between ? and ?",
-        id(from) | flag,
-        id(Limits.MAX_VERSION) | flag);
+        "delete from " + rows + " where id between ? and ?",
+        id(page.get(0).sequence()) | flag,
+        id(page.get(page.size() - 1).sequence()) | flag);
+  }
+
+  /** Keeps the run that begins before the removed entries. */
+  private void deleteRunsEnding(long firstId, long lastId) {
+    Statements.update(
+        table.em(),
+        "delete from parley_stream_run where last_id between ? and ? and first_id >= ?",
+        firstId,
+        lastId,
+        id(from));
   }
 
   /** A source keeps the numbers of which another copy is left. */

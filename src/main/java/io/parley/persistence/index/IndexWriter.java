@@ -81,13 +81,6 @@ public final class IndexWriter {
     SourceRanges.add(em, entries);
   }
 
-  /** Follows {@link EntryTable#restamp}. */
-  public void restamp(EntryTable table, long from, long offset) {
-    copyTimestamps(table);
-    Identities.restamp(table, from, offset);
-    load(table.em());
-  }
-
   /** Corrects totals that were migrated while these entries were damaged. */
   public void repaired(EntryTable table, List<Entry> entries) {
     if (entries.isEmpty()) {

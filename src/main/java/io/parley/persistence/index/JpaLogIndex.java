@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
 /** The index of a log in a relational database. Only the streams' totals are kept in memory. */
 public final class JpaLogIndex implements LogIndex {
@@ -28,6 +29,7 @@ public final class JpaLogIndex implements LogIndex {
   private final IndexWriter writer;
   private final Transactions transactions;
   private final BiConsumer<Origin, Long> requireVersion;
+  private final LongSupplier generation;
 
   /**
    * @param transactions those of the store's writer
@@ -38,12 +40,19 @@ public final class JpaLogIndex implements LogIndex {
       Origins origins,
       IndexWriter writer,
       Transactions transactions,
-      BiConsumer<Origin, Long> requireVersion) {
+      BiConsumer<Origin, Long> requireVersion,
+      LongSupplier generation) {
     this.reads = reads;
     this.origins = origins;
     this.writer = writer;
     this.transactions = transactions;
     this.requireVersion = requireVersion;
+    this.generation = generation;
+  }
+
+  @Override
+  public long generation() {
+    return generation.getAsLong();
   }
 
   /** Resolves a filter. The result is valid for the entries that are committed by now. */

@@ -23,7 +23,7 @@ class StreamRow {
   @Column(name = "size_bytes", nullable = false)
   long sizeBytes;
 
-  /** Tells repairs and restamping which entry {@link #firstStamp} belongs to. */
+  /** Tells repairs which entry {@link #firstStamp} belongs to. */
   @Column(name = "first_id", nullable = false)
   long firstId;
 

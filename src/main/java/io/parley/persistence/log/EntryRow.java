@@ -13,7 +13,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.util.Optional;
 
-/** A log entry; it changes only when it is repaired or restamped. */
+/** A log entry; it changes only when it is repaired. */
 @Entity
 @Table(name = "parley_entry")
 public class EntryRow {

@@ -6,7 +6,6 @@ import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
-import io.parley.replica.Limits;
 import jakarta.persistence.EntityManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -192,23 +191,19 @@ public record EntryTable(EntityManager em, int originNo, Origin origin, long fir
     insert(em, List.of(entry), same -> originNo);
   }
 
-  /** Deletes the entries from a sequence on, with their tiles. */
+  /**
+   * Deletes the entries from a sequence on, with their tiles. Call it before the frontier changes.
+   */
   public void truncate(long from) {
-    em.createQuery("delete from EntryRow e where e.id between :from and :last")
-        .setParameter("from", OriginKey.of(originNo, from))
-        .setParameter("last", OriginKey.of(originNo, Limits.MAX_VERSION))
-        .executeUpdate();
-    new TileWriter(this).changed(from, from);
-  }
-
-  /** From a sequence on, sets each timestamp to the entry's version plus {@code offset}. */
-  public void restamp(long from, long offset) {
-    em.createQuery(
-            "update EntryRow e set e.stamp = e.version + :offset where e.id between :from and :last")
-        .setParameter("offset", offset)
-        .setParameter("from", OriginKey.of(originNo, from))
-        .setParameter("last", OriginKey.of(originNo, Limits.MAX_VERSION))
-        .executeUpdate();
+    long size = new LogTree(this).size();
+    // In parts, because a database may limit the time of each statement.
+    for (long at = from; at < size; at += TileRow.WIDTH) {
+      em.createQuery("delete from EntryRow e where e.id >= :from and e.id < :to")
+          .setParameter("from", OriginKey.of(originNo, at))
+          .setParameter("to", OriginKey.of(originNo, Math.min(size, at + TileRow.WIDTH)))
+          .executeUpdate();
+    }
+    new TileWriter(this).truncate(from);
   }
 
   /** The failure of a read that met a damaged or missing row. */

@@ -43,8 +43,8 @@ public final class TileWriter {
     write(0, index, leaves);
   }
 
-  /** Rewrites the tiles for the entries from {@code first} on. */
-  public void changed(long first, long size) {
+  /** Deletes the tiles for the entries from {@code first} on. */
+  void truncate(long first) {
     long index = first / TileRow.WIDTH;
     for (int level = 0; level < LEVELS; level++) {
       table
@@ -54,9 +54,6 @@ public final class TileWriter {
           .setParameter("to", TileRow.id(table.originNo(), level + 1, 0))
           .executeUpdate();
       index /= TileRow.WIDTH;
-    }
-    for (long tile = first / TileRow.WIDTH; tile < size / TileRow.WIDTH; tile++) {
-      completed(tile, tree().computed(tile(0, tile)));
     }
   }
 

@@ -3,6 +3,7 @@ package io.parley.persistence.transaction;
 import io.parley.persistence.transaction.CommitCounter.Position;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -65,16 +66,17 @@ public final class DirectCommits implements Durability {
 
   @Override
   public void commit(Consumer<EntityManager> work, Supplier<byte[]> record) {
-    commit(work);
+    commit(Transactions.TIMEOUT, work);
   }
 
   @Override
-  public void commit(Consumer<EntityManager> work) {
+  public void commit(Duration timeout, Consumer<EntityManager> work) {
     if (position == null) {
       recover();
     }
     Position before = Objects.requireNonNull(position);
     transactions.run(
+        timeout,
         em -> {
           CommitCounter.advance(em, before);
           work.accept(em);

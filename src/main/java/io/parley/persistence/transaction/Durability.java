@@ -1,6 +1,7 @@
 package io.parley.persistence.transaction;
 
 import jakarta.persistence.EntityManager;
+import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -20,7 +21,7 @@ public interface Durability {
   void commit(Consumer<EntityManager> work, Supplier<byte[]> record);
 
   /** Commits work that cannot be replayed, which may be slower. */
-  void commit(Consumer<EntityManager> work);
+  void commit(Duration timeout, Consumer<EntityManager> work);
 
   /**
    * Does the regular maintenance. Call it every second, from any thread.

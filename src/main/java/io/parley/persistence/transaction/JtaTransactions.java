@@ -11,6 +11,7 @@ import jakarta.transaction.RollbackException;
 import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.UserTransaction;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -31,7 +32,12 @@ public record JtaTransactions(EntityManagerFactory factory, UserTransaction tran
 
   @Override
   public void run(Consumer<EntityManager> work) {
-    begin();
+    run(TIMEOUT, work);
+  }
+
+  @Override
+  public void run(Duration timeout, Consumer<EntityManager> work) {
+    begin(timeout);
     // Close after the commit, or some providers might lose unflushed changes.
     EntityManager em = null;
     try {
@@ -64,9 +70,9 @@ public record JtaTransactions(EntityManagerFactory factory, UserTransaction tran
   }
 
   /** Begins a transaction and resets the timeout. The thread may serve another application next. */
-  private void begin() {
+  private void begin(Duration timeout) {
     try {
-      transaction.setTransactionTimeout((int) TIMEOUT.toSeconds());
+      transaction.setTransactionTimeout((int) timeout.toSeconds());
       try {
         transaction.begin();
       } catch (RejectedExecutionException e) {

@@ -26,6 +26,11 @@ public interface Transactions {
    */
   void run(Consumer<EntityManager> work);
 
+  /** As {@link #run(Consumer)}, with another timeout if these transactions have one. */
+  default void run(Duration timeout, Consumer<EntityManager> work) {
+    run(work);
+  }
+
   /** As {@link #run}, but a failure becomes a {@link io.parley.replica.StoreException}. */
   default void write(String doing, Consumer<EntityManager> work) {
     try {

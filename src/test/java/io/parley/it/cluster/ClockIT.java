@@ -14,6 +14,8 @@ import io.parley.it.server.ShiftedClock;
 import io.parley.it.support.Eventually;
 import io.parley.it.support.NodeClient;
 import jakarta.json.JsonObject;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -173,6 +175,7 @@ class ClockIT extends ClusterTest {
     choose("payara");
     NodeClient node = wrong.client();
     List<Server> others = cluster.without(wrong);
+    JsonObject original;
     split(wrong, others);
     try {
       for (Server other : others) {
@@ -188,6 +191,8 @@ class ClockIT extends ClusterTest {
           () -> Instant.parse(node.append("{\"ahead\":true}").getString("timestamp")),
           ahead::isBefore);
       node.put("ahead", "of its time");
+      original = node.append("{\"signed\":true}", "ahead");
+      awaitReceipt(node, original);
       clock.by(Duration.ZERO);
       restamp(node).expect(503);
     } finally {
@@ -210,7 +215,33 @@ class ClockIT extends ClusterTest {
     assertTrue(done.getInt("cells") >= 2, done.toString());
     cluster.awaitEqual();
     assertEquals("of its time", others.get(0).client().register("ahead").orElse(""));
+    assertEquals(original.getString("origin"), done.getString("origin"));
+    JsonObject copy = node.append("{\"signed\":true}", "ahead");
+    assertEquals(node.origin(), copy.getString("origin"));
+    for (NodeClient client : List.of(node, others.get(0).client())) {
+      client.call("GET", "/log/entries/" + place(original), null, null).expect(404);
+      NodeClient.Answer found =
+          client.call("GET", "/log/entries/" + place(copy), null, null).expect(200);
+      assertEquals("{\"signed\":true}", found.body());
+      String note =
+          URLDecoder.decode(
+              found.headers().firstValue("Parley-Copy-Of").orElseThrow(), StandardCharsets.UTF_8);
+      assertTrue(note.startsWith(place(original) + " at "), note);
+      awaitReceipt(client, copy);
+    }
+    assertEquals(List.of(), node.verify().getJsonArray("mismatches"));
     wrong.awaitReady();
+  }
+
+  private static String place(JsonObject entry) {
+    return entry.getString("origin") + "/" + entry.get("sequence");
+  }
+
+  private static void awaitReceipt(NodeClient node, JsonObject entry) {
+    eventually(
+        "it is signed",
+        () -> node.call("GET", "/log/entries/" + place(entry) + "/receipt", null, null).status(),
+        status -> status == 200);
   }
 
   /** Runs two restampings at once while a peer is frozen. Returns their statuses, lowest first. */

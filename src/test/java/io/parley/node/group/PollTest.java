@@ -17,6 +17,7 @@ import io.parley.node.group.PollService.Item;
 import io.parley.node.group.PollService.Request;
 import io.parley.node.group.PollService.Result;
 import io.parley.node.state.FeedService;
+import io.parley.replica.Compatibility;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
@@ -134,6 +135,23 @@ class PollTest {
     assertEquals(List.of(new Item(parked, 0, false, true)), page.items());
     acknowledge(page);
     assertEquals(List.of(), entries(stored(10)));
+  }
+
+  @Test
+  void theReplayOfARestampedEntryIsSettledAndItsCopyComes() {
+    Entry parked = park(node.append(0));
+    acknowledge(stored(10));
+    node.replica.reissue(
+        node.replica.restamping(node.now, parked.timestamp() - 1), 99, Compatibility.NEWEST);
+    node.replica.reload();
+    requestReplay();
+
+    Result page = stored(10);
+
+    assertEquals(List.of(EntryRef.of(parked)), page.replayed());
+    assertEquals(List.of(new Origin("a", 99)), entries(page).stream().map(Entry::origin).toList());
+    node.progress(progress -> progress.acknowledge(page.cursors(), Set.copyOf(page.replayed())));
+    assertEquals(List.of(), node.group().partition(0).parked());
   }
 
   @Test

@@ -44,6 +44,9 @@ public final class PolledNode implements Writes {
                 getClass().getClassLoader(),
                 new Class<?>[] {LogIndex.class},
                 (proxy, method, arguments) -> {
+                  if (method.getName().equals("generation")) {
+                    return ((MemoryStore) replica.store()).index().generation();
+                  }
                   indexReads++;
                   if (indexFailure != null) {
                     throw indexFailure;

@@ -16,6 +16,7 @@ import jakarta.transaction.Status;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.UserTransaction;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -82,6 +83,8 @@ class JtaTransactionsTest {
   void theTimeoutIsThatOfThisTransactionAlone() {
     transactions.run(used -> assertEquals(0, timeout));
     assertEquals(15, begunWith);
+    transactions.run(Duration.ofMinutes(2), used -> assertEquals(0, timeout));
+    assertEquals(120, begunWith);
     failures.put("begin", new SystemException("down"));
     assertThrows(StoreException.class, () -> transactions.run(used -> {}));
     assertEquals(0, timeout);

@@ -1,0 +1,168 @@
+package io.parley.persistence;
+
+import io.parley.crdt.Origin;
+import io.parley.persistence.EntryCopies.Place;
+import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.transaction.Statements;
+import jakarta.persistence.EntityManager;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Points idempotency keys from a log's removed entries to their copies, because other entries may
+ * take those places. A key whose entries have no copies is deleted, so that a retry writes them
+ * again.
+ */
+final class AnswerMover {
+  /** Few, because a response may be large. */
+  private static final int ROWS_AT_ONCE = 64;
+
+  private static final DateTimeFormatter TIME =
+      new DateTimeFormatterBuilder().appendInstant(6).toFormatter(Locale.ROOT);
+
+  /** How stored responses name an entry: an append has a line for each, and a batch has JSON. */
+  private static final Pattern LINE =
+      Pattern.compile("(?m)^(?<sequence>\\d+) \\d+ (?<duplicate>true|false) (?<origin>\\S+)$");
+
+  private static final Pattern JSON =
+      Pattern.compile(
+          "\"origin\":\"(?<origin>[^\"]+)\",\"sequence\":(?<sequence>\\d{1,18}),\"timestamp\":\"[^\"]+\"");
+
+  private final EntityManager em;
+  private final Origin origin;
+  private final long from;
+  private final Supplier<EntryCopies> search;
+  private @Nullable EntryCopies copies;
+
+  /**
+   * @param from the first removed sequence
+   * @param search runs only if a key needs it
+   */
+  AnswerMover(EntryTable log, long from, Supplier<EntryCopies> search) {
+    this.em = log.em();
+    this.origin = log.origin();
+    this.from = from;
+    this.search = search;
+  }
+
+  void run() {
+    for (List<IdempotentAnswer> page = after("");
+        !page.isEmpty();
+        page = after(page.get(page.size() - 1).key())) {
+      List<String> outdated = new ArrayList<>();
+      List<IdempotentAnswerRow> rows = new ArrayList<>();
+      for (IdempotentAnswer answer : page) {
+        Optional<IdempotentAnswer> moved =
+            answer.response().isEmpty() ? moveRange(answer) : moveText(answer, answer.response());
+        if (!moved.equals(Optional.of(answer))) {
+          outdated.add(answer.key());
+          moved.map(IdempotentAnswerRow::new).ifPresent(rows::add);
+        }
+      }
+      Statements.updateEach(
+          em,
+          "delete from parley_idempotent_answer where name = ?",
+          outdated,
+          key -> new Object[] {key});
+      Statements.insert(em, rows);
+    }
+  }
+
+  private List<IdempotentAnswer> after(String key) {
+    return Statements.query(
+        em,
+        "select "
+            + IdempotentAnswers.COLUMNS
+            + ", name from parley_idempotent_answer where name > ? order by name fetch first ? rows only",
+        row -> IdempotentAnswers.answer(row.getString("name"), row),
+        key,
+        ROWS_AT_ONCE);
+  }
+
+  private Optional<IdempotentAnswer> moveRange(IdempotentAnswer answer) {
+    if (!answer.origin().equals(origin) || answer.last() < from) {
+      return Optional.of(answer);
+    }
+    Optional<Place> first = answer.first() < from ? Optional.empty() : copyOf(answer.first());
+    if (answer.count() == 1
+        || first.map(place -> place.plus(answer.count() - 1)).equals(copyOf(answer.last()))) {
+      return first.map(place -> with(answer, place, ""));
+    }
+    return moveText(
+        answer,
+        LongStream.range(0, answer.count())
+            .mapToObj(i -> line(start(answer).plus(i), "false"))
+            .collect(Collectors.joining("\n")));
+  }
+
+  private Optional<IdempotentAnswer> moveText(IdempotentAnswer answer, String response) {
+    boolean json = response.startsWith("{");
+    Matcher entry = (json ? JSON : LINE).matcher(response);
+    StringBuilder moved = new StringBuilder();
+    Place start = start(answer);
+    while (entry.find()) {
+      long sequence = Long.parseLong(entry.group("sequence"));
+      if (sequence < from || !entry.group("origin").equals(origin.toString())) {
+        continue;
+      }
+      Place copy = copyOf(sequence).orElse(null);
+      if (copy != null) {
+        entry.appendReplacement(
+            moved,
+            Matcher.quoteReplacement(json ? json(copy) : line(copy, entry.group("duplicate"))));
+        start = start.origin().equals(origin) ? copy : start;
+      } else if (answer.origin().equals(origin)) {
+        // Under another origin it only met a duplicate, and its own writes are still there.
+        return Optional.empty();
+      }
+    }
+    return Optional.of(with(answer, start, entry.appendTail(moved).toString()));
+  }
+
+  private Optional<Place> copyOf(long sequence) {
+    if (copies == null) {
+      copies = search.get();
+    }
+    return copies.of(sequence);
+  }
+
+  private static String line(Place place, String duplicate) {
+    return place.sequence() + " " + place.timestamp() + " " + duplicate + " " + place.origin();
+  }
+
+  private static String json(Place place) {
+    return "\"origin\":\"%s\",\"sequence\":%s,\"timestamp\":\"%s\""
+        .formatted(
+            place.origin(),
+            place.sequence(),
+            TIME.format(Instant.EPOCH.plus(place.timestamp(), ChronoUnit.MICROS)));
+  }
+
+  private static Place start(IdempotentAnswer answer) {
+    return new Place(answer.origin(), answer.first(), answer.timestamp());
+  }
+
+  private static IdempotentAnswer with(IdempotentAnswer answer, Place start, String response) {
+    return new IdempotentAnswer(
+        answer.key(),
+        answer.request(),
+        start.origin(),
+        start.sequence(),
+        answer.count(),
+        start.timestamp(),
+        answer.createdMicros(),
+        response);
+  }
+}
