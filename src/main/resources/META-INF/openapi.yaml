@@ -5,7 +5,7 @@ info:
   description: |
     One shared, convergent state for a group of Jakarta EE servers. Paths are under the application, at /parley.
 
-    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users and the audit; `parley-monitor` GET /metrics and /status alone; `parley-auditor` only GET under /tlog, and receipts without attributes and payload; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, submit states, and create and join groups; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
+    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users, forks and the audit; `parley-monitor` GET /metrics and /status alone; `parley-auditor` only GET under /tlog, and receipts without attributes and payload; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, submit states, and create and join groups; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
 
     Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds. `Parley-Served-By` gives the node's origin. A route refuses a `Parley-` header that it cannot honour with 400.
 
@@ -3952,8 +3952,8 @@ paths:
       - replica
       summary: Correct the timestamps of writes that this node made with a wrong clock
       description: >-
-        For a node whose clock was wrong while nobody could tell, and is right again. Versions,
-        sequences and values stay. Each peer is asked what it has, and this node sends nothing
+        For a node whose clock was wrong while nobody could tell, and is right again. Values stay.
+        Entries move to a new incarnation, with `copyOf` naming the original. Each peer is asked what it has, and this node sends nothing
         meanwhile, 10 s at the most. The call is refused unless each peer is live and answers, or is removed, and has
         none of these cells. Reads all of this node's own log; writes wait meanwhile.
       parameters:
@@ -4010,6 +4010,70 @@ paths:
           $ref: '#/components/responses/Internal'
         '503':
           $ref: '#/components/responses/Unavailable'
+  /api/v1/replica/forks:
+    get:
+      operationId: listForks
+      tags: [replica]
+      summary: What only this node's side of each fork has
+      description: Needs `parley-admin`. Compares whole logs with a peer, which can take minutes. `limit` applies to each fork's writes.
+      parameters:
+      - {name: origin, in: query, description: Only this fork. Required with `after`, schema: {$ref: '#/components/schemas/Origin'}}
+      - {name: peer, in: query, description: The node to compare with, schema: {$ref: '#/components/schemas/NodeId'}}
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Up to 16 forks
+          content: {application/json: {schema: {$ref: '#/components/schemas/ForkList'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/replica/forks/{origin}/resolution:
+    post:
+      operationId: resolveFork
+      tags: [replica]
+      summary: Write this side of a fork again under a new incarnation, and take the other side
+      description: Call the node that the origin names, then every other node that had its side. The node is not ready meanwhile, which can take minutes. Safe to repeat. A 409 says what the call needs first.
+      parameters:
+      - $ref: '#/components/parameters/origin'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: false
+        content: {application/json: {schema: {$ref: '#/components/schemas/ForkResolution'}}}
+      responses:
+        '200':
+          description: The node has taken the other side
+          content: {application/json: {schema: {$ref: '#/components/schemas/ResolvedFork'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
   /api/v1/status:
     get:
       operationId: status
@@ -7003,6 +7067,75 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/Evidence'}}
+    ForkList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Fork'}}
+    Fork:
+      type: object
+      required: [origin, peer, commonVersion, version, peerVersion, entries, cells, writes]
+      properties:
+        origin: {$ref: '#/components/schemas/Origin'}
+        peer: {$ref: '#/components/schemas/NodeId'}
+        commonVersion: {type: integer, format: int64, description: The sides agree up to this version}
+        version: {type: integer, format: int64}
+        peerVersion: {type: integer, format: int64}
+        entries: {type: integer, format: int64, description: The entries that only this side has}
+        cells: {type: integer, format: int64, description: Its other writes}
+        writes:
+          type: object
+          required: [items]
+          properties:
+            items: {type: array, items: {$ref: '#/components/schemas/ForkedWrite'}}
+            next: {$ref: '#/components/schemas/Next'}
+    ForkedWrite:
+      type: object
+      description: An entry has `sequence` and `stream`, any other write a `name`. A counter has both sides' shares and, if known, the `amount` that this side added
+      required: [version, time, kind, action]
+      properties:
+        version: {type: integer, format: int64}
+        time: {$ref: '#/components/schemas/Time'}
+        kind: {type: string, enum: [entry, counter, register, maximum, user, checkpoint, group]}
+        action: {type: string, enum: [rewrite, superseded, drop, needs-amount], description: What a resolution would do with it}
+        sequence: {type: integer, format: int64}
+        stream: {$ref: '#/components/schemas/StreamName'}
+        name: {type: string}
+        share: {$ref: '#/components/schemas/ForkedShare'}
+        peerShare: {$ref: '#/components/schemas/ForkedShare'}
+        amount: {$ref: '#/components/schemas/ForkedShare'}
+    ForkedShare:
+      type: object
+      required: [increments, decrements]
+      properties:
+        increments: {type: integer, format: int64}
+        decrements: {type: integer, format: int64}
+    ForkResolution:
+      type: object
+      description: '`peer` is the node whose side is kept. It is required with `discard`, or if at least half of the peers have this side'
+      additionalProperties: false
+      properties:
+        peer: {$ref: '#/components/schemas/NodeId'}
+        discard: {type: boolean, default: false, description: Drops this side without copies}
+        amounts:
+          type: array
+          description: What this side added to the counters listed as `needs-amount`
+          items:
+            type: object
+            additionalProperties: false
+            required: [name]
+            properties:
+              name: {type: string}
+              increments: {type: integer, format: int64, minimum: 0}
+              decrements: {type: integer, format: int64, minimum: 0}
+    ResolvedFork:
+      type: object
+      required: [origin, peer, entries, cells]
+      properties:
+        origin: {$ref: '#/components/schemas/Origin'}
+        peer: {$ref: '#/components/schemas/NodeId'}
+        entries: {type: integer, format: int64, description: The entries that were written again}
+        cells: {type: integer, format: int64, description: The other writes that were}
   securitySchemes:
     password:
       type: http
