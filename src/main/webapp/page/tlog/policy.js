@@ -14,6 +14,9 @@ const NONE = 'none';
 /** @param {Head} head */
 const nodeKeyName = head => /^(.*)~[0-9a-f]{16}$/.exec(head.name)?.[1];
 
+/** @param {string[]} words after a key; a second key must not pass for a URL */
+const isOptionalUrl = words => words.length === 0 || (words.length === 1 && !/\+[0-9a-f]{8}\+/.test(words[0]));
+
 export class Policy {
   /** @type {Key[]} */
   #logs = [];
@@ -31,7 +34,7 @@ export class Policy {
     const policy = new Policy();
     const lines = text
       .split(/\r\n?|\n/)
-      .map((line, i) => ({number: i + 1, words: line.replace(/(^|\s)#.*/, '').split(/\s+/).filter(Boolean)}))
+      .map((line, i) => ({number: i + 1, words: line.replace(/(^|\s)#.*/s, '').split(/\s+/).filter(Boolean)}))
       .filter(({words}) => words.length > 0);
     const onlyKeys = lines.every(({words}) => words.length === 1);
     for (const {number, words} of lines) {
@@ -54,9 +57,9 @@ export class Policy {
   /** @param {string[]} words */
   async #define(words) {
     const [keyword, first, second, ...rest] = words;
-    if (keyword === 'log' && first && rest.length === 0) {
+    if (keyword === 'log' && first && isOptionalUrl(words.slice(2))) {
       this.#logs.push(await parseKey(first, LOG_KEY));
-    } else if (keyword === 'witness' && second && rest.length <= 1) {
+    } else if (keyword === 'witness' && second && isOptionalUrl(rest)) {
       const key = await parseKey(second, WITNESS_KEY);
       if ([...this.#witnesses.values()].some(other => equal(other.publicKey, key.publicKey))) {
         throw new Error(`${first} has the key of another witness.`);

@@ -17,7 +17,7 @@ const ALERT_SECONDS = 5;
 const FORK_ADVICE =
   'A fork usually means that a node started from an old backup while no peer was reachable. It does not heal automatically: ' +
   'on that node, an administrator lists the writes that only it has with GET /api/v1/replica/forks, and copies them to all nodes with ' +
-  'POST /api/v1/replica/forks/{origin}/resolution. See operating.md.';
+  'POST /api/v1/replica/forks/{origin}/resolution. See forks.md.';
 
 /** @param {{state: string}} node */
 export const isUnreachable = node => ['silent', 'gone', 'stale'].includes(node.state);

@@ -124,7 +124,10 @@ class VerifyDialogTest {
         browser.executeScript("return document.querySelector('li time').dateTime"));
     assertSays(verify(RECEIPT, LOG, SHOWN), VERIFIED, "n2: its key is not in the policy");
     assertSays(
-        verify(RECEIPT, "\ufeff# Ours\r\n" + POLICY.replace("\n", " # Checked\r\n\t"), SHOWN),
+        verify(
+            RECEIPT,
+            "\ufeff# Ours\u2028quorum none\r\n" + POLICY.replace("\n", " # Checked\r\n\t"),
+            SHOWN),
         VERIFIED);
     node.responses.put("policy", POLICY);
     assertSays(verify(RECEIPT, "", SHOWN), "Verified only with keys from n9", "weaker");
@@ -212,6 +215,7 @@ class VerifyDialogTest {
       witness c WITNESS;group g 2 a c;quorum g | Line 4: c has the key of another
       log WITNESS;quorum a                     | not the Ed25519 key of a log
       quorum b;quorum none                     | Line 5: The quorum is already defined
+      log WITNESS WITNESS;quorum a             | Line 4: policy: got
       quorum c                                 | Line 4: No earlier line defines c
       group g any a                            | no quorum line
       """)
