@@ -912,11 +912,20 @@
               <goal>shade</goal>
             </goals>
             <configuration>
+              <!-- The plugin reads extra jars only beside the project's artifact, so it gets the WAR and takes nothing from it. -->
               <artifactSet>
-                <excludes>
-                  <exclude>*:*</exclude>
-                </excludes>
+                <includes>
+                  <include>io.parley:parley</include>
+                </includes>
               </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>io.parley:parley</artifact>
+                  <excludes>
+                    <exclude>**</exclude>
+                  </excludes>
+                </filter>
+              </filters>
               <extraJars>
                 <extraJar>${client.unshaded}</extraJar>
               </extraJars>
