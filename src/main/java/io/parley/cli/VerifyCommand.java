@@ -31,7 +31,7 @@ import picocli.CommandLine.ParentCommand;
       "parley verify RECEIPT (--policy=FILE | --key=VKEY) [OPTIONS]",
       "   or: parley verify PROOF --root=HEX (--state=FILE | --chunk=FILE) [--id=ID]"
     },
-    description = "Checks an entry's receipt or a checkpoint's proof, offline.%n")
+    description = "Checks an entry's receipt or a checkpoint's proof, offline.")
 final class VerifyCommand implements Callable<Integer> {
   @ParentCommand @Nullable Main main;
 
