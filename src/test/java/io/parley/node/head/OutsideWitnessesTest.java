@@ -160,11 +160,11 @@ class OutsideWitnessesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"X-Endless: ", "Content-Length: 60000\r\n\r\n"})
+  @ValueSource(strings = {"X-Endless: ", "Connection: close\r\nContent-Length: 60000\r\n\r\n"})
   void aResponseThatDripsIsAborted(String start) throws IOException {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       node.start(
-          a.vkey() + " http://127.0.0.1:" + server.getLocalPort(), Duration.ofSeconds(1), SOON);
+          a.vkey() + " http://127.0.0.1:" + server.getLocalPort(), Duration.ofSeconds(1), NEVER);
       try (Socket socket = server.accept()) {
         socket.getOutputStream().write(("HTTP/1.1 200 OK\r\n" + start).getBytes(UTF_8));
         eventually(
@@ -172,6 +172,33 @@ class OutsideWitnessesTest {
             () -> assertThrows(IOException.class, () -> socket.getOutputStream().write('x')));
       }
       awaitError(0, "timed out");
+    }
+  }
+
+  /** The JDK drains such a body on a thread of its own, so the socket stays open. */
+  @Test
+  void aDrippingBodyOnAPersistentConnectionHoldsNoThreadOfTheNode() throws IOException {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      node.start(
+          a.vkey() + " http://127.0.0.1:" + server.getLocalPort(), Duration.ofSeconds(1), NEVER);
+      try (Socket socket = server.accept()) {
+        socket
+            .getOutputStream()
+            .write("HTTP/1.1 200 OK\r\nContent-Length: 60000\r\n\r\n".getBytes(UTF_8));
+        eventually(
+            "no thread reads on",
+            () -> {
+              try {
+                socket.getOutputStream().write('x');
+              } catch (IOException closed) {
+                // That ends the read too.
+              }
+              assertTrue(node.status(0).error().contains("timed out"));
+              assertFalse(
+                  node.threads.stream()
+                      .anyMatch(thread -> thread.getState() == Thread.State.RUNNABLE));
+            });
+      }
     }
   }
 
