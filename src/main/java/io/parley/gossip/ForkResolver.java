@@ -8,13 +8,11 @@ import io.parley.gossip.ForkRefusedException.Reason;
 import io.parley.gossip.ForkResolution.Phase;
 import io.parley.replica.CounterBaselines;
 import io.parley.replica.Digest;
-import io.parley.replica.Entry;
 import io.parley.replica.ForkComparison;
 import io.parley.replica.LocalRecord;
 import io.parley.replica.RepairStore;
 import io.parley.replica.Replica;
 import io.parley.replica.WriteBatch;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -92,7 +90,7 @@ public final class ForkResolver {
   private @Nullable ForkComparison comparison;
   private String comparedWith = "";
   private VersionVector peerHas = VersionVector.EMPTY;
-  private @Nullable CopySearch search;
+  private @Nullable ForkChecks checks;
   private @Nullable ForkFetch fetch;
   private int idleTicks;
 
@@ -162,7 +160,7 @@ public final class ForkResolver {
    */
   public void begin(boolean fresh) {
     idleTicks = 0;
-    search = null;
+    checks = null;
     reader.reset();
     if (fresh) {
       comparison = null;
@@ -216,7 +214,7 @@ public final class ForkResolver {
       comparison = new ForkComparison(replica, rows, baselines, origin, there, known);
       comparedWith = peer;
       peerHas = gossip.group().peers.known(peer);
-      search = null;
+      checks = null;
     }
     ForkComparison running = comparison;
     if (running.nextEntry().isPresent()) {
@@ -299,7 +297,7 @@ public final class ForkResolver {
   private Next decide(Request request, boolean rewrites) {
     Origin origin = request.origin();
     ForkComparison found = comparison();
-    if (!request.discard() && !checkCopies(found, rewrites)) {
+    if (!request.discard() && !checks().checkCopies(rewrites)) {
       return Next.STEP;
     }
     // A peer that has refused nothing may still take this side's last writes.
@@ -312,17 +310,8 @@ public final class ForkResolver {
       return Next.WAIT;
     }
     if (rewrites) {
-      requireAmounts(request, 0);
-      gossip
-          .compatibility()
-          .without(Entry.STREAMS_SINCE)
-          .ifPresent(
-              node -> {
-                throw new ForkRefusedException(
-                    Reason.UNSAFE,
-                    "peer %s: runs an older release, which cannot read the copies; upgrade or remove it"
-                        .formatted(node));
-              });
+      checks().requireAmounts(request, 0);
+      ForkChecks.requireUpgraded(gossip.compatibility());
     }
     if (found.logsDiffer() && !hasEvidence.test(origin) && idleTicks < EVIDENCE_TICKS) {
       return Next.WAIT;
@@ -339,66 +328,11 @@ public final class ForkResolver {
             0));
   }
 
-  /**
-   * Returns false while it searches, and throws if giving up this side could lose or double writes.
-   */
-  private boolean checkCopies(ForkComparison found, boolean rewrites) {
-    if (search == null) {
-      search =
-          found.lastEntry().map(last -> new CopySearch(replica.state(), rows, last)).orElse(null);
+  private ForkChecks checks() {
+    if (checks == null) {
+      checks = new ForkChecks(replica, rows, comparison(), comparedWith);
     }
-    if (search != null && !search.step()) {
-      return false;
-    }
-    if (rewrites && search != null && search.found()) {
-      throw new ForkRefusedException(
-          Reason.UNSAFE,
-          "fork: an earlier database of this node has already written this side of %s again; give it up with \"discard\" and \"peer\""
-              .formatted(found.origin()));
-    }
-    if (!rewrites && (search == null ? found.cells() > 0 : !search.found())) {
-      throw new ForkRefusedException(
-          Reason.UNSAFE,
-          "fork: this node has %d writes of %s that %s lacks, and finds no copies of them; resolve the fork at %s first, or give them up with \"discard\" and \"peer\""
-              .formatted(
-                  found.entries() + found.cells(),
-                  found.origin(),
-                  comparedWith,
-                  found.origin().node()));
-    }
-    return true;
-  }
-
-  private void requireAmounts(Request request, long after) {
-    request
-        .amounts()
-        .forEach(
-            (name, amount) -> {
-              PnCounter.Share share =
-                  comparison()
-                      .share(name)
-                      .orElseThrow(
-                          () ->
-                              new InvalidInputException(
-                                  "amounts: got \""
-                                      + name
-                                      + "\", want a counter of the fork's list"));
-              if (!share.merge(amount).equals(share)) {
-                throw new InvalidInputException(
-                    "amounts: got more for \"%s\" than its share of %d increments and %d decrements"
-                        .formatted(name, share.increments(), share.decrements()));
-              }
-            });
-    List<String> missing =
-        comparison().unknownAmounts(after).stream()
-            .filter(name -> !request.amounts().containsKey(name))
-            .toList();
-    if (!missing.isEmpty()) {
-      throw new ForkRefusedException(
-          Reason.UNSAFE,
-          "amounts: this node cannot tell what its side added to some counters (%d in all): %s; state that in \"amounts\""
-              .formatted(missing.size(), missing.stream().limit(10).toList()));
-    }
+    return checks;
   }
 
   private Next advance(ForkResolution begun, Request request) {
@@ -430,7 +364,7 @@ public final class ForkResolver {
       if (next != Next.DONE) {
         return next;
       }
-      requireAmounts(request, begun.through());
+      checks().requireAmounts(request, begun.through());
       return Next.WRITE;
     }
     if (fetch == null) {

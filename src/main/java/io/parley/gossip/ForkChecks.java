@@ -1,0 +1,100 @@
+package io.parley.gossip;
+
+import io.parley.crdt.InvalidInputException;
+import io.parley.crdt.PnCounter;
+import io.parley.gossip.ForkRefusedException.Reason;
+import io.parley.gossip.ForkResolver.Request;
+import io.parley.replica.Compatibility;
+import io.parley.replica.Entry;
+import io.parley.replica.ForkComparison;
+import io.parley.replica.RepairStore;
+import io.parley.replica.Replica;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Refuses a resolution that could lose or double the writes that a comparison has found. */
+final class ForkChecks {
+  private final Replica replica;
+  private final RepairStore rows;
+  private final ForkComparison found;
+  private final String peer;
+  private @Nullable CopySearch search;
+
+  ForkChecks(Replica replica, RepairStore rows, ForkComparison found, String peer) {
+    this.replica = replica;
+    this.rows = rows;
+    this.found = found;
+    this.peer = peer;
+  }
+
+  /**
+   * Returns false while it searches, and throws if giving up this side could lose or double writes.
+   */
+  boolean checkCopies(boolean rewrites) {
+    if (search == null) {
+      search =
+          found.lastEntry().map(last -> new CopySearch(replica.state(), rows, last)).orElse(null);
+    }
+    if (search != null && !search.step()) {
+      return false;
+    }
+    if (rewrites && search != null && search.found()) {
+      throw new ForkRefusedException(
+          Reason.UNSAFE,
+          "fork: an earlier database of this node has already written this side of %s again; give it up with \"discard\" and \"peer\""
+              .formatted(found.origin()));
+    }
+    if (!rewrites && (search == null ? found.cells() > 0 : !search.found())) {
+      throw new ForkRefusedException(
+          Reason.UNSAFE,
+          "fork: this node has %d writes of %s that %s lacks, and finds no copies of them; resolve the fork at %s first, or give them up with \"discard\" and \"peer\""
+              .formatted(
+                  found.entries() + found.cells(), found.origin(), peer, found.origin().node()));
+    }
+    return true;
+  }
+
+  void requireAmounts(Request request, long after) {
+    request
+        .amounts()
+        .forEach(
+            (name, amount) -> {
+              PnCounter.Share share =
+                  found
+                      .share(name)
+                      .orElseThrow(
+                          () ->
+                              new InvalidInputException(
+                                  "amounts: got \""
+                                      + name
+                                      + "\", want a counter of the fork's list"));
+              if (!share.merge(amount).equals(share)) {
+                throw new InvalidInputException(
+                    "amounts: got more for \"%s\" than its share of %d increments and %d decrements"
+                        .formatted(name, share.increments(), share.decrements()));
+              }
+            });
+    List<String> missing =
+        found.unknownAmounts(after).stream()
+            .filter(name -> !request.amounts().containsKey(name))
+            .toList();
+    if (!missing.isEmpty()) {
+      throw new ForkRefusedException(
+          Reason.UNSAFE,
+          "amounts: this node cannot tell what its side added to some counters (%d in all): %s; state that in \"amounts\""
+              .formatted(missing.size(), missing.stream().limit(10).toList()));
+    }
+  }
+
+  static void requireUpgraded(Compatibility peers) {
+    peers
+        .without(Entry.STREAMS_SINCE)
+        .ifPresent(
+            node -> {
+              throw new ForkRefusedException(
+                  Reason.UNSAFE,
+                  "peer %s: runs an older release, which cannot read the copies; upgrade or remove it"
+                      .formatted(node));
+            });
+  }
+}
