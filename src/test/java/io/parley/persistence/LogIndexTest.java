@@ -323,7 +323,8 @@ class LogIndexTest {
         Map.of(0, "", 7, "size_bytes = 9999", 300, "payload = digest", 599, "stamp = 99999");
     damage.forEach(this::damage);
     database.execute("drop table parley_stream, parley_stream_run");
-    database.execute("delete from \"" + Migration.TABLE + "\" where \"version\" in ('13', '14')");
+    database.execute(
+        "delete from \"" + Migration.TABLE + "\" where cast(\"version\" as int) >= 13");
     store.end();
     database.close();
     database = Database.at(address);
