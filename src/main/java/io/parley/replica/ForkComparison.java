@@ -324,12 +324,15 @@ public final class ForkComparison {
         .findFirst();
   }
 
-  /** Reads up to {@code max} cells after a version. Ends between commits where it can (I13). */
+  /** Reads up to {@code max} cells after a version. */
+  public Writes list(long after, int max, long bytes) {
+    List<Cell> page = read(after, max, bytes);
+    return new Writes(unshared(page), end(page, version()));
+  }
+
+  /** As {@link #list}, but ends between commits where it can (I13). */
   public Writes writes(long after, int max, long bytes) {
-    List<Cell> page =
-        replica
-            .store()
-            .cells(origin, Math.min(Math.max(after, common), version()), version(), max, bytes);
+    List<Cell> page = read(after, max, bytes);
     if (end(page, version()) < version()) {
       List<Cell> next = replica.store().cells(origin, end(page, 0), version(), 1, 1);
       if (next.isEmpty()) {
@@ -340,6 +343,12 @@ public final class ForkComparison {
       page = whole.isEmpty() ? page : whole;
     }
     return new Writes(unshared(page), end(page, version()));
+  }
+
+  private List<Cell> read(long after, int max, long bytes) {
+    return replica
+        .store()
+        .cells(origin, Math.min(Math.max(after, common), version()), version(), max, bytes);
   }
 
   private boolean isShared(Cell cell) {

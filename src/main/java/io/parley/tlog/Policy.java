@@ -84,18 +84,15 @@ public final class Policy {
                         new Witnessed(key.name(), ByteBuffer.wrap(line.signature()).getLong())));
       }
     }
+    // A witness that has changed its key may have cosigned with both.
+    Map<String, Witnessed> byName = new LinkedHashMap<>();
+    cosigned.values().forEach(one -> byName.putIfAbsent(one.name(), one));
     if (!quorum.isMetBy(cosigned.keySet())) {
       throw new VerificationException(
           "too few witnesses: got %s, want %s"
-              .formatted(
-                  cosigned.isEmpty()
-                      ? "none"
-                      : cosigned.keySet().stream()
-                          .map(VerifierKey::name)
-                          .collect(Collectors.joining(", ")),
-                  quorum));
+              .formatted(cosigned.isEmpty() ? "none" : String.join(", ", byName.keySet()), quorum));
     }
-    return new Verified(head, signer, List.copyOf(cosigned.values()));
+    return new Verified(head, signer, List.copyOf(byName.values()));
   }
 
   private VerifierKey signer(SignedNote note, String log, String node) {

@@ -2,6 +2,7 @@ package io.parley.persistence;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -27,6 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -108,6 +111,27 @@ class RedoLogTest {
     replica.reload();
     writeMegabytes(30);
     assertEquals(Set.of(), threadsOfH2());
+  }
+
+  @Test
+  void maintenanceDoesNotTakeAReloadForAFailure() {
+    AtomicBoolean done = new AtomicBoolean();
+    CompletableFuture<Void> maintenance =
+        CompletableFuture.runAsync(
+            () -> {
+              while (!done.get()) {
+                store.relieve();
+              }
+            });
+    try {
+      for (int i = 0; i < 20; i++) {
+        write();
+        assertSameAfterLoad();
+      }
+    } finally {
+      done.set(true);
+    }
+    assertDoesNotThrow(maintenance::join);
   }
 
   @Test

@@ -67,6 +67,14 @@ class PolicyTest {
   }
 
   @Test
+  void aWitnessWithTwoKeysIsReportedOnce() {
+    Signer renewed = VectorLog.witness(5).named(WITNESS.key().name());
+    Policy policy =
+        Policy.parse(KEYS + "witness d " + renewed.key() + "\ngroup g any a d\nquorum g");
+    assertEquals(1, policy.verify(note(HEAD, LOG, WITNESS, renewed)).witnesses().size());
+  }
+
+  @Test
   void aNodeIsNoWitnessOfItsOwnLog() {
     Signer itself = THIRD.named("parley.example/shop/witness/n1");
     String rule = "\nwitness w " + itself.key() + "\nquorum w";

@@ -107,7 +107,7 @@ public final class ForkService {
         found.peerVersion(),
         found.entries(),
         found.cells(),
-        found.writes(after, limit, PAGE_BYTES));
+        found.list(after, limit, PAGE_BYTES));
   }
 
   /** Gives up this node's side of a fork. Completes once this node has the other side. */

@@ -115,12 +115,19 @@ public final class RedoFiles {
    */
   void force() throws IOException {
     synchronized (forcing) {
+      RedoFile forced = open();
       try {
-        open().force();
+        forced.force();
       } catch (IOException e) {
-        close();
+        closeUnlessReplaced(forced);
         throw e;
       }
+    }
+  }
+
+  private synchronized void closeUnlessReplaced(RedoFile failed) {
+    if (failed.equals(file)) {
+      close();
     }
   }
 

@@ -74,8 +74,9 @@ public final class RedoLog implements Durability {
     this.shortened = database.nanoTime();
   }
 
+  /** {@inheritDoc} It closes the log, which {@link #relieve} would take for a failure. */
   @Override
-  public void recover() {
+  public synchronized void recover() {
     position = null;
     replayed = false;
     files.close();
@@ -225,7 +226,7 @@ public final class RedoLog implements Durability {
    * @throws StoreException if something could not be written, or if the database lacks commits
    */
   @Override
-  public void relieve() {
+  public synchronized void relieve() {
     database.prepare();
     if (files.isDeleted()) {
       shorten();
