@@ -79,8 +79,7 @@ public final class PollPages {
             (partition, cursor) ->
                 cursors.add(
                     partition.toString(), encoded.computeIfAbsent(cursor, FeedCursor::encode)));
-    List<String> replayed =
-        page.items().stream().filter(PollService.Item::replay).map(PollPages::ref).toList();
+    List<String> replayed = page.replayed().stream().map(EntryRef::toString).toList();
     return EntryJson.page(
         page.items(),
         PollPages::item,

@@ -7,6 +7,7 @@ import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManager;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -97,23 +98,29 @@ public final class H2Transactions implements Transactions {
   /** {@inheritDoc} On return, the transaction is in the database's file. */
   @Override
   public void run(Consumer<EntityManager> work) {
+    run(TIMEOUT, work);
+  }
+
+  @Override
+  public void run(Duration timeout, Consumer<EntityManager> work) {
     try {
-      runAndStore(work);
+      runAndStore(timeout, work);
     } finally {
       unforced.set(true);
     }
   }
 
-  private void runAndStore(Consumer<EntityManager> work) {
+  private void runAndStore(Duration timeout, Consumer<EntityManager> work) {
     requireRoom();
     if (!database.delayed() && !forced) {
-      runInMemory(work);
+      exclusively(() -> transactions.run(timeout, work));
       return;
     }
     exclusively(
         () -> {
           String mark = nextMark();
-          runInMemory(
+          transactions.run(
+              timeout,
               em -> {
                 work.accept(em);
                 mark(em, mark);

@@ -6,14 +6,45 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.persistence.Address;
 import io.parley.persistence.Database;
+import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.StoreException;
+import jakarta.persistence.EntityManager;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class H2TransactionsTest {
+  @ParameterizedTest
+  @ValueSource(ints = {0, Integer.MAX_VALUE})
+  void aLongerTimeoutReachesTheServer(int writeDelay, @TempDir Path folder) throws Exception {
+    List<Duration> timeouts = new ArrayList<>();
+    Transactions server =
+        new Transactions() {
+          @Override
+          public void run(Consumer<EntityManager> work) {
+            run(TIMEOUT, work);
+          }
+
+          @Override
+          public void run(Duration timeout, Consumer<EntityManager> work) {
+            timeouts.add(timeout);
+          }
+        };
+    try (var pool = Database.pool(Address.h2(folder, writeDelay))) {
+      new H2Transactions(server, EmbeddedDatabase.of(pool).orElseThrow(), false)
+          .run(Duration.ofMinutes(2), em -> {});
+    }
+    assertEquals(Duration.ofMinutes(2), timeouts.get(0));
+  }
+
   @Test
   void nothingIsBegunThatMayNotFitOnTheDisk(@TempDir Path folder) throws Exception {
     try (var pool = Database.pool(Address.h2(folder))) {
