@@ -2,6 +2,7 @@ package io.parley.api.problem;
 
 import io.parley.api.text.Json;
 import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
@@ -13,9 +14,15 @@ import java.util.TreeMap;
  * @param type the type's URI
  * @param detail names the offending value and what would have been right
  * @param headers extra response headers
+ * @param members extra members of the JSON
  */
 public record Problem(
-    String type, String title, int status, String detail, Map<String, String> headers) {
+    String type,
+    String title,
+    int status,
+    String detail,
+    Map<String, String> headers,
+    Map<String, JsonValue> members) {
   /** The media type of a problem's JSON. */
   public static final String MEDIA_TYPE = "application/problem+json";
 
@@ -26,14 +33,18 @@ public record Problem(
   private static final int MAX_INSTANCE_CHARS = 1000;
 
   public static Problem of(ProblemKind kind, String detail) {
-    return new Problem(kind.type(), kind.title(), kind.status(), detail, Map.of());
+    return of(kind, detail, Map.of());
+  }
+
+  static Problem of(ProblemKind kind, String detail, Map<String, JsonValue> members) {
+    return new Problem(kind.type(), kind.title(), kind.status(), detail, Map.of(), members);
   }
 
   /** A copy with one more header. */
   public Problem with(String header, String value) {
     Map<String, String> all = new TreeMap<>(headers);
     all.put(header, value);
-    return new Problem(type, title, status, detail, Map.copyOf(all));
+    return new Problem(type, title, status, detail, Map.copyOf(all), members);
   }
 
   /**
@@ -67,20 +78,23 @@ public record Problem(
 
   /** As {@link #body}, to be put into other JSON. */
   public JsonObjectBuilder json(String instance) {
-    return Json.object()
-        .add("type", type)
-        .add("title", title)
-        .add("status", status)
-        .add("detail", detail)
-        .add(
-            "instance",
-            instance.length() <= MAX_INSTANCE_CHARS
-                ? instance
-                : instance.substring(0, MAX_INSTANCE_CHARS) + "…");
+    JsonObjectBuilder json =
+        Json.object()
+            .add("type", type)
+            .add("title", title)
+            .add("status", status)
+            .add("detail", detail)
+            .add(
+                "instance",
+                instance.length() <= MAX_INSTANCE_CHARS
+                    ? instance
+                    : instance.substring(0, MAX_INSTANCE_CHARS) + "…");
+    members.forEach(json::add);
+    return json;
   }
 
   /** A copy whose detail names a part of the request. */
   Problem of(String part) {
-    return new Problem(type, title, status, part + ": " + detail, headers);
+    return new Problem(type, title, status, part + ": " + detail, headers, members);
   }
 }

@@ -64,7 +64,7 @@ public final class Problems {
       cause = cause.getCause();
     }
     if (cause instanceof RequestException refused) {
-      return Problem.of(refused.kind(), refused.getMessage());
+      return Problem.of(refused.kind(), refused.getMessage(), refused.members());
     }
     if (cause instanceof LocatedException located && located.getCause() != null) {
       return of(located.getCause()).of(String.valueOf(located.getMessage()));
@@ -168,6 +168,7 @@ public final class Problems {
               "HTTP status " + status,
               status,
               "the server answered " + status,
+              Map.of(),
               Map.of());
     };
   }

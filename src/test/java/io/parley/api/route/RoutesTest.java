@@ -39,6 +39,8 @@ class RoutesTest {
     "GET, v1log, ADMIN",
     "POST, v1/streams/a%2Fb/entries, WRITER",
     "PATCH, v1/streams/a, ADMIN",
+    "POST, v1//log/%65rasures/, ADMIN",
+    "POST, v1/log/erasures;x, ADMIN",
     "GET, v1/sources/https%3A%2F%2Fa%2Fb, READER",
     "PUT, v1/checkpoints/c/nodes/a%2Fb, ADMIN"
   })
@@ -61,7 +63,8 @@ class RoutesTest {
     "POST, v1/maxima/m, CELL_READ, false",
     "GET, v1/tlog/o/tile/0/000, UNCACHED, true",
     "GET, v1/log/entries/o/0/receipt, UNCACHED, true",
-    "GET, v1/log/entries/o/0, UNCACHED, false",
+    "GET, v1/log/entries/o/0, UNCACHED, true",
+    "GET, v1/log/entries, UNCACHED, false",
     "OPTIONS, v1/users, CONFIDENTIAL, true",
     "PUT, v1/peers/n, CONFIDENTIAL, false"
   })
