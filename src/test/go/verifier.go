@@ -1,7 +1,7 @@
 // Verifier checks a signed log with golang.org/x/mod/sumdb. It only splits the C2SP files:
 // notes, tile paths, tree hashes and proofs are checked by that library and by crypto/ed25519.
 //
-//	verifier [flags] log                       the head, and every bundle and tile
+//	verifier [flags] log                       the head, and every bundle and tile that a cut has left
 //	verifier [flags] receipt FILE
 //	verifier [flags] consistency OLD NEW PROOF two heads, and one base64 hash on each line
 //
@@ -28,7 +28,10 @@ import (
 	"golang.org/x/mod/sumdb/tlog"
 )
 
-const tileHeight = 8
+const (
+	tileHeight = 8
+	tileWidth  = 1 << tileHeight
+)
 
 var (
 	logKey        = flag.String("key", "", "the log's vkey")
@@ -73,21 +76,35 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-// read keeps what it downloads, so that a test can tamper with it.
 func read(path string) []byte {
-	if data, err := os.ReadFile(path); err == nil || *prefix == "" {
-		return must(data, err)
+	data, found := find(path)
+	if !found {
+		log.Fatalf("%s is gone", path)
+	}
+	return data
+}
+
+// find reads a file that may be pruned. It keeps what it downloads, so that a test can tamper with it.
+func find(path string) ([]byte, bool) {
+	if data, err := os.ReadFile(path); !os.IsNotExist(err) {
+		return must(data, err), true
+	}
+	if *prefix == "" {
+		return nil, false
 	}
 	request := must(http.NewRequest("GET", *prefix+"/"+path, nil))
 	request.Header.Set("Authorization", *authorization)
 	response := must(http.DefaultClient.Do(request))
 	defer response.Body.Close()
 	data := must(io.ReadAll(response.Body))
+	if response.StatusCode == http.StatusGone {
+		return nil, false
+	}
 	if response.StatusCode != http.StatusOK {
 		log.Fatalf("%s: %s: %s", path, response.Status, data)
 	}
 	must(path, os.MkdirAll(filepath.Dir(path), 0o700))
-	return must(data, os.WriteFile(path, data, 0o600))
+	return must(data, os.WriteFile(path, data, 0o600)), true
 }
 
 // A cosigner is a note.Verifier for c2sp.org/tlog-cosignature, which the library lacks.
@@ -163,41 +180,91 @@ func tilesOf(size int64) (tiles []tlog.Tile) {
 	return tiles
 }
 
-type storedHashes []tlog.Hash
+// A rebuiltTree has the hashes that were computed from bundles, and takes those below the cut from tiles.
+type rebuiltTree struct {
+	size, first int64
+	computed    []tlog.Hash
+}
 
-func (stored storedHashes) ReadHashes(indexes []int64) (hashes []tlog.Hash, err error) {
+func (tree *rebuiltTree) ReadHashes(indexes []int64) (hashes []tlog.Hash, err error) {
+	skipped := tlog.StoredHashIndex(0, tree.first)
 	for _, index := range indexes {
-		hashes = append(hashes, stored[index])
+		if index >= skipped {
+			hashes = append(hashes, tree.computed[index-skipped])
+			continue
+		}
+		tile := tlog.TileForIndex(tileHeight, index)
+		tile.W = tileWidth
+		if rest := tree.size>>(tileHeight*tile.L) - tile.N*tileWidth; rest < tileWidth {
+			tile.W = int(rest)
+		}
+		hash, err := tlog.HashFromTile(tile, read(tilePath(tile)), index)
+		check(tilePath(tile), err)
+		hashes = append(hashes, hash)
 	}
 	return hashes, nil
 }
 
-// checkLog rebuilds the tree from the bundles, and compares every tile with it.
-// tlog.TileHashReader would not do: in version 0.7.0 it leaves some full tiles unchecked.
-func checkLog() int64 {
-	tree := openHead(read("checkpoint"))
-	tiles := tilesOf(tree.N)
-	var stored storedHashes
-	var size int64
-	for _, tile := range tiles {
+// readBundles goes backwards, so that what it gets has no gap even if the log is cut meanwhile.
+func readBundles(tiles []tlog.Tile) (first int64, leaves map[int64][]byte) {
+	leaves = map[int64][]byte{}
+	for i := len(tiles) - 1; i >= 0; i-- {
+		tile := tiles[i]
 		if tile.L > 0 {
 			continue
 		}
 		tile.L = -1
-		bundle := read(tilePath(tile))
-		for i := 0; i < tile.W; i++ {
-			var leaf []byte
-			leaf, bundle = cut(bundle)
-			stored = append(stored, must(tlog.StoredHashes(size, leaf, stored))...)
-			size++
+		bundle, found := find(tilePath(tile))
+		if !found {
+			if tile.W < tileWidth {
+				log.Fatalf("%s is gone; try a later head", tilePath(tile))
+			}
+			if first == 0 {
+				first = (tile.N + 1) * tileWidth
+			}
+			continue
+		}
+		require(first == 0, "gap after "+tilePath(tile))
+		for n := 0; n < tile.W; n++ {
+			leaves[tile.N*tileWidth+int64(n)], bundle = cut(bundle)
 		}
 		require(len(bundle) == 0, tilePath(tile))
 	}
-	require(must(tlog.TreeHash(tree.N, stored)) == tree.Hash, "bundles give another root")
-	for _, tile := range tiles {
-		require(bytes.Equal(read(tilePath(tile)), must(tlog.ReadTileData(tile, stored))), tilePath(tile))
+	return first, leaves
+}
+
+// checkLog rebuilds the tree from the bundles, and compares every tile with it.
+// tlog.TileHashReader would not do: in version 0.7.0 it leaves some full tiles unchecked.
+func checkLog() string {
+	head := openHead(read("checkpoint"))
+	tiles := tilesOf(head.N)
+	first, leaves := readBundles(tiles)
+	tree := &rebuiltTree{size: head.N, first: first}
+	for n := first; n < head.N; n++ {
+		tree.computed = append(tree.computed, must(tlog.StoredHashes(n, leaves[n], tree))...)
 	}
-	return size
+	require(must(tlog.TreeHash(head.N, tree)) == head.Hash, "bundles give another root")
+	// From the top, so that a tile below the cut is compared with one that is checked.
+	for i := len(tiles) - 1; i >= 0; i-- {
+		tile := tiles[i]
+		if (tile.N+1)<<(tileHeight*(tile.L+1)) > first {
+			require(bytes.Equal(read(tilePath(tile)), must(tlog.ReadTileData(tile, tree))), tilePath(tile))
+		} else if data, kept := find(tilePath(tile)); kept {
+			above := must(tree.ReadHashes([]int64{tlog.StoredHashIndex(tileHeight*(tile.L+1), tile.N)}))
+			require(len(data) == tileWidth*tlog.HashSize && rootOf(data) == above[0], tilePath(tile))
+		}
+	}
+	if first > 0 {
+		return fmt.Sprintf("%d; entries 0 to %d are cut and were not checked", head.N, first-1)
+	}
+	return fmt.Sprint(head.N)
+}
+
+func rootOf(hashes []byte) tlog.Hash {
+	if len(hashes) == tlog.HashSize {
+		return *(*tlog.Hash)(hashes)
+	}
+	return tlog.NodeHash(rootOf(hashes[:len(hashes)/2]), rootOf(hashes[len(hashes)/2:]))
 }
 
 // checkReceipt returns the index, and the payload if there is one.

@@ -1,12 +1,16 @@
 package io.parley.cli;
 
+import io.parley.merkle.Hash;
 import io.parley.tlog.Policy;
 import io.parley.tlog.VerificationException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -16,6 +20,7 @@ final class Audit {
   private final AuditState state;
   private final Terminal terminal;
   private final boolean full;
+  private final boolean strict;
   private final boolean progress;
   private final Duration retry;
 
@@ -24,18 +29,22 @@ final class Audit {
   private Exit exit = Exit.OK;
   private int verified;
   private long entries;
+  private long cutEntries;
+  private int partlyLinked;
 
   Audit(
       Policy policy,
       AuditState state,
       Terminal terminal,
       boolean full,
+      boolean strict,
       boolean progress,
       Duration retry) {
     this.policy = policy;
     this.state = state;
     this.terminal = terminal;
     this.full = full;
+    this.strict = strict;
     this.progress = progress;
     this.retry = retry;
   }
@@ -66,6 +75,10 @@ final class Audit {
         });
     terminal.print(
         "%s of %s logs verified, %s entries checked".formatted(verified, reported.size(), entries)
+            + (cutEntries == 0 ? "" : "; %s cut entries not checked".formatted(cutEntries))
+            + (partlyLinked == 0
+                ? ""
+                : "; %s logs not fully linked to earlier heads".formatted(partlyLinked))
             + (target.unsigned() == 0
                 ? ""
                 : "; the node reported %s entries that were not signed yet"
@@ -83,7 +96,7 @@ final class Audit {
       if (head.isPresent()) {
         name = head.get().name();
         if (!reportEarlierContradiction(name)) {
-          check(source, head.get());
+          checkLatest(source, head.get());
         }
       } else if (!expected) {
         report(
@@ -137,53 +150,131 @@ final class Audit {
     }
   }
 
-  private void check(LogSource source, SignedHead head) {
-    String name = head.name();
-    KnownLog known = Objects.requireNonNull(state.logs().get(name));
-    CheckedTree tree = new CheckedTree(source, head.tree());
-    for (SignedHead old : known.heads()) {
-      if (old.size() <= head.size() && !tree.rootAt(old.size()).equals(old.tree().root())) {
+  /** Goes on with a later head if the log is cut beyond this one meanwhile. */
+  private void checkLatest(LogSource source, SignedHead first) {
+    Backoff backoff = null;
+    for (SignedHead head = first; ; ) {
+      try {
+        check(source, head);
+        return;
+      } catch (GoneException gone) {
+        backoff = backoff == null ? new Backoff(retry) : backoff;
+        if (!gone.isPartial() || !backoff.pause(Duration.ZERO)) {
+          throw gone;
+        }
+        head =
+            latestHead(source)
+                .filter(next -> next.name().equals(first.name()))
+                .orElseThrow(() -> gone);
+      }
+    }
+  }
+
+  /** Compares a head with the remembered ones. Returns false after a contradiction. */
+  private boolean link(SignedHead head, CheckedTree tree, KnownLog known) {
+    Map<SignedHead, Long> pruned = new LinkedHashMap<>();
+    List<Hash> subtrees = List.of();
+    for (SignedHead old : known.allHeads()) {
+      if (old.size() > head.size()) {
+        continue;
+      }
+      OptionalLong linked = tree.link(old);
+      if (linked.isEmpty()) {
         report(
             Exit.FAILED,
             "CONTRADICTION",
-            name,
+            head.name(),
             "the head of size %s does not extend the earlier one of size %s. Both are in %s"
                 .formatted(head.size(), old.size(), state.keepEvidence(old, head)));
-        return;
+        return false;
+      }
+      if (linked.getAsLong() < old.size()) {
+        pruned.put(old, linked.getAsLong());
+      } else if (old.size() == head.size()) {
+        subtrees = old.subtrees();
       }
     }
-    state.update(name, log -> log.grownTo(head));
+    SignedHead kept = head.with(subtrees.isEmpty() ? tree.subtrees() : subtrees);
+    // Before the state changes, so that no later failure can hide it.
+    pruned.forEach(
+        (old, linked) -> {
+          if (known.heads().contains(old)) {
+            reportUnlinked(old, linked);
+          }
+        });
+    state.update(head.name(), log -> log.grownTo(kept, pruned.keySet()));
+    return true;
+  }
+
+  private void reportUnlinked(SignedHead old, long linked) {
+    report(
+        strict ? Exit.UNLINKED : Exit.OK,
+        "UNLINKED",
+        old.name(),
+        "%s of the %s entries of an earlier head are proved unchanged. Entries %s to %s may have been rewritten: the source has pruned the hashes that would tell. Another node may still have them"
+            .formatted(linked, old.size(), linked, old.size() - 1));
+  }
+
+  private KnownLog known(String name) {
+    return Objects.requireNonNull(state.logs().get(name));
+  }
+
+  private void check(LogSource source, SignedHead head) {
+    String name = head.name();
+    KnownLog known = known(name);
+    CheckedTree tree = new CheckedTree(source, head.tree());
+    if (!link(head, tree, known)) {
+      return;
+    }
     Policy.Verified signed = policy.verify(head.note());
     long from = full ? 0 : Math.min(known.audited(), head.size());
+    EntryWalk walk = new EntryWalk(source, head.tree(), tree, from);
     try (ProgressBar bar = new ProgressBar(terminal.err(), progress, name, head.size() - from)) {
-      EntryWalk.check(source, head.tree(), tree, from, bar);
+      walk.check(bar);
     } catch (VerificationException e) {
       // The next audit must not skip what this one found damaged.
       state.update(name, log -> log.auditedTo(from));
       throw e;
     }
-    entries += head.size() - from;
+    List<Long> unlinked = known(name).unlinked().stream().map(SignedHead::size).toList();
+    entries += walk.checked();
+    cutEntries += walk.skipped();
+    partlyLinked += unlinked.isEmpty() ? 0 : 1;
+    String gaps =
+        (walk.skipped() == 0
+                ? ""
+                : "; entries %s are cut and were not checked".formatted(walk.skippedRanges()))
+            + (unlinked.isEmpty()
+                ? ""
+                : "; not fully linked to the earlier heads of size " + unlinked);
     if (head.size() < known.size()) {
       report(
           Exit.BEHIND,
           "BEHIND",
           name,
           "%s entries, but an earlier head had %s. The source lags, or was set back; an audit after it has caught up will compare both heads"
-              .formatted(head.size(), known.size()));
+                  .formatted(head.size(), known.size())
+              + gaps);
       return;
     }
     state.update(name, log -> log.auditedTo(head.size()));
-    String growth = known.audited() == head.size() ? "unchanged" : "grew from " + known.audited();
+    String growth;
+    if (known.audited() == 0) {
+      growth = walk.skipped() == 0 ? "read from the start" : "read from the cut";
+    } else if (known.audited() == head.size()) {
+      growth = "unchanged";
+    } else {
+      growth =
+          (unlinked.stream().anyMatch(size -> size >= known.audited()) ? "had " : "grew from ")
+              + known.audited();
+    }
     verified++;
     report(
         Exit.OK,
         "ok",
         name,
-        "%s entries, %s, witnesses: %s"
-            .formatted(
-                head.size(),
-                known.audited() == 0 ? "read from the start" : growth,
-                signed.witnesses().size()));
+        "%s entries, %s, witnesses: %s%s"
+            .formatted(head.size(), growth, signed.witnesses().size(), gaps));
   }
 
   private boolean reportEarlierContradiction(String name) {

@@ -43,6 +43,11 @@ final class AuditCommand implements Callable<Integer> {
   boolean full;
 
   @Option(
+      names = "--strict",
+      description = "Fail if retention has pruned the link to an earlier head.")
+  boolean strict;
+
+  @Option(
       names = "--forget",
       paramLabel = "LOG",
       description = "First drop what is remembered of this log. Evidence files stay.")
@@ -64,7 +69,9 @@ final class AuditCommand implements Callable<Integer> {
     boolean bar = Objects.requireNonNullElse(progress, terminal.interactive());
     try (AuditState state = AuditState.open(stateFile)) {
       state.forget(forget);
-      return new Audit(policy, state, terminal, full, bar, connection.retry).run(target).code;
+      return new Audit(policy, state, terminal, full, strict, bar, connection.retry)
+          .run(target)
+          .code;
     }
   }
 }

@@ -4,15 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.merkle.Hash;
 import io.parley.text.Utf8;
+import io.parley.tlog.Tile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +40,8 @@ final class AuditState implements AutoCloseable {
       @Nullable String location,
       long audited,
       @Nullable List<String> heads,
+      @Nullable List<String> unlinked,
+      @Nullable Map<String, String> subtrees,
       @Nullable String evidence) {}
 
   private AuditState(Path file, FileChannel lock) {
@@ -98,22 +104,55 @@ final class AuditState implements AutoCloseable {
   }
 
   private static KnownLog known(String name, StoredLog stored) {
-    List<SignedHead> heads =
-        Json.required(stored.heads(), "heads").stream()
-            .map(text -> SignedHead.parse(Json.required(text, "a head")))
-            .toList();
+    Map<String, String> subtrees = Objects.requireNonNullElse(stored.subtrees(), Map.of());
+    List<SignedHead> heads = heads(Json.required(stored.heads(), "heads"), subtrees);
     KnownLog log =
         new KnownLog(
             Json.required(stored.location(), "location"),
             stored.audited(),
             heads,
+            heads(Objects.requireNonNullElse(stored.unlinked(), List.of()), subtrees),
             stored.evidence());
     if (log.audited() < 0
         || log.audited() > log.size()
-        || heads.stream().anyMatch(head -> !head.name().equals(name))) {
+        || log.allHeads().stream().anyMatch(head -> !head.name().equals(name))) {
       throw new IllegalArgumentException(name + " does not fit its heads");
     }
     return log;
+  }
+
+  private static List<SignedHead> heads(List<String> notes, Map<String, String> subtrees) {
+    List<SignedHead> heads = new ArrayList<>();
+    for (String note : notes) {
+      SignedHead head = SignedHead.parse(Json.required(note, "a head"));
+      String roots = Objects.requireNonNullElse(subtrees.get(key(head)), "");
+      heads.add(head.with(Tile.decode(Base64.getDecoder().decode(roots))));
+    }
+    return heads;
+  }
+
+  private static StoredLog stored(KnownLog log) {
+    Map<String, String> subtrees = new TreeMap<>();
+    for (SignedHead head : log.allHeads()) {
+      if (!head.subtrees().isEmpty()) {
+        subtrees.put(key(head), Base64.getEncoder().encodeToString(Tile.encode(head.subtrees())));
+      }
+    }
+    return new StoredLog(
+        log.location(),
+        log.audited(),
+        notes(log.heads()),
+        notes(log.unlinked()),
+        subtrees,
+        log.evidence());
+  }
+
+  private static List<String> notes(List<SignedHead> heads) {
+    return heads.stream().map(head -> head.note().toString()).toList();
+  }
+
+  private static String key(SignedHead head) {
+    return head.size() + " " + head.tree().root().hex();
   }
 
   Map<String, KnownLog> logs() {
@@ -151,11 +190,7 @@ final class AuditState implements AutoCloseable {
   private void save() {
     if (changed) {
       Map<String, StoredLog> stored = new TreeMap<>();
-      logs.forEach(
-          (name, log) -> {
-            List<String> notes = log.heads().stream().map(head -> head.note().toString()).toList();
-            stored.put(name, new StoredLog(log.location(), log.audited(), notes, log.evidence()));
-          });
+      logs.forEach((name, log) -> stored.put(name, stored(log)));
       UserFiles.replace(file, Json.write(new Stored(FORMAT, stored)));
       changed = false;
       saved = System.nanoTime();

@@ -7,11 +7,13 @@ import io.parley.tlog.TileSource;
 import io.parley.tlog.TiledTree;
 import io.parley.tlog.TreeHead;
 import io.parley.tlog.VerificationException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -33,8 +35,56 @@ final class CheckedTree implements TileSource {
     this.head = head;
   }
 
+  /**
+   * How many entries of a head that is not larger are proved to begin this tree: all, unless tiles
+   * are pruned. Empty if the two contradict each other.
+   */
+  OptionalLong link(SignedHead old) {
+    try {
+      return rootAt(old.size()).equals(old.tree().root())
+          ? OptionalLong.of(old.size())
+          : OptionalLong.empty();
+    } catch (GoneException gone) {
+      long linked = 0;
+      for (Hash root : old.subtrees()) {
+        long leaves = Long.highestOneBit(old.size() - linked);
+        // The root was computed from the top down, so the levels above that tile are there.
+        if (level(leaves) <= gone.tile.level()) {
+          break;
+        }
+        if (!subtree(linked, leaves).equals(root)) {
+          return OptionalLong.empty();
+        }
+        linked += leaves;
+      }
+      source.requireCut(gone, old.size() - 1);
+      return OptionalLong.of(linked);
+    }
+  }
+
+  /** As {@link SignedHead#subtrees}. */
+  List<Hash> subtrees() {
+    List<Hash> roots = new ArrayList<>();
+    for (long rest = head.size(); rest > 0; rest -= Long.highestOneBit(rest)) {
+      roots.add(subtree(head.size() - rest, Long.highestOneBit(rest)));
+    }
+    return roots;
+  }
+
+  private Hash subtree(long from, long leaves) {
+    int level = level(leaves);
+    long position = from >> (Tile.HEIGHT * level);
+    int first = (int) (position % Tile.WIDTH);
+    int count = (int) (leaves >> (Tile.HEIGHT * level));
+    return MerkleTree.root(read(tile(level, position / Tile.WIDTH)).subList(first, first + count));
+  }
+
+  private static int level(long leaves) {
+    return Long.numberOfTrailingZeros(leaves) / Tile.HEIGHT;
+  }
+
   /** The root of the first {@code size} entries. */
-  Hash rootAt(long size) {
+  private Hash rootAt(long size) {
     if (size == 0) {
       return MerkleTree.emptyRoot();
     }

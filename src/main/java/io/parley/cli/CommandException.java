@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** An expected failure, which the user sees as one line. */
-final class CommandException extends RuntimeException {
+class CommandException extends RuntimeException {
   final Exit exit;
 
   CommandException(Exit exit, String message) {

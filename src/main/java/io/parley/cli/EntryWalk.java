@@ -9,11 +9,15 @@ import io.parley.tlog.VerificationException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Checks a log's bundles against its tiles, a few at a time, so memory does not grow with the log.
@@ -24,37 +28,88 @@ final class EntryWalk {
 
   private static final int QUEUED = 16 * THREADS;
 
-  private EntryWalk() {}
+  private final LogSource source;
+  private final TreeHead head;
+  private final CheckedTree tree;
+  private final long from;
 
-  /**
-   * Checks the entries from index {@code from} on, and reports the first fault in the log's order.
-   */
-  static void check(
-      LogSource source, TreeHead head, CheckedTree tree, long from, ProgressBar progress) {
+  /** The starts of the ranges that were cut, by their ends. */
+  private final Map<Long, Long> cut = new TreeMap<>();
+
+  private long done;
+
+  /** For the entries from index {@code from} on. */
+  EntryWalk(LogSource source, TreeHead head, CheckedTree tree, long from) {
+    this.source = source;
+    this.head = head;
+    this.tree = tree;
+    this.from = from;
+    this.done = from;
+  }
+
+  /** Skips what is cut, also meanwhile, and reports the first fault in the log's order. */
+  void check(ProgressBar progress) {
+    while (done < head.size()) {
+      try {
+        checkRest(progress);
+      } catch (GoneException gone) {
+        source.requireCut(gone, done);
+        long first = source.firstAfter(done, head.size());
+        cut.put(first, Objects.requireNonNullElse(cut.remove(done), done));
+        done = first;
+      }
+    }
+  }
+
+  long checked() {
+    return done - from - skipped();
+  }
+
+  long skipped() {
+    return cut.entrySet().stream().mapToLong(range -> range.getKey() - range.getValue()).sum();
+  }
+
+  /** Such as {@code 0 to 511, 768 to 1023}. */
+  String skippedRanges() {
+    return cut.entrySet().stream()
+        .map(range -> range.getValue() + " to " + (range.getKey() - 1))
+        .collect(Collectors.joining(", "));
+  }
+
+  private void checkRest(ProgressBar progress) {
     ExecutorService threads = Executors.newFixedThreadPool(THREADS);
     Deque<CompletableFuture<Long>> running = new ArrayDeque<>();
     try {
-      for (long next = from; next < head.size() || !running.isEmpty(); ) {
-        if (next < head.size() && running.size() < QUEUED) {
+      for (long next = done; done < head.size(); ) {
+        boolean failed = !running.isEmpty() && running.getLast().isCompletedExceptionally();
+        if (next < head.size() && running.size() < QUEUED && !failed) {
           Tile tile = tree.tile(0, next / Tile.WIDTH);
-          Supplier<List<Hash>> hashes = tree.reader(tile);
-          long end = tile.index() * Tile.WIDTH + tile.width();
-          running.add(
-              CompletableFuture.supplyAsync(
-                  () -> {
-                    checkBundle(head.name(), tile, hashes.get(), source.entries(tile));
-                    return end;
-                  },
-                  threads));
-          next = end;
+          next = tile.index() * Tile.WIDTH + tile.width();
+          running.add(start(tile, next, threads));
         } else {
-          progress.show(running.remove().join() - from);
+          done = running.remove().join();
+          progress.show(done - from);
         }
       }
     } catch (CompletionException e) {
       throw e.getCause() instanceof RuntimeException cause ? cause : e;
     } finally {
       threads.shutdownNow();
+    }
+  }
+
+  private CompletableFuture<Long> start(Tile tile, long end, ExecutorService threads) {
+    try {
+      Supplier<List<Hash>> hashes = tree.reader(tile);
+      return CompletableFuture.supplyAsync(
+          () -> {
+            checkBundle(head.name(), tile, hashes.get(), source.entries(tile));
+            return end;
+          },
+          threads);
+    } catch (GoneException e) {
+      // The bundles before it come first.
+      return CompletableFuture.failedFuture(e);
     }
   }
 

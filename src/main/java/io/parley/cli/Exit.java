@@ -4,6 +4,7 @@ package io.parley.cli;
 enum Exit {
   OK(0, "Verified"),
   UNAVAILABLE(3, "The log could not be read: network, login or a missing tile"),
+  UNLINKED(5, "With --strict: the link to an earlier head is pruned"),
   BEHIND(4, "The source lacks entries or logs that an earlier audit saw"),
   USAGE(2, "Wrong arguments, or a local file that cannot be used"),
   FAILED(1, "Verification failed"),

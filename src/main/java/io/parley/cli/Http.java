@@ -44,6 +44,11 @@ final class Http {
 
   /** The first {@code limit} bytes of the body; empty if the server has no such resource. */
   Optional<byte[]> get(URI url, int limit) {
+    return get(url, limit, () -> {});
+  }
+
+  /** Also runs {@code gone} if the server says that it has removed the resource. */
+  Optional<byte[]> get(URI url, int limit, Runnable gone) {
     Backoff backoff = new Backoff(retry);
     while (true) {
       try {
@@ -53,6 +58,9 @@ final class Http {
           return Optional.of(body(connection, limit));
         }
         String detail = detail(connection);
+        if (status == 410) {
+          gone.run();
+        }
         if (status == 404 || status == 410) {
           return Optional.empty();
         }

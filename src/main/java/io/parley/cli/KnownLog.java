@@ -2,6 +2,7 @@ package io.parley.cli;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -9,13 +10,23 @@ import org.jspecify.annotations.Nullable;
  * What audits remember of one log.
  *
  * @param location where it was last read
- * @param audited how many entries were checked, from the start
+ * @param audited how many entries were checked or reported as cut, from the start
  * @param heads those that are not yet proved to be part of a larger one. Usually there is one; a
  *     lagging node adds another, because it lacks the tiles for that proof
+ * @param unlinked those that were reported because that proof was pruned. Another source may still
+ *     have it
  * @param evidence the file with two heads that contradict each other, if any
  */
-record KnownLog(String location, long audited, List<SignedHead> heads, @Nullable String evidence) {
-  static final KnownLog NEW = new KnownLog("", 0, List.of(), null);
+record KnownLog(
+    String location,
+    long audited,
+    List<SignedHead> heads,
+    List<SignedHead> unlinked,
+    @Nullable String evidence) {
+  static final KnownLog NEW = new KnownLog("", 0, List.of(), List.of(), null);
+
+  /** Each costs every audit a few requests. The oldest go first. */
+  private static final int MAX_UNLINKED = 16;
 
   long size() {
     return heads.stream().mapToLong(SignedHead::size).max().orElse(0);
@@ -28,21 +39,35 @@ record KnownLog(String location, long audited, List<SignedHead> heads, @Nullable
         where,
         audited,
         known ? heads : Stream.concat(heads.stream(), Stream.of(head)).toList(),
+        unlinked,
         evidence);
   }
 
-  /** Drops the heads that this one is proved to include. */
-  KnownLog grownTo(SignedHead head) {
+  List<SignedHead> allHeads() {
+    return Stream.concat(unlinked.stream(), heads.stream()).toList();
+  }
+
+  /** Drops the heads that this one is proved to include: all up to its size but {@code pruned}. */
+  KnownLog grownTo(SignedHead head, Set<SignedHead> pruned) {
+    List<SignedHead> open =
+        allHeads().stream()
+            .filter(
+                old -> pruned.contains(old) || (old.size() > head.size() && unlinked.contains(old)))
+            .toList();
     Stream<SignedHead> larger = heads.stream().filter(old -> old.size() > head.size());
     return new KnownLog(
-        location, audited, Stream.concat(larger, Stream.of(head)).toList(), evidence);
+        location,
+        audited,
+        Stream.concat(larger, Stream.of(head)).toList(),
+        open.subList(Math.max(0, open.size() - MAX_UNLINKED), open.size()),
+        evidence);
   }
 
   KnownLog auditedTo(long size) {
-    return new KnownLog(location, size, heads, evidence);
+    return new KnownLog(location, size, heads, unlinked, evidence);
   }
 
   KnownLog contradicted(Path file) {
-    return new KnownLog(location, audited, heads, file.toString());
+    return new KnownLog(location, audited, heads, unlinked, file.toString());
   }
 }

@@ -14,7 +14,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,20 +30,26 @@ record LogSource(String location, @Nullable String name, Fetch fetch) {
   private static final int MAX_BUNDLED_ENTRY_BYTES = 2 + 0xffff;
 
   interface Fetch {
-    /** The first {@code limit} bytes of a file; empty if there is no such file. */
-    Optional<byte[]> read(String path, int limit);
+    /**
+     * The first {@code limit} bytes of a file; empty if there is no such file.
+     *
+     * @param gone runs if the source says that it has removed the file
+     */
+    Optional<byte[]> read(String path, int limit, Runnable gone);
   }
 
   static LogSource at(Http http, String prefix, @Nullable String name) {
     return new LogSource(
-        prefix, name, (path, limit) -> http.get(URI.create(prefix + "/" + path), limit));
+        prefix,
+        name,
+        (path, limit, gone) -> http.get(URI.create(prefix + "/" + path), limit, gone));
   }
 
   static LogSource in(Path folder) {
     return new LogSource(
         folder.toAbsolutePath().normalize().toString(),
         null,
-        (path, limit) -> readFile(folder.resolve(path), limit));
+        (path, limit, gone) -> readFile(folder.resolve(path), limit));
   }
 
   private static Optional<byte[]> readFile(Path file, int limit) {
@@ -55,11 +63,15 @@ record LogSource(String location, @Nullable String name, Fetch fetch) {
   }
 
   boolean exists() {
-    return fetch.read("checkpoint", MAX_HEAD_BYTES).isPresent();
+    return fetch.read("checkpoint", MAX_HEAD_BYTES, () -> {}).isPresent();
   }
 
   Optional<SignedHead> head() {
-    return read("checkpoint", MAX_HEAD_BYTES, bytes -> SignedHead.parse(new String(bytes, UTF_8)));
+    return read(
+        "checkpoint",
+        MAX_HEAD_BYTES,
+        bytes -> SignedHead.parse(new String(bytes, UTF_8)),
+        () -> {});
   }
 
   List<Hash> hashes(Tile tile) {
@@ -70,12 +82,54 @@ record LogSource(String location, @Nullable String name, Fetch fetch) {
     return items(tile, Tile::bundlePath, MAX_BUNDLED_ENTRY_BYTES, Bundle::decode);
   }
 
+  /**
+   * Throws {@code gone} unless a cut explains it. A cut removes a prefix, so the entries before and
+   * under the tile must be gone too; a few bundles are sampled.
+   *
+   * @param index an entry for which the tile was needed
+   */
+  void requireCut(GoneException gone, long index) {
+    long bundle = index / Tile.WIDTH;
+    long last = ((gone.tile.index() + 1) << (Tile.HEIGHT * gone.tile.level())) - 1;
+    if (gone.isPartial()
+        || LongStream.of(0, Math.max(0, bundle - 1), bundle, last)
+            .distinct()
+            .anyMatch(this::hasBundle)) {
+      throw gone;
+    }
+  }
+
+  /** Searches a log of this size for the first entry that is left, given one that is cut. */
+  long firstAfter(long cutIndex, long size) {
+    long low = cutIndex / Tile.WIDTH + 1;
+    for (long high = size / Tile.WIDTH; low < high; ) {
+      long middle = (low + high) >>> 1;
+      if (hasBundle(middle)) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low * Tile.WIDTH;
+  }
+
+  private boolean hasBundle(long index) {
+    try {
+      return !entries(new Tile(0, index, Tile.WIDTH)).isEmpty();
+    } catch (GoneException e) {
+      return false;
+    }
+  }
+
   private <T> List<T> items(
       Tile tile, Function<Tile, String> path, int itemBytes, Function<byte[], List<T>> decoder) {
     // A log may delete a partial tile once the full one exists.
     Tile full = new Tile(tile.level(), tile.index(), Tile.WIDTH);
+    AtomicBoolean gone = new AtomicBoolean();
     for (Tile stored : tile.equals(full) ? List.of(full) : List.of(tile, full)) {
-      List<T> items = read(path.apply(stored), stored.width() * itemBytes, decoder).orElse(null);
+      List<T> items =
+          read(path.apply(stored), stored.width() * itemBytes, decoder, () -> gone.set(true))
+              .orElse(null);
       if (items != null) {
         if (items.size() != stored.width()) {
           throw new VerificationException(
@@ -85,11 +139,18 @@ record LogSource(String location, @Nullable String name, Fetch fetch) {
         return items.subList(0, tile.width());
       }
     }
-    throw new CommandException(Exit.UNAVAILABLE, location + "/" + path.apply(tile) + ": not found");
+    String file = location + "/" + path.apply(tile);
+    if (gone.get()) {
+      throw new GoneException(tile, file + ": HTTP 410, but not in a cut prefix of the signed log");
+    }
+    // Unlike a node, a folder or a plain web server cannot say that it has pruned a file.
+    throw name == null && tile.equals(full)
+        ? new GoneException(tile, file + ": not found")
+        : new CommandException(Exit.UNAVAILABLE, file + ": not found");
   }
 
-  private <T> Optional<T> read(String path, int limit, Function<byte[], T> decoder) {
-    Optional<byte[]> bytes = fetch.read(path, limit + 1);
+  private <T> Optional<T> read(String path, int limit, Function<byte[], T> decoder, Runnable gone) {
+    Optional<byte[]> bytes = fetch.read(path, limit + 1, gone);
     if (bytes.isPresent() && bytes.get().length > limit) {
       throw new VerificationException("%s: longer than %s bytes".formatted(path, limit));
     }

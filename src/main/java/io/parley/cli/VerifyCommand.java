@@ -135,7 +135,7 @@ final class VerifyCommand implements Callable<Integer> {
     byte[] payload = entry.payload();
     if (payload == null) {
       throw new VerificationException(
-          "the receipt has no payload; fetch it as a reader, without payload=false");
+          "the receipt has no payload; fetch it as a reader, without payload=false. An erased or expired entry has none");
     }
     return payload;
   }

@@ -35,6 +35,7 @@ public final class MockNode implements AutoCloseable {
   volatile Path folder;
   volatile @Nullable String authorization;
   volatile boolean gzip;
+  volatile int missingTile = 404;
 
   private final Map<String, Queue<HttpHandler>> scripted = new ConcurrentHashMap<>();
   private final HttpServer server;
@@ -86,7 +87,7 @@ public final class MockNode implements AutoCloseable {
       } else if (path.equals(LIST)) {
         response(200, page(exchange.getRequestURI().getQuery())).handle(exchange);
       } else if (!Files.isRegularFile(file)) {
-        response(404, "<html>").handle(exchange);
+        response(path.contains("/tile/") ? missingTile : 404, "<html>").handle(exchange);
       } else if (gzip) {
         exchange.getResponseHeaders().add("Content-Encoding", "gzip");
         exchange.sendResponseHeaders(200, 0);

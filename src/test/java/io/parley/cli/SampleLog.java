@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes a signed log of Parley's entries into a folder, as C2SP tlog-tiles. */
@@ -89,6 +90,21 @@ public final class SampleLog {
   SampleLog publish() {
     levels.forEach(this::writeTile);
     write("checkpoint", head(true).toString().getBytes(UTF_8));
+    return this;
+  }
+
+  /** Deletes the bundles, and the tiles of so many levels, that end at or below an index. */
+  SampleLog cut(long first, int tileLevels) throws IOException {
+    try (Stream<Path> files = Files.walk(folder.resolve("tile"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        String path = folder.relativize(file).toString();
+        Tile tile = Tile.parse(path.replace("entries", "0"));
+        if ((tile.index() + 1) << (8 * tile.level() + 8) <= first
+            && (path.contains("entries") || tile.level() < tileLevels)) {
+          Files.delete(file);
+        }
+      }
+    }
     return this;
   }
 

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Has {@code src/test/go/verifier.go} accept the files of one log, and reject changed copies. */
@@ -46,19 +47,32 @@ public final class GoVerifier {
 
   /** Checks the head, and all tiles and bundles, of a log of over 256 entries. Returns its size. */
   public long checkLog(String... flags) throws Exception {
+    return checkLog(0, flags);
+  }
+
+  /** The same for a log that is cut at {@code first}. */
+  public long checkLog(long first, String... flags) throws Exception {
     String verdict = run(Stream.concat(Stream.of(flags), Stream.of("log")).toArray(String[]::new));
     long size =
         TreeHead.parse(SignedNote.parse(Files.readString(files.resolve("checkpoint"))).text())
             .size();
-    assertEquals("accepted: " + size, verdict);
+    String cut = "; entries 0 to %s are cut and were not checked".formatted(first - 1);
+    assertEquals("accepted: " + size + (first == 0 ? "" : cut), verdict);
 
     assertChangeRejected("checkpoint", "head: invalid signature");
     for (int level = 0; size >> (8 * level) > 0; level++) {
       long hashes = size >> (8 * level);
-      for (long index : List.of(0L, (hashes - 1) / 256)) {
+      long cutHashes = first >> (8 * level);
+      long last = (hashes - 1) / 256;
+      for (long index : new TreeSet<>(List.of(0L, Math.min(last, cutHashes / 256), last))) {
         Tile tile = new Tile(level, index, (int) Math.min(256, hashes - 256 * index));
-        assertChangeRejected(tile.path(), tile.path());
-        if (level == 0) {
+        boolean below = index < cutHashes / 256;
+        // The rebuilt tree starts from the hashes at the cut's edge.
+        boolean edge = !below && 256 * index < cutHashes;
+        if (!below || Files.exists(files.resolve(tile.path()))) {
+          assertChangeRejected(tile.path(), edge ? "bundles give another root" : tile.path());
+        }
+        if (level == 0 && !below) {
           assertChangeRejected(tile.bundlePath(), "bundles give another root");
         }
       }
@@ -114,7 +128,7 @@ public final class GoVerifier {
     assertTrue(verdict.startsWith("rejected: " + cause), () -> cause + " in " + verdict);
   }
 
-  private String run(String... arguments) throws Exception {
+  String run(String... arguments) throws Exception {
     return Program.output(
             files, Stream.concat(command.stream(), Stream.of(arguments)).toArray(String[]::new))
         .strip();

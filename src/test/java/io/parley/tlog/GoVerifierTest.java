@@ -33,7 +33,7 @@ class GoVerifierTest {
   }
 
   @Test
-  void threeLevelsOfTiles() throws Exception {
+  void threeLevelsOfTilesWholeAndCut() throws Exception {
     GoVerifier go = verifier();
     int size = 70_000;
     List<byte[]> entries =
@@ -54,6 +54,21 @@ class GoVerifierTest {
     for (int old : List.of(1, 256, 257, 65_536, size - 1, size)) {
       go.checkConsistency(head(tiles, old), head, new TiledTree(tiles, size).consistency(old));
     }
+
+    Files.delete(files.resolve("tile/entries/005"));
+    assertEquals("rejected: gap after tile/entries/004", go.run("log"));
+    int cut = 259;
+    for (int i = 0; i < cut; i++) {
+      Files.deleteIfExists(files.resolve(new Tile(0, i, 256).bundlePath()));
+    }
+    assertEquals(size, go.checkLog(256L * cut));
+    for (int i = 0; i < cut; i++) {
+      Files.delete(files.resolve(new Tile(0, i, 256).path()));
+    }
+    Files.delete(files.resolve("tile/1/000"));
+    assertEquals(size, go.checkLog(256L * cut));
+    write("checkpoint", head(tiles, 65_536).toString().getBytes(UTF_8));
+    assertEquals(65_536, go.checkLog(65_536));
   }
 
   private static SignedNote head(TileSource tiles, long size) {
