@@ -1068,6 +1068,7 @@
                   <include name="io/parley/gossip/**"/>
                   <include name="io/parley/group/**"/>
                   <include name="io/parley/head/**"/>
+                  <include name="io/parley/retention/**"/>
                   <include name="io/parley/limit/**"/>
                   <include name="io/parley/local/**"/>
                   <include name="io/parley/merkle/**"/>
@@ -1323,6 +1324,10 @@
                   <exclude>io.parley.replica.MovesCell</exclude>
                   <exclude>io.parley.replica.PartitionCell</exclude>
                   <exclude>io.parley.replica.ReplayCell</exclude>
+                  <exclude>io.parley.replica.RetentionCell</exclude>
+                  <exclude>io.parley.replica.ErasureLockCell</exclude>
+                  <exclude>io.parley.replica.ErasureCell</exclude>
+                  <exclude>io.parley.replica.ExpiryCell</exclude>
                   <!-- A default method, also reported as abstract. -->
                   <exclude>io.parley.replica.NamedCell#since()</exclude>
                 </excludes>
@@ -1550,6 +1555,7 @@
                 <include>io/parley/checkpoint/**</include>
                 <include>io/parley/group/**</include>
                 <include>io/parley/head/**</include>
+                <include>io/parley/retention/**</include>
                 <include>io/parley/tlog/**</include>
               </includes>
               <testIncludes>
@@ -1562,6 +1568,7 @@
                 <testInclude>io/parley/checkpoint/**</testInclude>
                 <testInclude>io/parley/group/**</testInclude>
                 <testInclude>io/parley/head/**</testInclude>
+                <testInclude>io/parley/retention/**</testInclude>
                 <testInclude>io/parley/tlog/**</testInclude>
               </testIncludes>
             </configuration>
@@ -1587,7 +1594,7 @@
       <id>mutation</id>
       <properties>
         <mutation.threads>2</mutation.threads>
-        <mutation.packages>io.parley.crdt.*,io.parley.merkle.*,io.parley.replica.*,io.parley.gossip.*,io.parley.checkpoint.*,io.parley.group.*,io.parley.head.*,io.parley.tlog.*</mutation.packages>
+        <mutation.packages>io.parley.crdt.*,io.parley.merkle.*,io.parley.replica.*,io.parley.gossip.*,io.parley.checkpoint.*,io.parley.group.*,io.parley.head.*,io.parley.retention.*,io.parley.tlog.*</mutation.packages>
       </properties>
       <build>
         <plugins>

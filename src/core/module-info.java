@@ -8,5 +8,6 @@ module io.parley.core {
   exports io.parley.local;
   exports io.parley.merkle;
   exports io.parley.replica;
+  exports io.parley.retention;
   exports io.parley.tlog;
 }

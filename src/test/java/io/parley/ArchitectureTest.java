@@ -53,6 +53,7 @@ class ArchitectureTest {
           List.of("persistence", "hazelcast"),
           List.of("access", "wire"),
           List.of("identity", "concurrent"),
+          List.of("retention"),
           List.of("checkpoint", "gossip", "group"),
           List.of("head"),
           List.of("replica"),
@@ -64,7 +65,7 @@ class ArchitectureTest {
   private static final List<List<String>> NODE_ROWS =
       List.of(
           List.of("node.admin", "node.monitor"),
-          List.of("node.fork", "node.group", "node.head"),
+          List.of("node.fork", "node.group", "node.head", "node.retention"),
           List.of("node.checkpoint"),
           List.of("node.state"),
           List.of("node.writer"),
@@ -90,7 +91,7 @@ class ArchitectureTest {
   /** The layers below {@code persistence}. Only {@code persistence.query} is above it. */
   private static final List<List<String>> PERSISTENCE_ROWS =
       List.of(
-          List.of("persistence.schema"),
+          List.of("persistence.schema", "persistence.wipe"),
           List.of("persistence.head", "persistence.index"),
           List.of("persistence.cell"),
           List.of("persistence.admin", "persistence.chunk", "persistence.h2", "persistence.log"),

@@ -6,10 +6,12 @@ import io.parley.merkle.Hash;
 import io.parley.replica.Cell;
 import io.parley.replica.Delta;
 import io.parley.replica.Digest;
+import io.parley.replica.LogStart;
 import io.parley.replica.Refusal;
 import io.parley.replica.RefusedException;
 import io.parley.replica.WriteBatch;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,6 +35,7 @@ final class DeltaHandler {
   private final HoldbackQueue holdback;
   private final HeldPages pages;
   private final CellSources sources;
+  private final Map<Origin, RetentionPeers.Cut> cuts;
   private long syncs;
 
   DeltaHandler(
@@ -49,6 +52,7 @@ final class DeltaHandler {
     this.turn = turn;
     this.sources = new CellSources(group, outgoing, turn);
     this.peers = group.peers;
+    this.cuts = group.cuts;
     this.faults = group.faults;
     this.trust = group.trust;
     this.recovery = group.recovery;
@@ -254,7 +258,8 @@ final class DeltaHandler {
         trust.insisted(delta, turn.round());
       }
     }
-    if (lacksProof(from, deltas, passedOver, batch)) {
+    if (lacksProof(from, deltas, passedOver, batch)
+        || awaitsExpiry(from, deltas, passedOver, batch)) {
       return new WriteBatch.Applied(false, null, Set.of(), false);
     }
     Set<Origin> unwitnessed = unwitnessed(from, deltas, batch);
@@ -284,6 +289,27 @@ final class DeltaHandler {
       syncs++;
     }
     return applied;
+  }
+
+  /** Whether a log here is behind the sender's cut, and cannot jump to it yet. */
+  private boolean awaitsExpiry(
+      String from, List<Delta> deltas, Set<Origin> skipped, WriteBatch batch) {
+    boolean waits = false;
+    for (Delta delta : deltas) {
+      LogStart start = delta.start();
+      Origin origin = delta.origin();
+      if (start == null || skipped.contains(origin) || start.version() <= batch.version(origin)) {
+        continue;
+      }
+      if (start.version() > trust.witnessed(from, origin, turn.round())) {
+        turn.refuse(Refusal.UNWITNESSED);
+        waits = true;
+      } else if (batch.pruner().blocksJump(delta)) {
+        cuts.put(origin, new RetentionPeers.Cut(from, start.size()));
+        waits = true;
+      }
+    }
+    return waits;
   }
 
   private boolean lacksProof(String from, List<Delta> deltas, Set<Origin> skipped, WriteBatch batch)

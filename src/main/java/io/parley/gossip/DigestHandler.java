@@ -16,6 +16,7 @@ final class DigestHandler {
   private final Joining joining;
   private final SendPause sendPause;
   private final ForkDetector forks;
+  private final Reconciliation reconciliation;
   private final Outgoing outgoing;
   private final Turn turn;
   private final Group group;
@@ -32,6 +33,7 @@ final class DigestHandler {
       Joining joining,
       SendPause sendPause,
       ForkDetector forks,
+      Reconciliation reconciliation,
       Outgoing outgoing,
       Turn turn) {
     this.replica = replica;
@@ -39,6 +41,7 @@ final class DigestHandler {
     this.joining = joining;
     this.sendPause = sendPause;
     this.forks = forks;
+    this.reconciliation = reconciliation;
     this.outgoing = outgoing;
     this.turn = turn;
     this.group = group;
@@ -99,7 +102,8 @@ final class DigestHandler {
     peers.reports(from, message.report());
     peers.states(message.sender(), theirs.get(message.sender()));
     forks.hasOfThisNode(from, theirs.get(batch.current()), batch);
-    forks.compare(from, replica.digest(), message.digest());
+    forks.compare(from, replica.digest(), message.digest(), reconciliation.isDone(from));
+    reconciliation.onDigest(from, message.digest(), batch);
     forks.confirm(from, batch.current(), replica.digest(), message.digest());
     acks.onDigest(from, theirs);
     group.reported(from, message.exchange(), theirs, replica.state().version());

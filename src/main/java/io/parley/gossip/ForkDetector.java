@@ -2,6 +2,7 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.replica.Digest;
+import io.parley.replica.LogHead;
 import io.parley.replica.Refusal;
 import io.parley.replica.RefusedException;
 import io.parley.replica.WriteBatch;
@@ -27,13 +28,16 @@ final class ForkDetector {
   }
 
   /** Equal versions must have equal hashes. */
-  void compare(String from, Digest ours, Digest theirs) {
+  void compare(String from, Digest ours, Digest theirs, boolean reconciled) {
     faults.ageClaims(from);
-    boolean level = ours.vector().equals(theirs.vector());
+    boolean level = reconciled && ours.vector().equals(theirs.vector());
     for (Map.Entry<Origin, Digest.Summary> one : theirs.summaries().differences(ours.summaries())) {
       Digest.Summary there = one.getValue();
       Digest.Summary here = ours.summaries().get(one.getKey());
-      if (here == null || here.version() != there.version()) {
+      if (here == null
+          || here.version() != there.version()
+          || here.log().equals(LogHead.UNKNOWN)
+          || there.log().equals(LogHead.UNKNOWN)) {
         continue;
       }
       if (!here.log().equals(there.log())) {

@@ -138,6 +138,12 @@ public final class Gossip {
     return group.missing;
   }
 
+  /** What retention must know of the peers. Use the result within a turn. */
+  public RetentionPeers retention() {
+    return new RetentionPeers(
+        state(), group, compatibility, incoming.bodies, peers.all(settings, round));
+  }
+
   /** Sets what handles the messages of {@link Repairs}; otherwise they are ignored. */
   public void onRepair(Consumer<RepairMessage> handler) {
     incoming.onRepair(handler);

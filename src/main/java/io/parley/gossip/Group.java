@@ -1,7 +1,10 @@
 package io.parley.gossip;
 
+import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -15,6 +18,10 @@ final class Group {
   final HeadChannel heads = new HeadChannel();
   final Stability stability = new Stability();
   final MissingWrites missing = new MissingWrites(peers, faults);
+
+  /** For each log that must expire here before it can jump to a cut, the peer that sent the cut. */
+  final Map<Origin, RetentionPeers.Cut> cuts = new TreeMap<>();
+
   final Clocks clocks;
   final TimestampLimit timestamps;
   final Trust trust;
@@ -71,5 +78,10 @@ final class Group {
     faults.round(round, staleRounds);
     digests.expire(reading.elapsed());
     recovery.holdback().expire(reading.elapsed());
+  }
+
+  /** Whether one vector covers another, apart from the origins that have forked with a peer. */
+  boolean covers(String peer, VersionVector has, VersionVector wanted) {
+    return faults.apart(peer).containsAll(wanted.above(has).keySet());
   }
 }

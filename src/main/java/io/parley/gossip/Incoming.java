@@ -21,6 +21,8 @@ final class Incoming {
   private final DeltaHandler deltas;
   private final RelayCheck relays;
   final Acknowledgements acks;
+  final MissingBodies bodies;
+  private final Reconciliation reconciliation;
   private Consumer<RepairMessage> repairs = message -> {};
   private long received;
 
@@ -39,8 +41,11 @@ final class Incoming {
     this.trust = group.trust;
     this.forks = new ForkDetector(group, incarnations, outgoing, turn);
     this.acks = new Acknowledgements(replica, group, outgoing, turn);
+    this.bodies = new MissingBodies(replica, group, outgoing, turn);
+    this.reconciliation = new Reconciliation(replica, group, outgoing, turn);
     this.digests =
-        new DigestHandler(replica, group, acks, joining, sendPause, forks, outgoing, turn);
+        new DigestHandler(
+            replica, group, acks, joining, sendPause, forks, reconciliation, outgoing, turn);
     this.relays = new RelayCheck(group, outgoing, turn);
     this.deltas = new DeltaHandler(group, joining, forks, relays, outgoing, turn);
   }
@@ -109,6 +114,11 @@ final class Incoming {
     } else if (message instanceof BucketRequest request) {
       turn.afterCommit(() -> outgoing.answer(request));
     } else if (message instanceof RepairMessage repair) {
+      if (repair instanceof RepairMessage.Cells cells) {
+        reconciliation.onCells(cells, batch);
+      } else if (repair instanceof RepairMessage.Entries entries) {
+        bodies.onEntries(entries, batch);
+      }
       turn.afterCommit(() -> repairs.accept(repair));
     } else if (message instanceof HeadMessage head) {
       relays.receive(head, batch);

@@ -7,7 +7,6 @@ import io.parley.gossip.DigestMessage.Answer;
 import io.parley.gossip.DigestMessage.Want;
 import io.parley.head.PrefixProof;
 import io.parley.merkle.Hash;
-import io.parley.replica.Cell;
 import io.parley.replica.Delta;
 import io.parley.replica.Digest;
 import io.parley.replica.Limits;
@@ -241,12 +240,7 @@ final class Outgoing {
   /** An older peer would refuse the page as malformed, which would tell nobody why it lags. */
   private boolean isTooNew(Page page, String node) {
     ProtocolVersions theirs = transport.versions(node);
-    int since =
-        page.deltas().stream()
-            .flatMap(delta -> delta.cells().stream())
-            .mapToInt(Cell::since)
-            .max()
-            .orElse(0);
+    int since = page.deltas().stream().mapToInt(Delta::since).max().orElse(0);
     if (since <= theirs.highest() || theirs.equals(ProtocolVersions.UNSTATED)) {
       return false;
     }

@@ -120,8 +120,8 @@ final class RelayCheck {
     if (sent == null && offers.isEmpty()) {
       return Optional.empty();
     }
-    OriginState log = batch.result().of(origin);
-    List<Entry> entries = entries(delta, log.version());
+    OriginState log = batch.result().of(origin).before(delta);
+    List<Entry> entries = entries(delta, Math.max(log.version(), log.pruning().cutVersion()));
     long checked = log.log().size();
     if (entries.isEmpty() || entries.get(0).sequence() != checked) {
       return Optional.empty();

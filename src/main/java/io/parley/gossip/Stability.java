@@ -4,6 +4,7 @@ import io.parley.crdt.VersionVector;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Finds the stable versions: every peer has reported them, and this node has caught up with each of
@@ -53,5 +54,10 @@ final class Stability {
       awaited.remove(peer);
       reached.put(peer, next);
     }
+  }
+
+  /** The peer's last report that this node has caught up with. */
+  Optional<VersionVector> reached(String peer) {
+    return Optional.ofNullable(reached.get(peer));
   }
 }

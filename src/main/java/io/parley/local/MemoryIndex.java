@@ -66,14 +66,26 @@ final class MemoryIndex implements LogIndex {
 
   /** Leaves the totals to {@link #recount}. */
   void remove(Entry entry) {
+    Identity identity = entry.attributes().identity();
+    if (forget(entry) && identity != null) {
+      sources.getOrDefault(identity.source(), new TreeSet<>()).remove(identity.sequence());
+    }
+  }
+
+  /** Returns whether this was the last entry with its identity. */
+  boolean forget(Entry entry) {
     Hash hash = entry.header().identity();
     Location location = new Location(entry.origin(), entry.sequence(), entry.version());
     identities.computeIfPresent(
         hash, (same, known) -> known.stream().filter(one -> !one.equals(location)).toList());
-    Identity identity = entry.attributes().identity();
-    if (identities.remove(hash, List.of()) && identity != null) {
-      sources.getOrDefault(identity.source(), new TreeSet<>()).remove(identity.sequence());
-    }
+    return identities.remove(hash, List.of());
+  }
+
+  /** As {@link #recount}, but streams without a body stay listed. */
+  void pruned(Stream<Entry> all) {
+    generation++;
+    streams.replaceAll((name, old) -> new StreamSummary(0, 0, old.last(), old.last()));
+    all.forEach(this::count);
   }
 
   /** Computes the streams' totals again, after timestamps have changed. */
@@ -86,12 +98,18 @@ final class MemoryIndex implements LogIndex {
   private void count(Entry entry) {
     streams.merge(
         entry.stream(),
-        new StreamSummary(1, entry.header().size(), entry.timestamp(), entry.timestamp()),
+        new StreamSummary(
+            entry.hasBody() ? 1 : 0,
+            entry.hasBody() ? entry.header().size() : 0,
+            entry.timestamp(),
+            entry.timestamp()),
         (a, b) ->
             new StreamSummary(
                 a.entries() + b.entries(),
                 a.bytes() + b.bytes(),
-                Math.min(a.first(), b.first()),
+                a.entries() == 0
+                    ? b.first()
+                    : b.entries() == 0 ? a.first() : Math.min(a.first(), b.first()),
                 Math.max(a.last(), b.last())));
   }
 

@@ -1,6 +1,7 @@
 package io.parley.local;
 
 import io.parley.crdt.Origin;
+import io.parley.replica.BodyChange;
 import io.parley.replica.Cell;
 import io.parley.replica.CellKey;
 import io.parley.replica.CellKind;
@@ -10,6 +11,7 @@ import io.parley.replica.CheckpointCell;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.LogIndex;
+import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.Reissue;
@@ -50,6 +52,7 @@ public final class MemoryStore implements Store {
   private final Map<Origin, TreeMap<Long, Cell>> cells = new HashMap<>();
   private final Map<Origin, TreeMap<Long, Entry>> entries = new HashMap<>();
   private final Map<CellKey, TreeMap<Stamp, NamedCell>> named = new HashMap<>();
+  private final Map<Origin, LogStart> starts = new HashMap<>();
   private final MemoryIndex index = new MemoryIndex(this);
   private Optional<Origin> current = Optional.empty();
   private Consumer<Changes> beforeCommit = changes -> {};
@@ -93,6 +96,7 @@ public final class MemoryStore implements Store {
   public MemoryStore copy() {
     MemoryStore copy = new MemoryStore();
     copy.origins.putAll(origins);
+    copy.starts.putAll(starts);
     cells.forEach((origin, of) -> copy.cells.put(origin, new TreeMap<>(of)));
     entries.forEach((origin, of) -> copy.entries.put(origin, new TreeMap<>(of)));
     named.forEach((place, of) -> copy.named.put(place, new TreeMap<>(of)));
@@ -205,7 +209,46 @@ public final class MemoryStore implements Store {
     afterCommit.accept(changes);
   }
 
+  @Override
+  public Optional<LogStart> start(Origin origin) {
+    read();
+    return Optional.ofNullable(starts.get(origin));
+  }
+
+  @Override
+  public long firstSequence(Origin origin) {
+    LogStart start = starts.get(origin);
+    return start == null ? 0 : start.size();
+  }
+
+  @Override
+  public <C extends NamedCell> List<C> all(CellKind<C> kind) {
+    return names(kind).stream().flatMap(name -> named(kind, name).stream()).toList();
+  }
+
+  private void prune(List<BodyChange> bodies, List<LogStart> cuts) {
+    for (BodyChange change : bodies) {
+      Entry entry = change.entry();
+      Entry before = logOf(entry.origin()).put(entry.version(), entry);
+      if (before == null || !before.leaf().equals(entry.leaf())) {
+        throw new IllegalStateException("changed, and not there: " + entry);
+      }
+      cellsOf(entry.origin()).put(entry.version(), entry);
+    }
+    for (LogStart start : cuts) {
+      SortedMap<Long, Entry> removed = logOf(start.origin()).headMap(start.version() + 1);
+      removed.values().forEach(index::forget);
+      cellsOf(start.origin()).keySet().removeAll(removed.keySet());
+      removed.clear();
+      starts.put(start.origin(), start);
+    }
+    if (!bodies.isEmpty() || !cuts.isEmpty()) {
+      index.pruned(entries.values().stream().flatMap(log -> log.values().stream()));
+    }
+  }
+
   private void apply(Changes changes) {
+    prune(changes.attached(BodyChange.class), changes.attached(LogStart.class));
     changes.entries().forEach(this::insert);
     changes.removed().forEach(this::take);
     changes.put().forEach(this::put);
@@ -279,7 +322,7 @@ public final class MemoryStore implements Store {
   private void insert(Entry entry) {
     place(entry);
     SortedMap<Long, Entry> log = logOf(entry.origin());
-    if (log.size() != entry.sequence()) {
+    if (firstSequence(entry.origin()) + log.size() != entry.sequence()) {
       throw new IllegalStateException("entry out of turn: " + entry + " at " + log.size());
     }
     log.put(entry.version(), entry);
@@ -293,7 +336,6 @@ public final class MemoryStore implements Store {
         named.computeIfAbsent(CellKey.of(cell), place -> new TreeMap<>(ORDER));
     of.values().stream()
         .filter(there -> !(cell instanceof CheckpointCell))
-        .filter(there -> !cell.kind().ofEachOrigin() || there.origin().equals(cell.origin()))
         .filter(there -> there.replaces(cell) || cell.replaces(there))
         .forEach(
             there -> {

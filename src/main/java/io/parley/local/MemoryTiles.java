@@ -2,14 +2,17 @@ package io.parley.local;
 
 import io.parley.crdt.Origin;
 import io.parley.head.LogTiles;
+import io.parley.head.PrunedException;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import io.parley.replica.Entry;
+import io.parley.replica.LogStart;
 import io.parley.replica.Store;
 import io.parley.replica.StoreException;
 import io.parley.tlog.Tile;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.stream.LongStream;
 
 /** Computes tiles from a store's entries. Each read takes time in proportion to the log. */
 public final class MemoryTiles implements LogTiles {
@@ -26,18 +29,33 @@ public final class MemoryTiles implements LogTiles {
   public List<Hash> read(Origin origin, Tile tile) {
     List<Entry> entries =
         store.entries(origin, 0, Long.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE);
-    if (!tile.existsAt(entries.size())) {
+    Optional<LogStart> start = store.start(origin);
+    long cut = start.map(LogStart::size).orElse(0L);
+    if (!tile.existsAt(cut + entries.size())) {
       throw new StoreException("The log of " + origin + " does not reach " + tile.path(), null);
     }
-    int leaves = 1 << (LEVEL_BITS * tile.level());
-    int first = Math.toIntExact(tile.index() << LEVEL_BITS);
-    return IntStream.range(first, first + tile.width())
+    if ((tile.index() + 1) << (LEVEL_BITS * (tile.level() + 1)) <= cut) {
+      throw new PrunedException(origin, tile);
+    }
+    return hashes(entries, start, tile);
+  }
+
+  private static List<Hash> hashes(List<Entry> entries, Optional<LogStart> start, Tile tile) {
+    long first = tile.index() << LEVEL_BITS;
+    return LongStream.range(first, first + tile.width())
         .mapToObj(
-            i ->
-                MerkleTree.root(
-                    entries.subList(i * leaves, (i + 1) * leaves).stream()
-                        .map(Entry::leaf)
-                        .toList()))
+            at ->
+                tile.level() == 0
+                    ? entries.get((int) (at - entries.get(0).sequence())).leaf()
+                    : start
+                        .flatMap(cut -> cut.hash(tile.level(), at))
+                        .orElseGet(
+                            () ->
+                                MerkleTree.root(
+                                    hashes(
+                                        entries,
+                                        start,
+                                        new Tile(tile.level() - 1, at, Tile.WIDTH)))))
         .toList();
   }
 }

@@ -29,6 +29,7 @@ import io.parley.node.group.PartitionStates;
 import io.parley.node.head.NodeHeads;
 import io.parley.node.head.SigningSeed;
 import io.parley.node.monitor.NodeMonitor;
+import io.parley.node.retention.CleanerTask;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.IdExpiry;
 import io.parley.node.writer.NodeClock;
@@ -57,6 +58,7 @@ import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
 import io.parley.replica.UserCell;
+import io.parley.retention.Cleaner;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.transaction.UserTransaction;
 import java.security.SecureRandom;
@@ -118,6 +120,7 @@ final class RunningNode implements AutoCloseable {
   private final SerialTask expiringUploads;
   final NodeHeads heads;
   final ForkService forks;
+  final CleanerTask cleaner;
   final Verifier verifier;
   private final Integrity integrity;
 
@@ -257,6 +260,19 @@ final class RunningNode implements AutoCloseable {
             executor,
             executor.getThreadFactory());
     heads.connect(gossip);
+    this.cleaner =
+        new CleanerTask(
+            new Cleaner(
+                replica,
+                gossip,
+                store.index(),
+                new LocalRecords(store),
+                new Cleaner.Options(
+                    settings.get(LimitSettings.TOMBSTONES),
+                    settings.get(LimitSettings.IDENTITY_RETENTION),
+                    minNodes(gossip))),
+            writer,
+            clock::surelyPassed);
     this.verifier = new Verifier(store, writer, executor, integrity::verified);
     this.data =
         DataServices.of(settings, writer, store, store.index(), store.answers(), clock::time);
@@ -404,6 +420,7 @@ final class RunningNode implements AutoCloseable {
       reloadingUsers.ask();
     }
     heads.tick();
+    cleaner.tick();
     checkpoints.beat();
     expiringUploads.ask();
     administration.drain().tick();

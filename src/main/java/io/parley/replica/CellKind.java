@@ -9,7 +9,7 @@ import java.util.function.BiFunction;
  *     used again
  * @param since the first version of the protocol between nodes that knows it; 0: all do
  * @param ofEachOrigin whether each origin has its own cell for a name, which only its own later
- *     cells replace
+ *     cells and tombstones replace
  * @param reader builds a cell from its stamp and its fields, in the order of {@link
  *     NamedCell#write}
  */

@@ -23,7 +23,11 @@ public final class CellKinds {
           MemberCell.KIND,
           PartitionCell.KIND,
           MovesCell.KIND,
-          ReplayCell.KIND);
+          ReplayCell.KIND,
+          RetentionCell.KIND,
+          ErasureLockCell.KIND,
+          ErasureCell.KIND,
+          ExpiryCell.KIND);
 
   private static final Map<Long, CellKind<?>> BY_TAG =
       ALL.stream().collect(Collectors.toMap(kind -> (long) kind.tag(), Function.identity()));

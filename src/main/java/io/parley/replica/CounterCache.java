@@ -1,9 +1,10 @@
 package io.parley.replica;
 
-import io.parley.crdt.PnCounter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,7 @@ final class CounterCache {
   private final Store store;
 
   /** The least recently used first. */
-  private final Map<String, PnCounter> counters = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<String, CounterView> counters = new LinkedHashMap<>(16, 0.75f, true);
 
   private int weight;
 
@@ -28,36 +29,48 @@ final class CounterCache {
     this.store = store;
   }
 
-  PnCounter get(String name) {
-    PnCounter counter = counters.get(name);
+  CounterView get(String name) {
+    CounterView counter = counters.get(name);
     if (counter == null) {
-      counter =
-          PnCounter.merged(
-              store.named(CounterCell.KIND, name).stream().map(CounterCell::counter).toList());
+      counter = CounterView.of(store.named(CounterCell.KIND, name));
       put(name, counter);
     }
     return counter;
   }
 
-  /** Takes note of committed cells. */
-  void committed(List<NamedCell> cells) {
+  /** The counter with a batch's staged cells. */
+  CounterView get(String name, WriteSet writeSet) {
+    CounterView counter =
+        writeSet.dropped().contains(new CellKey(CounterCell.KIND, name)) ? null : get(name);
+    for (CounterCell cell : writeSet.staged(CounterCell.KIND, name).toList()) {
+      counter = counter == null ? null : counter.plus(cell);
+    }
+    return counter == null ? CounterView.of(writeSet.read(CounterCell.KIND, name)) : counter;
+  }
+
+  /** Takes note of committed cells, and of the names that lost one without a replacement. */
+  void committed(List<NamedCell> cells, Set<CellKey> dropped) {
+    dropped.forEach(key -> evict(key.name()));
     for (NamedCell cell : cells) {
       if (cell instanceof CounterCell share && counters.containsKey(share.name())) {
-        put(share.name(), get(share.name()).merge(share.counter()));
+        Optional.ofNullable(get(share.name()).plus(share))
+            .ifPresentOrElse(next -> put(share.name(), next), () -> evict(share.name()));
       }
     }
   }
 
-  private void put(String name, PnCounter counter) {
+  private void evict(String name) {
+    weight -= weight(counters.remove(name));
+  }
+
+  private void put(String name, CounterView counter) {
     weight += weight(counter) - weight(counters.put(name, counter));
     while (weight > MAX_WEIGHT) {
-      weight -= weight(counters.remove(counters.keySet().iterator().next()));
+      evict(counters.keySet().iterator().next());
     }
   }
 
-  private static int weight(@Nullable PnCounter counter) {
-    return counter == null
-        ? 0
-        : NAME_WEIGHT + counter.increments().size() + counter.decrements().size();
+  private static int weight(@Nullable CounterView counter) {
+    return counter == null ? 0 : NAME_WEIGHT + counter.size();
   }
 }

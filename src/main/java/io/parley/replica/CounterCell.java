@@ -1,12 +1,25 @@
 package io.parley.replica;
 
 import io.parley.crdt.PnCounter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One origin's share of a counter. Merge: an origin's later cell includes the counts of its earlier
- * cell and replaces it.
+ * One origin's share of a counter, or the reset of one. Merge: an origin's later share replaces its
+ * earlier one. A reset replaces the shares and resets up to the version that it saw, and is
+ * subtracted from a later share that continues them.
+ *
+ * @param share of a reset: the share that it saw
+ * @param start the version at which the share began from zero; 0 if no reset can have preceded it
+ * @param reset the share's cell that a reset saw; null in a share
  */
-public record CounterCell(Stamp stamp, String name, PnCounter.Share share) implements NamedCell {
+public record CounterCell(
+    Stamp stamp, String name, PnCounter.Share share, long start, @Nullable EntryRef reset)
+    implements NamedCell {
+
   public static final CellKind<CounterCell> KIND =
       new CellKind<>(
           2,
@@ -14,11 +27,40 @@ public record CounterCell(Stamp stamp, String name, PnCounter.Share share) imple
           CounterCell.class,
           true,
           (stamp, in) ->
-              new CounterCell(stamp, in.name(), new PnCounter.Share(in.natural(), in.natural())));
+              new CounterCell(
+                  stamp,
+                  in.name(),
+                  new PnCounter.Share(in.natural(), in.natural()),
+                  in.natural(),
+                  in.flag() ? EntryRef.read(in) : null));
+
+  private static final Comparator<CounterCell> ORDER =
+      Comparator.<CounterCell>comparingLong(cell -> cell.subject().version())
+          .thenComparing(cell -> !cell.live())
+          .thenComparing(CellMerge.ORDER);
 
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public CounterCell {
     Checks.name(name);
+    Checks.version(start, 0);
+  }
+
+  /** A share of a counter that was never reset. */
+  public CounterCell(Stamp stamp, String name, PnCounter.Share share) {
+    this(stamp, name, share, 0, null);
+  }
+
+  /** The share that it is, or resets. */
+  EntryRef subject() {
+    return reset == null ? new EntryRef(origin(), version()) : reset;
+  }
+
+  /** Whether this is a reset that must be subtracted from the other cell's share. */
+  public boolean appliesTo(CounterCell other) {
+    return reset != null
+        && other.live()
+        && reset.origin().equals(other.origin())
+        && other.start <= reset.version();
   }
 
   @Override
@@ -29,21 +71,54 @@ public record CounterCell(Stamp stamp, String name, PnCounter.Share share) imple
   @Override
   public void write(FieldWriter to) {
     to.text(name).number(share.increments()).number(share.decrements());
+    // Absent fields would add to the weights of stored cells.
+    if (since() > 0) {
+      to.number(start).flag(reset != null);
+    }
+    if (reset != null) {
+      reset.write(to);
+    }
+  }
+
+  @Override
+  public int since() {
+    return start == 0 && reset == null ? 0 : Absence.SINCE;
+  }
+
+  @Override
+  public boolean live() {
+    return reset == null;
   }
 
   @Override
   public boolean replaces(NamedCell other) {
-    return other.origin().equals(origin()) && other.version() < version();
+    CounterCell rival = (CounterCell) other;
+    if (live()) {
+      return rival.live() && rival.origin().equals(origin()) && rival.version() < version();
+    }
+    return subject().origin().equals(rival.subject().origin()) && ORDER.compare(this, rival) > 0;
   }
 
-  /** A share only grows. */
+  /** A share only grows, until it begins again. */
   @Override
   public boolean follows(NamedCell earlier) {
-    return ((CounterCell) earlier).share.merge(share).equals(share);
+    CounterCell before = (CounterCell) earlier;
+    return !live()
+        || !before.live()
+        || start > before.version()
+        || before.share.merge(share).equals(share);
   }
 
-  /** A counter with only this origin's share. */
-  PnCounter counter() {
-    return PnCounter.of(origin(), share);
+  @Override
+  public long deletableFrom() {
+    return timestamp();
+  }
+
+  /** A removed node may return with a share that continues the one that was reset. */
+  @Override
+  public boolean isPurgeable(
+      Supplier<List<? extends NamedCell>> rivals, Predicate<String> registered) {
+    return registered.test(subject().origin().node())
+        && rivals.get().stream().noneMatch(rival -> appliesTo((CounterCell) rival));
   }
 }

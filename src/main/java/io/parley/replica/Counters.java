@@ -1,6 +1,7 @@
 package io.parley.replica;
 
 import io.parley.crdt.GCounter;
+import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
 import java.util.ArrayList;
@@ -30,17 +31,41 @@ public final class Counters {
   }
 
   /**
-   * The counter of this name from its stored shares; one without shares is zero. Safe for any
+   * The counter of this name from its shares and resets; one without shares is zero. Safe for any
    * thread.
    */
   public static PnCounter of(String name, List<CounterCell> shares, ReplicaState state) {
     List<PnCounter> parts = new ArrayList<>();
-    shares.forEach(share -> parts.add(share.counter()));
+    parts.add(CounterView.of(shares).value());
     if (reserved(name)) {
       Map<Origin, Long> entries = new HashMap<>();
       state.states().forEach((origin, of) -> entries.put(origin, of.log().size()));
       parts.add(new PnCounter(GCounter.of(entries), GCounter.EMPTY));
     }
     return PnCounter.merged(parts);
+  }
+
+  /**
+   * Resets the shares that this node has, and returns the counter as it was.
+   *
+   * @throws UnknownKindException if another node would not understand it
+   */
+  public static PnCounter reset(WriteBatch batch, String name) {
+    List<CounterCell> cells = batch.named(CounterCell.KIND, notReserved(name));
+    batch.require(Absence.SINCE);
+    for (CounterCell seen : cells) {
+      if (seen.live()) {
+        batch.write(stamp -> new CounterCell(stamp, name, seen.share(), 0, seen.subject()));
+      }
+    }
+    return CounterView.of(cells).value();
+  }
+
+  static String notReserved(String name) {
+    if (reserved(Checks.name(name))) {
+      throw new InvalidInputException(
+          "counter: got " + name + ", want one that the log does not keep itself");
+    }
+    return name;
   }
 }

@@ -18,8 +18,22 @@ import org.jspecify.annotations.Nullable;
  * @param to inclusive, at least {@code from}
  * @param head size and root of the log at {@code to}; null while the sender itself has more than
  *     {@code to}
+ * @param start where the sender's log is cut, if that is after {@code from}
+ * @param purged the sender's last purged tombstone, if that is after {@code from}
  */
-public record Delta(Origin origin, long from, long to, List<Cell> cells, @Nullable LogHead head) {
+public record Delta(
+    Origin origin,
+    long from,
+    long to,
+    List<Cell> cells,
+    @Nullable LogHead head,
+    @Nullable LogStart start,
+    @Nullable Stamp purged) {
+
+  /** A range in which the sender has pruned nothing. */
+  public Delta(Origin origin, long from, long to, List<Cell> cells, @Nullable LogHead head) {
+    this(origin, from, to, cells, head, null, null);
+  }
 
   /** Refuses inconsistent values with an {@link IllegalArgumentException} that names them. */
   public Delta {
@@ -28,6 +42,10 @@ public record Delta(Origin origin, long from, long to, List<Cell> cells, @Nullab
     Checks.atLeast("from", from, 0);
     Checks.atLeast("to", to, from);
     Checks.version(to, 0);
+    if (start != null && !start.origin().equals(origin)) {
+      throw new IllegalArgumentException(
+          "cut's origin: got " + start.origin() + ", want " + origin);
+    }
     long version = from;
     long timestamp = -1;
     long sequence = -1;
@@ -45,7 +63,7 @@ public record Delta(Origin origin, long from, long to, List<Cell> cells, @Nullab
             "cell's timestamp: got " + cell.timestamp() + ", want > " + timestamp);
       }
       if (cell instanceof Entry entry) {
-        if (!entry.hasBody()) {
+        if (!entry.hasBody() && entry.absence() == null) {
           throw new IllegalArgumentException("body of " + entry + ": got none, want one");
         }
         if (sequence >= 0 && entry.sequence() != sequence + 1) {
@@ -66,7 +84,9 @@ public record Delta(Origin origin, long from, long to, List<Cell> cells, @Nullab
 
   /** An upper bound of its size in a message, bytes. */
   public long weight() {
-    return OVERHEAD_BYTES + cells.stream().mapToLong(Cell::weight).sum();
+    return OVERHEAD_BYTES
+        + (start == null ? 0 : LogStart.weight(start.size()))
+        + cells.stream().mapToLong(Cell::weight).sum();
   }
 
   /** An upper bound of what a delta needs in a message beside its cells. */
@@ -78,21 +98,21 @@ public record Delta(Origin origin, long from, long to, List<Cell> cells, @Nullab
    */
   public List<Delta> cut(long bytes) {
     List<Delta> pieces = new ArrayList<>();
-    long start = from;
+    long begin = from;
     int first = 0;
     long weight = OVERHEAD_BYTES;
     for (int i = 0; i < cells.size(); i++) {
       long added = cells.get(i).weight();
       if (i > first && (weight + added > bytes || i - first >= Limits.MAX_PAGE_CELLS)) {
         long end = cells.get(i - 1).version();
-        pieces.add(new Delta(origin, start, end, cells.subList(first, i), null));
-        start = end;
+        pieces.add(new Delta(origin, begin, end, cells.subList(first, i), null));
+        begin = end;
         first = i;
         weight = OVERHEAD_BYTES;
       }
       weight += added;
     }
-    pieces.add(new Delta(origin, start, to, cells.subList(first, cells.size()), head));
+    pieces.add(new Delta(origin, begin, to, cells.subList(first, cells.size()), head));
     return pieces;
   }
 
@@ -119,13 +139,24 @@ public record Delta(Origin origin, long from, long to, List<Cell> cells, @Nullab
     if (next.from != to) {
       throw new IllegalArgumentException("from: got " + next.from + ", want " + to);
     }
+    if (next.start != null && !next.start.equals(start)) {
+      throw new IllegalArgumentException("The log of " + origin + " was cut between two pages");
+    }
     List<Cell> both = new ArrayList<>(cells);
     both.addAll(next.cells);
-    return new Delta(origin, from, next.to, both, next.head);
+    return new Delta(
+        origin, from, next.to, both, next.head, start, next.purged == null ? purged : next.purged);
   }
 
   /** Whether some of its versions have no cell, because they were replaced. */
   public boolean skips() {
     return cells.size() < to - from;
+  }
+
+  /** The first protocol version that understands all of it; 0: all do. */
+  public int since() {
+    return start != null || purged != null
+        ? Absence.SINCE
+        : cells.stream().mapToInt(Cell::since).max().orElse(0);
   }
 }

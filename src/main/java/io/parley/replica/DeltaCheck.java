@@ -7,12 +7,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Checks one delta against the state that it would change; changes nothing. */
 final class DeltaCheck {
 
   /** The new cells of an acceptable delta, and the resulting log and version of its origin. */
-  record Accepted(OriginState state, List<Cell> cells) {}
+  record Accepted(OriginState state, List<Cell> cells, @Nullable LogStart jump) {}
 
   private final long latest;
   private final boolean cut;
@@ -29,17 +30,20 @@ final class DeltaCheck {
     this.writeSet = writeSet;
   }
 
-  Accepted check(OriginState state, Delta delta) throws RefusedException {
-    if (!delta.joins(state.version())) {
+  Accepted check(OriginState stored, Delta delta) throws RefusedException {
+    if (!delta.joins(stored.version())) {
       throw refused(
-          Refusal.GAP, delta, "from: got " + delta.from() + ", want <= " + state.version());
+          Refusal.GAP, delta, "from: got " + delta.from() + ", want <= " + stored.version());
     }
+    LogStart jump = jump(stored, delta);
+    OriginState state = stored.before(delta);
     List<Cell> cells = new ArrayList<>();
     List<Hash> leaves = new ArrayList<>();
     Map<CellKey, NamedCell> latestOf = new HashMap<>();
     long timestamp = state.timestamp();
     for (Cell cell : delta.cells()) {
-      if (cell.version() <= state.version()) {
+      if (cell.version() <= state.version()
+          || (cell instanceof Entry && cell.version() <= state.pruning().cutVersion())) {
         continue;
       }
       if (cell.timestamp() > latest) {
@@ -55,7 +59,7 @@ final class DeltaCheck {
           throw misfit(state, cell, "sequence: got " + entry.sequence() + ", want " + want);
         }
         leaves.add(entry.leaf());
-      } else if (cell instanceof NamedCell named && named.kind().ofEachOrigin()) {
+      } else if (cell instanceof NamedCell named && named.kind().ofEachOrigin() && named.live()) {
         checkFollows(state, named, latestOf);
       }
       cells.add(cell);
@@ -64,9 +68,15 @@ final class DeltaCheck {
         cut
             ? (cells.isEmpty() ? state.version() : cells.get(cells.size() - 1).version())
             : delta.to();
+    if (version == stored.version()) {
+      return new Accepted(stored, List.of(), null);
+    }
     Frontier log = state.log().appendAll(leaves);
     OriginState next = state.with(version, timestamp, log);
-    if (version == delta.to() && delta.head() != null && !delta.head().equals(next.head())) {
+    if (version == delta.to()
+        && delta.head() != null
+        && !next.isBeforeCut()
+        && !delta.head().equals(next.head())) {
       throw new RefusedException(
           Refusal.FORK,
           delta.origin(),
@@ -80,7 +90,35 @@ final class DeltaCheck {
               + next.head(),
           new RefusedException.Mismatch(version, next.head().root(), delta.head().root()));
     }
-    return new Accepted(next, cells);
+    Stamp purged = delta.purged();
+    if (purged != null && purged.version() > stored.version()) {
+      next =
+          next.with(
+              next.pruning()
+                  .purged(purged.version(), Math.min(latest, purged.timestamp()))
+                  .unreconciledUpTo(purged.version()));
+    }
+    return new Accepted(next, cells, jump);
+  }
+
+  /** The sender's cut, if the log here must jump to it. */
+  private @Nullable LogStart jump(OriginState state, Delta delta) throws RefusedException {
+    LogStart start = delta.start();
+    if (start == null || start.size() <= state.log().size()) {
+      return null;
+    }
+    if (!Pruner.continues(state, start)) {
+      throw new RefusedException(
+          Refusal.FORK,
+          state.origin(),
+          "The cut of " + state.origin() + " does not continue version " + state.version(),
+          new RefusedException.Mismatch(
+              state.version(), state.head().root(), start.frontier().root()));
+    }
+    if (new Pruner(writeSet).blocksJump(delta)) {
+      throw refused(Refusal.GAP, delta, "the entries before its cut have not expired here");
+    }
+    return start;
   }
 
   private void checkFollows(OriginState state, NamedCell cell, Map<CellKey, NamedCell> latestOf)
@@ -89,7 +127,10 @@ final class DeltaCheck {
     NamedCell before = latestOf.get(key);
     if (before == null) {
       before =
-          writeSet.named(cell.kind(), cell.name(), cell.origin()).stream().findFirst().orElse(null);
+          writeSet.named(cell.kind(), cell.name(), cell.origin()).stream()
+              .filter(NamedCell::live)
+              .findFirst()
+              .orElse(null);
     }
     if (before != null && !cell.follows(before)) {
       throw misfit(state, cell, "cell: got " + cell + ", want one that can follow " + before);

@@ -24,6 +24,7 @@ public final class Entry implements Cell {
   private final Stamp stamp;
   private final EntryHeader header;
   private final @Nullable EntryBody body;
+  private final @Nullable Absence absence;
 
   // Computed on demand. Racing threads compute the same value.
   private @Nullable Hash leaf;
@@ -46,6 +47,11 @@ public final class Entry implements Cell {
 
   /** Refuses parts that do not belong together with an {@link IllegalArgumentException}. */
   public Entry(Stamp stamp, EntryHeader header, @Nullable EntryBody body) {
+    this(stamp, header, body, null);
+  }
+
+  private Entry(
+      Stamp stamp, EntryHeader header, @Nullable EntryBody body, @Nullable Absence absence) {
     if (header.sequence() >= stamp.version()) {
       throw new IllegalArgumentException(
           "sequence: got " + header.sequence() + ", want < version " + stamp.version());
@@ -63,11 +69,22 @@ public final class Entry implements Cell {
     this.stamp = stamp;
     this.header = header;
     this.body = body;
+    this.absence = absence;
+  }
+
+  /** The same entry without its body. */
+  public Entry without(Absence why) {
+    return new Entry(stamp, header, null, why);
+  }
+
+  /** Why the body is gone; null if it is here, or was merely not read. */
+  public @Nullable Absence absence() {
+    return absence;
   }
 
   /** The same header and body under another stamp. */
   public Entry at(Stamp other) {
-    return new Entry(other, header, body);
+    return new Entry(other, header, body, absence);
   }
 
   /** What its leaf holds beside the stamp. */
@@ -140,13 +157,20 @@ public final class Entry implements Cell {
 
   @Override
   public int weight() {
+    return weight(header, absence == null ? header.size() : absence.weight(), attributeBytes());
+  }
+
+  static int weight(EntryHeader header, int content, int attributeBytes) {
     // An encoded header adds two hashes. Attributes are held both encoded and decoded.
-    int optional = (header.isPlain() ? 0 : 96 + stream().length()) + 2 * attributeBytes();
-    return 112 + 3 * mediaType().length() + header.size() + optional;
+    int optional = (header.isPlain() ? 0 : 96 + header.stream().length()) + 2 * attributeBytes;
+    return 112 + 3 * header.mediaType().length() + content + optional;
   }
 
   @Override
   public int since() {
+    if (absence != null) {
+      return Absence.SINCE;
+    }
     return header.isPlain() && attributeBytes() == 0 ? 0 : STREAMS_SINCE;
   }
 

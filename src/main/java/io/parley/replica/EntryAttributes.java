@@ -1,7 +1,5 @@
 package io.parley.replica;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.parley.merkle.Hash;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -54,11 +52,11 @@ public record EntryAttributes(
   }
 
   int partition() {
-    return key == null
-        ? EntryHeader.NO_PARTITION
-        : Math.floorMod(
-            ByteBuffer.wrap(Hash.sha256(key.getBytes(UTF_8)).bytes()).getInt(),
-            EntryHeader.PARTITIONS);
+    return key == null ? EntryHeader.NO_PARTITION : partition(ErasureCell.hashOf(key));
+  }
+
+  static int partition(Hash ofKey) {
+    return Math.floorMod(ByteBuffer.wrap(ofKey.bytes()).getInt(), EntryHeader.PARTITIONS);
   }
 
   @Nullable Hash identityHash(String stream) {

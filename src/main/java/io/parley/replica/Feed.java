@@ -15,7 +15,8 @@ import java.util.Set;
  * @param next the cursor after the last of {@code entries}
  * @param more whether this node has more after {@code next} now
  * @param behind whether the page ends before an entry with an identity, because this node lacks
- *     writes that the cursor covers. One of them could be a copy of it
+ *     writes that the cursor covers. One of them could be a copy of it. Or before one whose body
+ *     may yet arrive
  * @param conflicts see {@link #isConflict}
  */
 public record Feed(

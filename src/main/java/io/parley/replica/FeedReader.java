@@ -54,7 +54,7 @@ final class FeedReader {
       long bytes) {
     this.store = store;
     this.state = state;
-    this.after = after;
+    this.after = after.merge(state.cuts());
     this.position = position;
     this.max = max;
     this.bytes = bytes;
@@ -89,7 +89,10 @@ final class FeedReader {
           duplicates == null || cursor == null
               ? FeedDuplicates.Verdict.NEW
               : duplicates.check(entry, cursor, passed);
-      if (verdict == FeedDuplicates.Verdict.UNKNOWN) {
+      if (verdict == FeedDuplicates.Verdict.UNKNOWN
+          || (cursor != null
+              && !entry.hasBody()
+              && state.of(entry.origin()).pruning().isUnverified(entry))) {
         behind = true;
         break;
       }

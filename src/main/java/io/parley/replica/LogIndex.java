@@ -14,7 +14,7 @@ import java.util.SortedMap;
  */
 public interface LogIndex {
   /**
-   * A stream's totals, with every stored copy of an identity.
+   * The totals of a stream's entries that have a body, with every stored copy of an identity.
    *
    * @param bytes of the payloads
    * @param first the least timestamp
@@ -46,7 +46,7 @@ public interface LogIndex {
   /** The entry at a location that {@link #locate} returned. */
   Entry entry(Location location);
 
-  /** The streams that have entries, by name. It costs no query. */
+  /** The streams that have had entries, by name. It costs no query. */
   SortedMap<String, StreamSummary> streams();
 
   /**

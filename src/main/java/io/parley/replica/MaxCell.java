@@ -1,33 +1,83 @@
 package io.parley.replica;
 
 import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
 /**
- * A number that only rises. Merge: the greatest number wins, so it has no ties that matter; of
- * equal ones the latest write stays.
+ * A number that rises until it is reset. Merge: within an epoch, the greatest number wins, so it
+ * has no ties that matter; of equal ones the latest write stays.
  *
  * <p>Source: Shapiro et al., "A comprehensive study of Convergent and Commutative Replicated Data
  * Types", 2011, section 2.2.1: a join semilattice of integers ordered by ≤.
+ *
+ * @param epoch the time of the first write after a reset; 0 if none can have preceded it. Cells of
+ *     different epochs stay side by side
+ * @param reset whether this is a tombstone, which wins against values up to its own
  */
-public record MaxCell(Stamp stamp, String name, long value) implements NamedCell {
+public record MaxCell(Stamp stamp, String name, long value, long epoch, boolean reset)
+    implements NamedCell {
   public static final CellKind<MaxCell> KIND =
       new CellKind<>(
-          8, 5, MaxCell.class, false, (stamp, in) -> new MaxCell(stamp, in.name(), in.number()));
+          8,
+          5,
+          MaxCell.class,
+          false,
+          (stamp, in) -> new MaxCell(stamp, in.name(), in.number(), in.natural(), in.flag()));
 
   private static final Comparator<MaxCell> ORDER =
-      Comparator.comparingLong(MaxCell::value).thenComparing(CellMerge.ORDER);
+      Comparator.comparingLong(MaxCell::value)
+          .thenComparing(cell -> cell.reset)
+          .thenComparing(CellMerge.ORDER);
 
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public MaxCell {
     Checks.name(name);
   }
 
+  /** A value of a maximum that was never reset. */
+  public MaxCell(Stamp stamp, String name, long value) {
+    this(stamp, name, value, 0, false);
+  }
+
+  /** The maximum among the cells of one name; empty if there is none, or it was reset. */
+  public static Optional<MaxCell> greatest(List<MaxCell> cells) {
+    return cells.stream().filter(MaxCell::live).max(ORDER);
+  }
+
   /** Writes the value if it is greater than the present one, and returns the maximum. */
   public static MaxCell raise(WriteBatch batch, String name, long value) {
-    return batch.named(KIND, name).stream()
-        .filter(present -> present.value() >= value)
-        .findFirst()
-        .orElseGet(() -> batch.write(stamp -> new MaxCell(stamp, name, value)));
+    List<MaxCell> cells = batch.named(KIND, name);
+    MaxCell present = greatest(cells).orElse(null);
+    if (present != null && present.value >= value) {
+      return present;
+    }
+    batch.require(KIND.since());
+    boolean first = cells.isEmpty() && !batch.hasPurged();
+    return batch.writeImplied(
+        stamp ->
+            new MaxCell(
+                stamp,
+                name,
+                value,
+                present != null ? present.epoch : first ? 0 : stamp.timestamp(),
+                false));
+  }
+
+  /**
+   * Resets the values that this node has, and returns the maximum as it was.
+   *
+   * @throws UnknownKindException if another node would not understand it
+   */
+  public static Optional<MaxCell> reset(WriteBatch batch, String name) {
+    List<MaxCell> cells = batch.named(KIND, Checks.name(name));
+    batch.require(Absence.SINCE);
+    for (MaxCell seen : cells) {
+      if (seen.live()) {
+        batch.write(stamp -> new MaxCell(stamp, name, seen.value, seen.epoch, true));
+      }
+    }
+    return greatest(cells);
   }
 
   @Override
@@ -38,10 +88,30 @@ public record MaxCell(Stamp stamp, String name, long value) implements NamedCell
   @Override
   public void write(FieldWriter to) {
     to.text(name).number(value);
+    // Absent fields would add to the weights of stored cells.
+    if (since() > KIND.since()) {
+      to.number(epoch).flag(reset);
+    }
   }
 
   @Override
   public boolean replaces(NamedCell other) {
-    return ORDER.compare(this, (MaxCell) other) > 0;
+    MaxCell rival = (MaxCell) other;
+    return epoch == rival.epoch && ORDER.compare(this, rival) > 0;
+  }
+
+  @Override
+  public int since() {
+    return epoch == 0 && !reset ? KIND.since() : Absence.SINCE;
+  }
+
+  @Override
+  public boolean live() {
+    return !reset;
+  }
+
+  @Override
+  public long deletableFrom() {
+    return Math.min(epoch, timestamp());
   }
 }

@@ -1,5 +1,9 @@
 package io.parley.replica;
 
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
 /**
  * A cell that is stored under a name until another replaces it. Every cell except a log entry is
  * one.
@@ -35,10 +39,29 @@ public non-sealed interface NamedCell extends Cell {
 
   /**
    * False for a tombstone, which exists only to win against earlier writes. No hash includes a
-   * tombstone, so it could be dropped without changing any digest.
+   * tombstone, so it can be dropped without changing any digest.
    */
   default boolean live() {
     return true;
+  }
+
+  /**
+   * The least timestamp of a tombstone that can replace this cell; {@code Long.MAX_VALUE} if its
+   * kind keeps its tombstones.
+   */
+  default long deletableFrom() {
+    return Long.MAX_VALUE;
+  }
+
+  /**
+   * Whether this tombstone can be dropped once it is stable.
+   *
+   * @param rivals reads the cells of its kind and name
+   * @param registered whether stability covers a node
+   */
+  default boolean isPurgeable(
+      Supplier<List<? extends NamedCell>> rivals, Predicate<String> registered) {
+    return deletableFrom() != Long.MAX_VALUE;
   }
 
   /** The first protocol version that knows this cell's kind and all its fields; 0: all do. */

@@ -15,7 +15,19 @@ import java.util.Objects;
  * @param usage what its cells take up
  */
 public record OriginState(
-    Origin origin, long version, long timestamp, Frontier log, SetHash cells, Usage usage) {
+    Origin origin,
+    long version,
+    long timestamp,
+    Frontier log,
+    SetHash cells,
+    Usage usage,
+    Pruning pruning) {
+
+  /** The state of an origin of which nothing was pruned. */
+  public OriginState(
+      Origin origin, long version, long timestamp, Frontier log, SetHash cells, Usage usage) {
+    this(origin, version, timestamp, log, cells, usage, Pruning.NONE);
+  }
 
   /** Refuses negative numbers and a log that is longer than the number of writes. */
   public OriginState {
@@ -25,7 +37,7 @@ public record OriginState(
     Objects.requireNonNull(log, "log");
     Objects.requireNonNull(cells, "cells");
     Objects.requireNonNull(usage, "usage");
-    if (log.size() > version) {
+    if (log.size() > Math.max(version, pruning.cutVersion())) {
       throw new IllegalArgumentException(
           "log size: got " + log.size() + ", want <= version " + version);
     }
@@ -41,15 +53,37 @@ public record OriginState(
     return new LogHead(log.size(), log.root());
   }
 
+  /**
+   * Whether the log has jumped to a cut, while named cells from before that cut are still to come.
+   */
+  public boolean isBeforeCut() {
+    return version < pruning.cutVersion();
+  }
+
+  OriginState with(Pruning other) {
+    return new OriginState(origin, version, timestamp, log, cells, usage, other);
+  }
+
+  /**
+   * The state with which a delta's entries continue: at the sender's cut, if the log is shorter.
+   */
+  public OriginState before(Delta delta) {
+    LogStart start = delta.start();
+    return start == null || start.size() <= log.size()
+        ? this
+        : new OriginState(
+            origin, version, timestamp, start.frontier(), cells, usage, pruning.cut(start));
+  }
+
   Digest.Summary summary() {
-    return new Digest.Summary(version, head(), cells.digest());
+    return new Digest.Summary(version, isBeforeCut() ? LogHead.UNKNOWN : head(), cells.digest());
   }
 
   OriginState with(long newVersion, long newTimestamp, Frontier newLog) {
-    return new OriginState(origin, newVersion, newTimestamp, newLog, cells, usage);
+    return new OriginState(origin, newVersion, newTimestamp, newLog, cells, usage, pruning);
   }
 
   OriginState with(SetHash newCells, Usage newUsage) {
-    return new OriginState(origin, version, timestamp, log, newCells, newUsage);
+    return new OriginState(origin, version, timestamp, log, newCells, newUsage, pruning);
   }
 }

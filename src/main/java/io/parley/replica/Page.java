@@ -61,13 +61,14 @@ public record Page(List<Delta> deltas, boolean more, PageEnd end) {
     PageCut cut = new PageCut(state, have);
     for (Cell next = merge.peek(); next != null; next = merge.peek()) {
       long added =
-          (long) next.weight() + (taken.containsKey(next.origin()) ? 0 : Delta.OVERHEAD_BYTES);
+          (long) next.weight()
+              + (taken.containsKey(next.origin()) ? 0 : overhead(state.of(next.origin()), have));
       if (cells > 0
           && (weight + added > bytes
               || cells >= Limits.MAX_PAGE_CELLS
               || taken.size() >= Limits.MAX_MESSAGE_ORIGINS)) {
         PageEnd end = cut.trim(taken);
-        return new Page(deltas(ahead, have, taken, false), true, end);
+        return new Page(deltas(store, ahead, have, taken, false), true, end);
       }
       taken.computeIfAbsent(next.origin(), o -> new ArrayList<>()).add(merge.take());
       cut.taken(next, merge.successor());
@@ -75,19 +76,27 @@ public record Page(List<Delta> deltas, boolean more, PageEnd end) {
       cells++;
     }
     // All cells are in, so origins whose missing cells were replaced can advance, as many as fit.
-    long room =
-        Math.min(
-            (bytes - weight) / Delta.OVERHEAD_BYTES, Limits.MAX_MESSAGE_ORIGINS - taken.size());
+    int room = Limits.MAX_MESSAGE_ORIGINS - taken.size();
     List<OriginState> ended = new ArrayList<>();
     for (OriginState origin : ahead) {
       if (taken.containsKey(origin.origin())) {
         ended.add(origin);
-      } else if (room > 0 || (taken.isEmpty() && ended.isEmpty())) {
+      } else if ((room > 0 && weight + overhead(origin, have) <= bytes)
+          || (taken.isEmpty() && ended.isEmpty())) {
         room--;
+        weight += overhead(origin, have);
         ended.add(origin);
       }
     }
-    return new Page(deltas(ended, have, taken, true), ended.size() < ahead.size());
+    return new Page(deltas(store, ended, have, taken, true), ended.size() < ahead.size());
+  }
+
+  private static int overhead(OriginState state, VersionVector have) {
+    Pruning pruning = state.pruning();
+    return Delta.OVERHEAD_BYTES
+        + (have.get(state.origin()) < pruning.cutVersion()
+            ? LogStart.weight(pruning.firstSequence())
+            : 0);
   }
 
   /**
@@ -95,14 +104,30 @@ public record Page(List<Delta> deltas, boolean more, PageEnd end) {
    * replacements have arrived by then.
    */
   private static List<Delta> deltas(
-      List<OriginState> ahead, VersionVector have, Map<Origin, List<Cell>> taken, boolean last) {
+      Store store,
+      List<OriginState> ahead,
+      VersionVector have,
+      Map<Origin, List<Cell>> taken,
+      boolean last) {
     List<Delta> deltas = new ArrayList<>();
     for (OriginState state : ahead) {
       List<Cell> cells = taken.getOrDefault(state.origin(), List.of());
       if (last || !cells.isEmpty()) {
         long to = last ? state.version() : cells.get(cells.size() - 1).version();
-        LogHead head = to == state.version() ? state.head() : null;
-        deltas.add(new Delta(state.origin(), have.get(state.origin()), to, cells, head));
+        LogHead head = to == state.version() && !state.isBeforeCut() ? state.head() : null;
+        long from = have.get(state.origin());
+        Pruning pruning = state.pruning();
+        deltas.add(
+            new Delta(
+                state.origin(),
+                from,
+                to,
+                cells,
+                head,
+                from < pruning.cutVersion() ? store.start(state.origin()).orElseThrow() : null,
+                from < pruning.purgedVersion()
+                    ? new Stamp(state.origin(), pruning.purgedVersion(), pruning.purgedTimestamp())
+                    : null));
       }
     }
     return deltas;

@@ -1,7 +1,9 @@
 package io.parley.replica;
 
 import io.parley.crdt.LwwRegister;
+import io.parley.crdt.Origin;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -11,9 +13,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param mediaType null if and only if deleted
  * @param value null means deleted; else at most {@link Limits#MAX_VALUE_BYTES} bytes
+ * @param expires when the value expires, in microseconds since the epoch; 0: never
+ * @param expired in the tombstone of an expired value: that value's stamp. The tombstone takes its
+ *     place in the order, so it loses against a renewal that it has not seen
  */
 public record RegisterCell(
-    Stamp stamp, String name, @Nullable String mediaType, byte @Nullable [] value)
+    Stamp stamp,
+    String name,
+    @Nullable String mediaType,
+    byte @Nullable [] value,
+    long expires,
+    @Nullable Stamp expired)
     implements NamedCell {
   public static final CellKind<RegisterCell> KIND =
       new CellKind<>(
@@ -21,11 +31,44 @@ public record RegisterCell(
           0,
           RegisterCell.class,
           false,
-          (stamp, in) -> new RegisterCell(stamp, in.name(), in.text(), in.bytes()));
+          (stamp, in) ->
+              new RegisterCell(
+                  stamp,
+                  in.name(),
+                  in.text(),
+                  in.bytes(),
+                  in.natural(),
+                  in.flag()
+                      ? new Stamp(new Origin(in.name(), in.number()), in.natural(), in.natural())
+                      : null));
+
+  private static final Comparator<RegisterCell> ORDER =
+      Comparator.<RegisterCell>comparingLong(cell -> cell.place().timestamp())
+          .thenComparing(cell -> cell.place().origin())
+          .thenComparing(RegisterCell::isExpiry)
+          .thenComparing(RegisterCell::register);
+
+  /** A value that does not expire, or a deletion. */
+  public RegisterCell(
+      Stamp stamp, String name, @Nullable String mediaType, byte @Nullable [] value) {
+    this(stamp, name, mediaType, value, 0, null);
+  }
 
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public RegisterCell(
-      Stamp stamp, String name, @Nullable String mediaType, byte @Nullable [] value) {
+      Stamp stamp,
+      String name,
+      @Nullable String mediaType,
+      byte @Nullable [] value,
+      long expires,
+      @Nullable Stamp expired) {
+    Checks.atLeast("expires", expires, 0);
+    if (value == null ? expires != 0 : expired != null) {
+      throw new IllegalArgumentException(
+          "expiry: got a field that does not fit the value, want none");
+    }
+    this.expires = expires;
+    this.expired = expired;
     this.stamp = stamp;
     this.name = Checks.name(name);
     this.mediaType = mediaType;
@@ -45,6 +88,36 @@ public record RegisterCell(
     return value == null;
   }
 
+  /** Whether readers must take the value for deleted at this time. */
+  public boolean isExpired(long now) {
+    return expires > 0 && now >= expires;
+  }
+
+  /** Whether this is the tombstone of an expired value. */
+  public boolean isExpiry() {
+    return expired != null;
+  }
+
+  /** The tombstone for this value once it has expired. */
+  public RegisterCell expiry(Stamp at) {
+    return new RegisterCell(at, name, null, null, 0, stamp);
+  }
+
+  /** Never after its own stamp, so that any later write wins. */
+  private Stamp place() {
+    return expired != null && expired.timestamp() < timestamp() ? expired : stamp;
+  }
+
+  @Override
+  public int since() {
+    return expires == 0 && expired == null ? 0 : Absence.SINCE;
+  }
+
+  @Override
+  public long deletableFrom() {
+    return timestamp();
+  }
+
   /** A deletion only wins against what was written before it. */
   @Override
   public boolean live() {
@@ -53,7 +126,7 @@ public record RegisterCell(
 
   @Override
   public boolean lastWriterWins() {
-    return true;
+    return !isExpiry();
   }
 
   @Override
@@ -74,12 +147,18 @@ public record RegisterCell(
   @Override
   public void write(FieldWriter to) {
     to.text(name).text(mediaType).bytes(value);
+    // Absent fields would add to the weights of stored cells.
+    if (since() > 0) {
+      to.number(expires).flag(expired != null);
+    }
+    if (expired != null) {
+      new EntryRef(expired.origin(), expired.version()).write(to).number(expired.timestamp());
+    }
   }
 
   @Override
   public boolean replaces(NamedCell other) {
-    LwwRegister present = ((RegisterCell) other).register();
-    return !present.merge(register()).equals(present);
+    return ORDER.compare(this, (RegisterCell) other) > 0;
   }
 
   private LwwRegister register() {
@@ -91,6 +170,8 @@ public record RegisterCell(
     return o instanceof RegisterCell r
         && stamp.equals(r.stamp)
         && name.equals(r.name)
+        && expires == r.expires
+        && Objects.equals(expired, r.expired)
         && Objects.equals(mediaType, r.mediaType)
         && Arrays.equals(value, r.value);
   }

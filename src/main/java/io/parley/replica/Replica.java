@@ -24,6 +24,7 @@ public final class Replica {
   private final long maxAhead;
   private ReplicaState state;
   private CounterCache counters;
+  private Removals removals;
 
   /** The versions down to which origins may go at the next reload. */
   private final Map<Origin, Long> truncated = new HashMap<>();
@@ -31,6 +32,7 @@ public final class Replica {
   private Replica(Store store, ReplicaState state, Duration maxAhead, RandomGenerator random) {
     this.store = store;
     this.counters = new CounterCache(store);
+    this.removals = new Removals(store);
     this.random = random;
     this.state = state;
     this.maxAhead = TimeUnit.MICROSECONDS.convert(maxAhead);
@@ -93,6 +95,7 @@ public final class Replica {
     }
     truncated.clear();
     state = restored(current, contents);
+    removals = new Removals(store);
     counters = new CounterCache(store);
     clock = new HybridClock(Math.max(issued, latest(state)));
   }
@@ -127,6 +130,11 @@ public final class Replica {
     return store;
   }
 
+  /** The committed records of retention and erasure. */
+  public Removals removals() {
+    return removals;
+  }
+
   /** How far ahead a cell's timestamp may be, microseconds. */
   public long maxAhead() {
     return maxAhead;
@@ -140,7 +148,7 @@ public final class Replica {
   /** Begins a batch; only one is open at a time. */
   public WriteBatch begin(long nowMicros, Compatibility compatibility) {
     return new WriteBatch(
-        state, store, counters, clock, random, nowMicros, maxAhead, compatibility);
+        state, store, removals, counters, clock, random, nowMicros, maxAhead, compatibility);
   }
 
   /**
@@ -186,7 +194,9 @@ public final class Replica {
   /** Makes a batch visible, after the store has committed its changes. */
   public void install(WriteBatch batch) {
     state = Objects.requireNonNull(batch.result());
-    counters.committed(batch.changes().put());
+    List<NamedCell> put = batch.changes().put();
+    counters.committed(put, batch.dropped());
+    removals.committed(put);
   }
 
   /**

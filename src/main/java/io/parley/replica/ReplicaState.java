@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +38,15 @@ public record ReplicaState(
       new Fold<>(
           entries -> latest(entries.stream().map(Map.Entry::getValue)),
           lists -> latest(lists.stream().flatMap(List::stream)));
+
+  private static final Fold<OriginState, Long> PURGED =
+      Fold.of(
+          -1L,
+          state -> state.pruning().purgedVersion() == 0 ? -1 : state.pruning().purgedTimestamp(),
+          Math::max);
+  private static final Fold<OriginState, VersionVector> UNRECONCILED = marks(Pruning::unreconciled);
+  private static final Fold<OriginState, VersionVector> UNVERIFIED = marks(Pruning::unverified);
+  private static final Fold<OriginState, VersionVector> CUTS = marks(Pruning::cutVersion);
 
   /** A state without checkpoints. */
   public ReplicaState(Origin current, Map<Origin, OriginState> origins) {
@@ -111,5 +121,42 @@ public record ReplicaState(
           }
         });
     return nodes.size();
+  }
+
+  /** For each log that is cut, the version of its last cut entry. */
+  public VersionVector cuts() {
+    return states.fold(Bucket.ALL, CUTS);
+  }
+
+  /** The latest timestamp of a purged tombstone; -1 if there is none. */
+  public long purgedTimestamp() {
+    return states.fold(Bucket.ALL, PURGED);
+  }
+
+  /** Each origin's {@link Pruning#unreconciled}. */
+  public VersionVector unreconciled() {
+    return states.fold(Bucket.ALL, UNRECONCILED);
+  }
+
+  /** False while this node may hold cells whose tombstones it has missed. */
+  public boolean isReconciled() {
+    return unreconciled().size() == 0;
+  }
+
+  /** Each origin's {@link Pruning#unverified}. */
+  public VersionVector unverified() {
+    return states.fold(Bucket.ALL, UNVERIFIED);
+  }
+
+  private static Fold<OriginState, VersionVector> marks(ToLongFunction<Pruning> mark) {
+    return Fold.of(
+        VersionVector.EMPTY,
+        state -> {
+          long version = mark.applyAsLong(state.pruning());
+          return version == 0
+              ? VersionVector.EMPTY
+              : VersionVector.EMPTY.with(state.origin(), version);
+        },
+        VersionVector::merge);
   }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Port: where a node's cells are kept. Reads see committed data only and may be called by several
@@ -100,6 +101,49 @@ public interface Store {
     return 0;
   }
 
+  /** The last {@link LogStart} that was committed for an origin. */
+  default Optional<LogStart> start(Origin origin) {
+    return Optional.empty();
+  }
+
+  /**
+   * The first {@code max} of {@link #entries}, without reading their bodies.
+   *
+   * @param stream null: of all streams
+   */
+  default List<EntrySummary> summaries(
+      Origin origin, @Nullable String stream, long after, long upTo, int max) {
+    return Scans.<Entry>of(this::entries, origin, after, upTo)
+        .filter(entry -> stream == null || stream.equals(entry.stream()))
+        .limit(max)
+        .map(EntrySummary::of)
+        .toList();
+  }
+
+  /** Up to {@code max} entries that have a body and that an erasure covers. */
+  default List<EntrySummary> erasable(ErasureCell erasure, int max) {
+    return Scans.<Entry>all(this::entries, this)
+        .filter(entry -> entry.hasBody() && erasure.covers(entry))
+        .limit(max)
+        .map(EntrySummary::of)
+        .toList();
+  }
+
+  /** An origin's first {@code max} tombstones in ({@code after}, {@code upTo}], by version. */
+  default List<NamedCell> tombstones(Origin origin, long after, long upTo, int max) {
+    return Scans.<NamedCell>of(this::named, origin, after, upTo)
+        .filter(cell -> !cell.live())
+        .limit(max)
+        .toList();
+  }
+
+  /**
+   * Up to {@code max} registers that have expired at this time; fewer if their values are large.
+   */
+  default List<RegisterCell> expired(long time, int max) {
+    return all(RegisterCell.KIND).stream().filter(cell -> cell.isExpired(time)).limit(max).toList();
+  }
+
   /** As {@link #cells}, but only entries. */
   List<Entry> entries(Origin origin, long after, long upTo, int max, long bytes);
 
@@ -108,6 +152,7 @@ public interface Store {
 
   /**
    * Writes all in one durable transaction; when it returns, a kill of the process loses none of it.
+   * A store that is pruned must apply the {@link BodyChange} and {@link LogStart} attachments.
    */
   void write(Changes changes);
 

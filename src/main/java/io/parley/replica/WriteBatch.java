@@ -1,7 +1,6 @@
 package io.parley.replica;
 
 import io.parley.crdt.HybridClock;
-import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
 import io.parley.crdt.VersionVector;
@@ -60,6 +59,7 @@ public final class WriteBatch {
   WriteBatch(
       ReplicaState base,
       Store store,
+      Removals removals,
       CounterCache counters,
       HybridClock clock,
       RandomGenerator random,
@@ -69,7 +69,7 @@ public final class WriteBatch {
     this.base = base;
     this.counters = counters;
     this.random = random;
-    this.writeSet = new WriteSet(base, store);
+    this.writeSet = new WriteSet(base, store, removals);
     this.clock = clock;
     this.now = now;
     this.latest = Math.min(now, Long.MAX_VALUE - maxAhead) + maxAhead;
@@ -152,21 +152,13 @@ public final class WriteBatch {
    */
   public PnCounter increment(String name, long by) {
     Checks.atLeast("by", by, 1);
-    return count(notReserved(name), by, 0);
+    return count(Counters.notReserved(name), by, 0);
   }
 
   /** As {@link #increment}, but subtracts. */
   public PnCounter decrement(String name, long by) {
     Checks.atLeast("by", by, 1);
-    return count(notReserved(name), 0, by);
-  }
-
-  private static String notReserved(String name) {
-    if (Counters.reserved(Checks.name(name))) {
-      throw new InvalidInputException(
-          "counter: got " + name + ", want one that the log does not keep itself");
-    }
-    return name;
+    return count(Counters.notReserved(name), 0, by);
   }
 
   /**
@@ -177,6 +169,37 @@ public final class WriteBatch {
    */
   public <C extends NamedCell> C write(Function<Stamp, C> cell) {
     return stage(cell.apply(stamp()));
+  }
+
+  /**
+   * Writes a cell whose kind and fields follow from what the cluster already holds. It does not
+   * wait for an older peer, which could not catch up anyway.
+   */
+  public <C extends NamedCell> C writeImplied(Function<Stamp, C> cell) {
+    return stage(cell.apply(stamp()), writeSet.state(current).log());
+  }
+
+  /** Throws an {@link UnknownKindException} unless all nodes speak this protocol version. */
+  public void require(int since) {
+    compatibility
+        .without(since)
+        .ifPresent(
+            node -> {
+              throw new UnknownKindException(node, since);
+            });
+  }
+
+  /** Removes data from this node alone. Do not keep it across {@link #together}. */
+  public Pruner pruner() {
+    return new Pruner(writeSet);
+  }
+
+  boolean hasPurged() {
+    return writeSet.hasPurged();
+  }
+
+  Set<CellKey> dropped() {
+    return writeSet.dropped();
   }
 
   /**
@@ -203,26 +226,30 @@ public final class WriteBatch {
   private PnCounter count(String name, long up, long down) {
     PnCounter before = counter(name);
     PnCounter after = up > 0 ? before.increment(current, up) : before.decrement(current, down);
-    PnCounter.Share own = shares(name).share(current);
-    stage(
-        new CounterCell(
-            stamp(), name, new PnCounter.Share(own.increments() + up, own.decrements() + down)));
+    addShare(name, new PnCounter.Share(up, down));
     return after;
+  }
+
+  /** Adds to this node's share of a counter, without checking the counter's sum. */
+  void addShare(String name, PnCounter.Share amount) {
+    CounterView counter = counters.get(name, writeSet);
+    writeImplied(stamp -> counter.next(stamp, name, amount, hasPurged()));
   }
 
   /** Writes a register; it wins here at once, and elsewhere if no later write is known there. */
   public RegisterCell put(String name, String mediaType, byte[] value) {
+    return put(name, mediaType, value, 0);
+  }
+
+  /** Writes a register that expires at this time, in microseconds since the epoch; 0: never. */
+  public RegisterCell put(String name, String mediaType, byte[] value, long expires) {
     Objects.requireNonNull(value, "value");
-    return write(name, mediaType, value);
+    return stage(new RegisterCell(stamp(), name, mediaType, value, expires, null));
   }
 
   /** Deletes a register's value. The deletion wins or loses like any other write. */
   public RegisterCell delete(String name) {
-    return write(name, null, null);
-  }
-
-  private RegisterCell write(String name, @Nullable String mediaType, byte @Nullable [] value) {
-    return stage(new RegisterCell(stamp(), name, mediaType, value));
+    return stage(new RegisterCell(stamp(), name, null, null));
   }
 
   /** The winning write of a register, including staged writes and deletions. */
@@ -310,14 +337,8 @@ public final class WriteBatch {
   }
 
   private <C extends NamedCell> C stage(C cell) {
-    int since = cell.since();
-    if (since > 0) {
-      compatibility
-          .without(since)
-          .ifPresent(
-              node -> {
-                throw new UnknownKindException(node, since);
-              });
+    if (cell.since() > 0) {
+      require(cell.since());
     }
     return stage(cell, writeSet.state(current).log());
   }
@@ -339,10 +360,7 @@ public final class WriteBatch {
 
   /** A counter without what the log adds to it. */
   private PnCounter shares(String name) {
-    return writeSet
-        .staged(CounterCell.KIND, name)
-        .map(CounterCell::counter)
-        .reduce(counters.get(name), PnCounter::merge);
+    return counters.get(name, writeSet).value();
   }
 
   /**
@@ -386,11 +404,18 @@ public final class WriteBatch {
     if (state.version() == 0) {
       return;
     }
+    if (accepted.jump() != null) {
+      pruner().jump(accepted.jump());
+    }
     OriginState before = writeSet.state(state.origin());
     writeSet.advance(state.with(before.cells(), before.usage()));
     for (Cell cell : accepted.cells()) {
       clock.observe(cell.timestamp());
-      writeSet.add(cell);
+      if (cell instanceof Entry entry) {
+        writeSet.receive(entry);
+      } else {
+        writeSet.add(cell);
+      }
     }
   }
 

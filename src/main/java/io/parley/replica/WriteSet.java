@@ -6,10 +6,14 @@ import io.parley.merkle.Hash;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +24,8 @@ final class WriteSet {
 
   private final ReplicaState base;
   private final Store store;
+  private final Removals removals;
+  private final Set<CellKey> dropped = new HashSet<>();
   private final Map<Origin, OriginState> origins = new TreeMap<>();
   private final List<Entry> entries = new ArrayList<>();
   private final Map<Stamp, NamedCell> put = new LinkedHashMap<>();
@@ -30,12 +36,18 @@ final class WriteSet {
   /** The first {@link #indexed} entries. Filled on demand, so neither copies nor merges pay. */
   private final Map<Hash, List<Entry>> byIdentity = new HashMap<>();
 
+  /** Committed cells that many merges of one batch need: tombstones, and erasures of keys. */
+  private final Map<CellKey, List<? extends NamedCell>> lookups = new HashMap<>();
+
   private int indexed;
+  private long purgedTimestamp;
   private long replacedBytes;
   private CheckpointCells checkpoints;
   private Usage usage;
 
-  WriteSet(ReplicaState base, Store store) {
+  WriteSet(ReplicaState base, Store store, Removals removals) {
+    this.removals = removals;
+    this.purgedTimestamp = base.purgedTimestamp();
     this.base = base;
     this.store = store;
     this.checkpoints = base.checkpoints();
@@ -44,7 +56,9 @@ final class WriteSet {
 
   /** An independent copy. */
   WriteSet copy() {
-    WriteSet copy = new WriteSet(base, store);
+    WriteSet copy = new WriteSet(base, store, removals);
+    copy.dropped.addAll(dropped);
+    copy.purgedTimestamp = purgedTimestamp;
     copy.origins.putAll(origins);
     copy.entries.addAll(entries);
     copy.put.putAll(put);
@@ -58,6 +72,23 @@ final class WriteSet {
   }
 
   // ---- reading ----
+
+  ReplicaState base() {
+    return base;
+  }
+
+  Store store() {
+    return store;
+  }
+
+  /** The names that lost a cell without a replacement. */
+  Set<CellKey> dropped() {
+    return dropped;
+  }
+
+  boolean hasPurged() {
+    return purgedTimestamp >= 0;
+  }
 
   OriginState state(Origin origin) {
     OriginState staged = origins.get(origin);
@@ -143,6 +174,74 @@ final class WriteSet {
   /** Sets an origin's state; {@link #add} adds its cells. */
   void advance(OriginState state) {
     origins.put(state.origin(), state);
+    if (state.pruning().purgedVersion() > 0) {
+      purgedTimestamp = Math.max(purgedTimestamp, state.pruning().purgedTimestamp());
+    }
+  }
+
+  void mark(Origin origin, UnaryOperator<Pruning> change) {
+    OriginState state = state(origin);
+    Pruning next = change.apply(state.pruning());
+    if (!next.equals(state.pruning())) {
+      advance(state.with(next));
+    }
+  }
+
+  /** Accounts for entries whose weight changes. */
+  void resize(Origin origin, long before, long after) {
+    OriginState state = state(origin);
+    UnaryOperator<Usage> change = old -> old.plus(new Usage(0, after)).minus(new Usage(0, before));
+    usage = change.apply(usage);
+    advance(state.with(state.cells(), change.apply(state.usage())));
+    replacedBytes += before;
+  }
+
+  /** Removes a committed cell, unless this batch has replaced it. */
+  void drop(NamedCell cell) {
+    if (!removed.containsKey(cell.stamp())) {
+      remove(cell);
+      dropped.add(CellKey.of(cell));
+    }
+  }
+
+  /** Adds a peer's entry. A body that was erased before it arrived is never stored. */
+  void receive(Entry entry) {
+    if (!entry.hasBody() && state(entry.origin()).pruning().unverified() == 0) {
+      mark(entry.origin(), pruning -> pruning.withUnverified(entry.version()));
+    }
+    add(
+        entry.attributes().key() == null
+            ? entry
+            : erasureOfKey(entry).map(entry::without).orElse(entry));
+  }
+
+  private Optional<Absence> erasureOfKey(Entry entry) {
+    String name = ErasureCell.nameOf(entry.header().partition());
+    List<? extends NamedCell> stored =
+        removals.mayHaveErasedKey(entry)
+            ? lookups.computeIfAbsent(
+                new CellKey(ErasureCell.KIND, name), key -> removals.erasures(name))
+            : List.of();
+    return Stream.concat(
+            stored.stream().map(ErasureCell.class::cast), staged(ErasureCell.KIND, name))
+        .filter(erasure -> erasure.covers(entry))
+        .min(CellMerge.ORDER)
+        .map(ErasureCell::absence);
+  }
+
+  private void erase(ErasureCell erasure) {
+    for (int i = 0; i < entries.size(); i++) {
+      Entry entry = entries.get(i);
+      if (entry.hasBody() && erasure.covers(entry)) {
+        entries.set(i, entry.without(erasure.absence()));
+        resize(entry.origin(), entry.weight(), entries.get(i).weight());
+      }
+    }
+    try {
+      new Pruner(this).erase(erasure);
+    } catch (DamagedException e) {
+      // The erasure stays pending until the row is repaired.
+    }
   }
 
   /**
@@ -160,29 +259,56 @@ final class WriteSet {
       }
     } else if (cell instanceof NamedCell named) {
       merge(named, rivals(named, named.kind()));
+      if (cell instanceof ErasureCell erasure) {
+        erase(erasure);
+      }
     }
   }
 
-  private <C extends NamedCell> List<C> rivals(NamedCell cell, CellKind<C> kind) {
-    return kind.ofEachOrigin() ? named(kind, cell.name(), cell.origin()) : named(kind, cell.name());
+  private <C extends NamedCell> List<? extends NamedCell> rivals(NamedCell cell, CellKind<C> kind) {
+    if (!kind.ofEachOrigin() || !cell.live()) {
+      return named(kind, cell.name());
+    }
+    List<C> own = named(kind, cell.name(), cell.origin());
+    // A tombstone that replaces the cell would have replaced the origin's earlier one, and none has
+    // seen a local write.
+    if (own.stream().anyMatch(NamedCell::live) || cell.origin().equals(base.current())) {
+      return own;
+    }
+    List<? extends NamedCell> tombstones =
+        lookups.computeIfAbsent(
+            CellKey.of(cell),
+            key -> named(kind, cell.name()).stream().filter(one -> !one.live()).toList());
+    return Stream.<NamedCell>concat(
+            tombstones.stream(), staged(kind, cell.name()).filter(one -> !one.live()))
+        .toList();
   }
 
   private void merge(NamedCell cell, List<? extends NamedCell> rivals) {
     if (rivals.stream().noneMatch(rival -> rival.equals(cell) || rival.replaces(cell))) {
-      replace(rivals.stream().filter(cell::replaces).toList(), cell);
+      List<? extends NamedCell> gone = rivals.stream().filter(cell::replaces).toList();
+      replace(gone, cell);
+      if (cell.live()
+          && cell.deletableFrom() <= purgedTimestamp
+          && (gone.isEmpty() || cell.timestamp() <= purgedTimestamp)) {
+        // It may have lost against a tombstone that is gone here (I20).
+        mark(cell.origin(), pruning -> pruning.unreconciledUpTo(cell.version()));
+      }
+    }
+  }
+
+  private void remove(NamedCell cell) {
+    discount(cell);
+    if (put.remove(cell.stamp()) == null) {
+      removed.put(cell.stamp(), cell.withoutValue());
+      replacedBytes += cell.weight();
+    } else {
+      putByKey.getOrDefault(CellKey.of(cell), List.of()).remove(cell);
     }
   }
 
   private void replace(List<? extends NamedCell> gone, NamedCell by) {
-    for (NamedCell cell : gone) {
-      discount(cell);
-      if (put.remove(cell.stamp()) == null) {
-        removed.put(cell.stamp(), cell.withoutValue());
-        replacedBytes += cell.weight();
-      } else {
-        putByKey.getOrDefault(CellKey.of(cell), List.of()).remove(cell);
-      }
-    }
+    gone.forEach(this::remove);
     count(by);
     put.put(by.stamp(), by);
     putByKey.computeIfAbsent(CellKey.of(by), p -> new ArrayList<>()).add(by);

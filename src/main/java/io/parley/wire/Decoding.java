@@ -17,6 +17,7 @@ import io.parley.gossip.PageRequest;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.RepairMessage;
 import io.parley.merkle.Hash;
+import io.parley.replica.Absence;
 import io.parley.replica.BriefDigest;
 import io.parley.replica.Cell;
 import io.parley.replica.CellKinds;
@@ -26,6 +27,7 @@ import io.parley.replica.EntryBody;
 import io.parley.replica.EntryHeader;
 import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
+import io.parley.replica.LogStart;
 import io.parley.replica.PageEnd;
 import io.parley.replica.Stamp;
 import io.parley.wire.proto.BriefBody;
@@ -267,7 +269,16 @@ final class Decoding {
     }
     long to = Math.addExact(delta.getFrom(), delta.getSpan());
     LogHead head = delta.hasHead() ? head(delta.getHead()) : null;
-    return new Delta(origin, delta.getFrom(), to, decoded, head);
+    LogStart start =
+        delta.getStart().isEmpty() ? null : LogStart.decode(delta.getStart().toByteArray());
+    Stamp purged =
+        delta.getPurgedVersion() == 0
+            ? null
+            : new Stamp(origin, delta.getPurgedVersion(), delta.getPurgedTimestamp());
+    if (start != null || purged != null) {
+      atMost("protocol version of a pruned delta", Absence.SINCE, highest);
+    }
+    return new Delta(origin, delta.getFrom(), to, decoded, head, start, purged);
   }
 
   private Cell cell(
@@ -283,13 +294,18 @@ final class Decoding {
   private static Entry entry(io.parley.wire.proto.Entry entry, Stamp stamp, long sequence) {
     byte[] prefix = entry.getSalt().toByteArray();
     byte[] payload = entry.getPayload().toByteArray();
-    if (entry.getHeader().isEmpty()) {
+    if (entry.getHeader().isEmpty() && entry.getAbsence().isEmpty()) {
       return new Entry(stamp, sequence, entry.getMediaType(), prefix, payload);
     }
     EntryHeader header = EntryHeader.decode(entry.getHeader().toByteArray());
     if (header.sequence() != sequence || !entry.getMediaType().isEmpty()) {
       throw new IllegalArgumentException(
           "header: got another sequence or a second media type, want neither");
+    }
+    if (!entry.getAbsence().isEmpty()) {
+      atMost("bytes of an absent body", prefix.length + payload.length, 0);
+      return new Entry(stamp, header, null)
+          .without(Absence.decode(entry.getAbsence().toByteArray()));
     }
     return new Entry(stamp, header, new EntryBody(prefix, payload));
   }

@@ -198,6 +198,14 @@ final class Encoding {
     if (delta.head() != null) {
       built.setHead(head(delta.head()));
     }
+    if (delta.start() != null) {
+      built.setStart(UnsafeByteOperations.unsafeWrap(delta.start().encode()));
+    }
+    if (delta.purged() != null) {
+      built
+          .setPurgedVersion(delta.purged().version())
+          .setPurgedTimestamp(delta.purged().timestamp());
+    }
     long version = delta.from();
     long timestamp = 0;
     boolean first = true;
@@ -218,7 +226,12 @@ final class Encoding {
 
   private static io.parley.wire.proto.Cell.Builder cell(Cell cell) {
     io.parley.wire.proto.Cell.Builder built = io.parley.wire.proto.Cell.newBuilder();
-    if (cell instanceof Entry entry) {
+    if (cell instanceof Entry entry && entry.absence() != null) {
+      built
+          .getEntryBuilder()
+          .setHeader(UnsafeByteOperations.unsafeWrap(entry.header().encode()))
+          .setAbsence(UnsafeByteOperations.unsafeWrap(entry.absence().encode()));
+    } else if (cell instanceof Entry entry) {
       var fields =
           built
               .getEntryBuilder()

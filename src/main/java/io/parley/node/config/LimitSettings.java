@@ -83,6 +83,15 @@ public final class LimitSettings {
           Duration.ofDays(3650),
           "How long an entry's id is recognised; longer while a registered peer lacks the entry.");
 
+  /** How long a tombstone stays at least. */
+  public static final Setting<Duration> TOMBSTONES =
+      Setting.duration(
+          "parley.retention.tombstones",
+          Duration.ofMinutes(1),
+          Duration.ofSeconds(1),
+          Duration.ofDays(3650),
+          "How long a deleted value's tombstone stays; longer while a registered peer lacks it.");
+
   /** Event streams. */
   public static final Setting<Integer> MAX_STREAMS =
       Setting.number(
@@ -156,6 +165,7 @@ public final class LimitSettings {
           MAX_KEYS,
           MAX_LOG_STREAMS,
           IDENTITY_RETENTION,
+          TOMBSTONES,
           MAX_STREAMS,
           READ_PATIENCE,
           MAX_STATE,

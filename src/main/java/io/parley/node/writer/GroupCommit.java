@@ -20,6 +20,8 @@ import io.parley.replica.WriteBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,9 @@ public final class GroupCommit {
 
   /** As {@link Writer#draining()}. */
   volatile @Nullable String draining;
+
+  /** As {@link Writer#maintain}. */
+  final AtomicReference<@Nullable Predicate<WriteBatch>> maintenance = new AtomicReference<>();
 
   private final Gossip gossip;
   private final Committer committer;
@@ -141,6 +146,8 @@ public final class GroupCommit {
   /** Commits the messages and writes, and returns the changes. */
   private Changes commit(
       List<Message> messages, List<WriteQueue.PendingWrite<?>> writes, List<Runnable> outcomes) {
+    Predicate<WriteBatch> work = maintenance.getAndSet(null);
+    boolean again;
     WriteBatch batch;
     try {
       ClockReading reading = clock.read();
@@ -160,6 +167,7 @@ public final class GroupCommit {
           outcomes.add(stage(writes.get(i), batch));
         }
       }
+      again = work != null && NodeClock.fault(batch.now()).isEmpty() && work.test(batch);
     } catch (StoreException e) {
       committer.abandon();
       throw e;
@@ -167,6 +175,9 @@ public final class GroupCommit {
     long before = System.nanoTime();
 
     committer.commit(batch);
+    if (again) {
+      maintenance.set(work);
+    }
     // Even for an empty batch: beginning it reloaded anything that an in-doubt commit wrote.
     state = gossip.state();
 

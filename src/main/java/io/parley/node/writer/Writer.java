@@ -10,6 +10,7 @@ import io.parley.node.config.WriterSettings;
 import io.parley.node.error.ReplicationException;
 import io.parley.replica.LostWrites;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.WriteBatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +19,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -170,6 +172,15 @@ public final class Writer implements Writes {
     task.ask();
   }
 
+  /**
+   * Stages background work after the next turn's writes, and again while it returns true and the
+   * commit succeeds. It counts as no write.
+   */
+  public void maintain(Predicate<WriteBatch> work) {
+    commit.maintenance.set(work);
+    task.ask();
+  }
+
   /** Marks a round as due. Beats that arrive before the round runs count as one. */
   public void roundDue() {
     roundDue.set(true);
@@ -221,6 +232,7 @@ public final class Writer implements Writes {
     return roundDue.get()
         || retryDue.get()
         || mail.get()
+        || commit.maintenance.get() != null
         || !controls.isEmpty()
         || !commit.deferred().isEmpty()
         || !queue.isEmpty();
@@ -257,7 +269,7 @@ public final class Writer implements Writes {
     List<Message> messages = left.isEmpty() ? messages() : List.of();
     List<WriteQueue.PendingWrite<?>> writes = left.isEmpty() ? queue.take() : left;
 
-    if (messages.isEmpty() && writes.isEmpty()) {
+    if (messages.isEmpty() && writes.isEmpty() && commit.maintenance.get() == null) {
       return;
     }
     List<Runnable> outcomes = commit.run(messages, writes);

@@ -1,0 +1,194 @@
+package io.parley.gossip;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.Absence;
+import io.parley.replica.DamagedException;
+import io.parley.replica.Entry;
+import io.parley.replica.EntrySummary;
+import io.parley.replica.RepairStore;
+import io.parley.replica.Replica;
+import io.parley.replica.WriteBatch;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Matches entries that arrived without a body with their records, which come later in the order of
+ * pages. A body without a record is fetched from the peers (I19).
+ */
+final class MissingBodies {
+
+  private static final int STEP = 4096;
+  private static final long RETRY_MICROS = 500_000;
+
+  /** A peer may report versions that it never delivers. */
+  private static final long CATCH_UP_TIMEOUT_MICROS = 60_000_000;
+
+  /** The search for one entry's body. */
+  private static final class Search {
+    final long sequence;
+    final long began;
+
+    /** By peer, the sequence before which it has no bodies either. */
+    final Map<String, Long> lacking = new HashMap<>();
+
+    /** What the peers had when it began. The record is among that, if there is one. */
+    final Map<String, VersionVector> awaited = new HashMap<>();
+
+    long due;
+    int missing;
+
+    Search(long sequence, long began) {
+      this.sequence = sequence;
+      this.began = began;
+      this.due = began + RETRY_MICROS;
+    }
+  }
+
+  private final Replica replica;
+  private final Group group;
+  private final Outgoing outgoing;
+  private final Turn turn;
+  private final Map<Origin, Search> searches = new HashMap<>();
+
+  MissingBodies(Replica replica, Group group, Outgoing outgoing, Turn turn) {
+    this.replica = replica;
+    this.group = group;
+    this.outgoing = outgoing;
+    this.turn = turn;
+  }
+
+  int count() {
+    return searches.values().stream().mapToInt(search -> search.missing).sum();
+  }
+
+  boolean step(WriteBatch batch) {
+    Map<Origin, Long> unverified = replica.state().unverified().asMap();
+    searches.keySet().retainAll(unverified.keySet());
+    return unverified.entrySet().stream()
+        .anyMatch(one -> check(one.getKey(), one.getValue(), batch));
+  }
+
+  private boolean check(Origin origin, long first, WriteBatch batch) {
+    long end = replica.state().version(origin);
+    int max = searches.containsKey(origin) ? RepairStore.BLOCK : STEP;
+    List<EntrySummary> entries = replica.store().summaries(origin, null, first - 1, end, max);
+    for (EntrySummary entry : entries) {
+      if (!entry.hasBody() && !settle(entry, batch)) {
+        batch.pruner().verified(origin, entry.version() - 1);
+        fetch(
+            entry,
+            (int)
+                entries.stream()
+                    .filter(one -> !one.hasBody() && one.version() >= entry.version())
+                    .count());
+        return false;
+      }
+    }
+    searches.remove(origin);
+    boolean more = entries.size() == max;
+    batch.pruner().verified(origin, more ? entries.get(max - 1).version() : end);
+    return more;
+  }
+
+  /** Returns whether the body stays absent, and then corrects what the peer gave as the cause. */
+  private boolean settle(EntrySummary entry, WriteBatch batch) {
+    Optional<Absence> cause = replica.removals().absence(entry.entry());
+    if (cause.isEmpty() && isLost(entry)) {
+      cause = Optional.of(new Absence(Absence.Cause.LOST, batch.now(), null));
+    }
+    cause
+        .filter(one -> !one.equals(entry.absence()))
+        .ifPresent(one -> batch.pruner().replace(entry, entry.entry().without(one)));
+    return cause.isPresent();
+  }
+
+  private boolean isLost(EntrySummary entry) {
+    Search search = searches.get(entry.stamp().origin());
+    return search != null
+        && search.missing > 0
+        && isCaughtUp(search)
+        && group.peers.expected().stream()
+            .allMatch(peer -> search.lacking.getOrDefault(peer, 0L) > entry.header().sequence());
+  }
+
+  private boolean isCaughtUp(Search search) {
+    for (String peer : group.live(turn.round())) {
+      VersionVector known = group.peers.known(peer);
+      // A peer that has lost writes will not deliver them.
+      if (known.size() == 0
+          || !group.covers(
+              peer,
+              replica.state().version(),
+              search.awaited.merge(peer, known, VersionVector::minimum))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void fetch(EntrySummary entry, int missing) {
+    Origin origin = entry.stamp().origin();
+    long sequence = entry.header().sequence();
+    long now = turn.elapsed();
+    Search search =
+        searches.merge(
+            origin,
+            new Search(sequence, now),
+            (old, next) -> old.sequence == sequence ? old : next);
+    if (now < search.due || !(isCaughtUp(search) || now - search.began > CATCH_UP_TIMEOUT_MICROS)) {
+      return;
+    }
+    search.due = now + RETRY_MICROS;
+    search.missing = missing;
+    Message request = new RepairMessage.Request(replica.state().current(), origin, true, sequence);
+    for (String peer : group.peers.members()) {
+      if (outgoing.speaks(peer, RepairMessage.SINCE)) {
+        turn.afterCommit(() -> outgoing.send(peer, request));
+      }
+    }
+  }
+
+  void onEntries(RepairMessage.Entries response, WriteBatch batch) {
+    List<Entry> copies = response.copies();
+    Entry first = copies.get(0);
+    Search search = searches.get(first.origin());
+    if (search == null || search.sequence != first.sequence()) {
+      return;
+    }
+    String peer = response.sender().node();
+    if (search.lacking.put(
+            peer, first.sequence() + copies.stream().takeWhile(one -> !one.hasBody()).count())
+        == null) {
+      // Its earlier report may be from before the record.
+      search.awaited.remove(peer);
+    }
+    List<EntrySummary> stored;
+    try {
+      stored =
+          replica
+              .store()
+              .summaries(
+                  first.origin(),
+                  null,
+                  first.version() - 1,
+                  replica.state().version(first.origin()),
+                  copies.size());
+    } catch (DamagedException e) {
+      return;
+    }
+    for (int i = 0; i < stored.size(); i++) {
+      Entry copy = copies.get(i);
+      if (copy.hasBody()
+          && !stored.get(i).hasBody()
+          && copy.leaf().equals(stored.get(i).entry().leaf())) {
+        batch
+            .pruner()
+            .replace(
+                stored.get(i), replica.removals().absence(copy).map(copy::without).orElse(copy));
+      }
+    }
+  }
+}

@@ -1,0 +1,190 @@
+package io.parley.gossip;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.Cell;
+import io.parley.replica.DamagedException;
+import io.parley.replica.Delta;
+import io.parley.replica.Digest;
+import io.parley.replica.Limits;
+import io.parley.replica.NamedCell;
+import io.parley.replica.OriginState;
+import io.parley.replica.Removals;
+import io.parley.replica.Replica;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.WriteBatch;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Removes cells whose tombstones were purged before this node got them (I20). A cell is deleted if
+ * a peer has its version and not the cell. Every peer is asked, because any of them may hold such
+ * cells too, or may be the last one with a tombstone.
+ */
+final class Reconciliation {
+
+  /** Leaves most of a peer's budget to gossip. */
+  private static final int REQUESTS_PER_SECOND = Trust.MESSAGES_PER_SECOND / 4;
+
+  private static final long SECOND = 1_000_000;
+  private static final long READ_BYTES = 1 << 20;
+
+  /** The comparison with one peer. */
+  private static final class Comparison {
+    /** The origins that are left, each with the version up to which it is compared. */
+    final NavigableMap<Origin, Long> left = new TreeMap<>();
+
+    /** Waits until this node has the cells that replaced the absent ones. */
+    RepairMessage.@Nullable Cells response;
+
+    long second;
+    int requests;
+  }
+
+  private final Replica replica;
+  private final Group group;
+  private final Outgoing outgoing;
+  private final Turn turn;
+  private final Map<String, Comparison> comparisons = new HashMap<>();
+  private VersionVector marks = VersionVector.EMPTY;
+
+  /** What is compared. A later cell that could be deleted changes the marks. */
+  private VersionVector due = VersionVector.EMPTY;
+
+  private @Nullable Removals loaded;
+
+  Reconciliation(Replica replica, Group group, Outgoing outgoing, Turn turn) {
+    this.replica = replica;
+    this.group = group;
+    this.outgoing = outgoing;
+    this.turn = turn;
+  }
+
+  /** Whether no cells are left to compare with this peer. */
+  boolean isDone(String peer) {
+    refresh();
+    Comparison comparison = comparisons.get(peer);
+    return marks.size() == 0 || (comparison != null && comparison.left.isEmpty());
+  }
+
+  /** Starts over after new marks, and after a reload, which may have undone removals. */
+  private void refresh() {
+    ReplicaState state = replica.state();
+    if (!marks.equals(state.unreconciled()) || !replica.removals().equals(loaded)) {
+      marks = state.unreconciled();
+      due = state.version().merge(marks);
+      loaded = replica.removals();
+      comparisons.clear();
+    }
+  }
+
+  /** Starts a comparison, or repeats its request. */
+  void onDigest(String peer, Digest theirs, WriteBatch batch) {
+    refresh();
+    if (marks.size() == 0
+        || !group.covers(peer, theirs.vector().minimum(replica.state().version()), due)) {
+      return;
+    }
+    Map<Origin, Long> differing = new HashMap<>();
+    Set<Origin> forked = group.faults.apart(peer);
+    for (Map.Entry<Origin, Digest.Summary> one :
+        theirs.summaries().differences(replica.digest().summaries())) {
+      OriginState here = replica.state().of(one.getKey());
+      if (due.get(here.origin()) > 0
+          && !forked.contains(here.origin())
+          && !here.cells().digest().equals(one.getValue().cells())) {
+        differing.put(here.origin(), 0L);
+      }
+    }
+    Comparison comparison = comparisons.get(peer);
+    if (comparison == null) {
+      comparison = new Comparison();
+      comparison.left.putAll(differing);
+      comparisons.put(peer, comparison);
+    }
+    comparison.left.keySet().retainAll(differing.keySet());
+    if (comparison.response != null && !theirs.vector().covers(comparison.response.has())) {
+      // The peer may have lost those versions.
+      comparison.response = null;
+    }
+    proceed(peer, comparison, batch);
+  }
+
+  void onCells(RepairMessage.Cells response, WriteBatch batch) {
+    refresh();
+    String peer = response.sender().node();
+    Comparison comparison = comparisons.get(peer);
+    if (comparison != null
+        && comparison.response == null
+        && isAwaited(comparison, response.delta())) {
+      comparison.response = response;
+      proceed(peer, comparison, batch);
+    }
+  }
+
+  private static boolean isAwaited(Comparison comparison, Delta delta) {
+    return comparison.left.getOrDefault(delta.origin(), -1L) == delta.from()
+        && delta.to() > delta.from();
+  }
+
+  private void proceed(String peer, Comparison comparison, WriteBatch batch) {
+    RepairMessage.Cells response = comparison.response;
+    if (response != null && isAwaited(comparison, response.delta())) {
+      if (!group.covers(peer, batch.result().version(), response.has())) {
+        return;
+      }
+      Origin origin = response.delta().origin();
+      long compared = removeAbsent(response.delta(), batch);
+      comparison.left.compute(origin, (same, old) -> compared < due.get(origin) ? compared : null);
+    }
+    comparison.response = null;
+    if (!comparison.left.isEmpty()) {
+      request(peer, comparison);
+    } else if (group.peers.expected().stream().allMatch(this::isDone)
+        && batch.result().unreconciled().equals(marks)) {
+      marks.asMap().keySet().forEach(batch.pruner()::reconciled);
+    }
+  }
+
+  private void request(String peer, Comparison comparison) {
+    long second = turn.elapsed() / SECOND;
+    comparison.requests = second == comparison.second ? comparison.requests + 1 : 1;
+    comparison.second = second;
+    if (comparison.requests <= REQUESTS_PER_SECOND) {
+      Map.Entry<Origin, Long> next = comparison.left.firstEntry();
+      Message request =
+          new RepairMessage.Request(
+              replica.state().current(), next.getKey(), false, next.getValue());
+      turn.afterCommit(() -> outgoing.send(peer, request));
+    }
+  }
+
+  /** Returns the version up to which it has compared. */
+  private long removeAbsent(Delta theirs, WriteBatch batch) {
+    long upTo = Math.min(theirs.to(), due.get(theirs.origin()));
+    List<NamedCell> ours;
+    try {
+      ours =
+          replica
+              .store()
+              .named(theirs.origin(), theirs.from(), upTo, Limits.MAX_PAGE_CELLS, READ_BYTES);
+    } catch (DamagedException e) {
+      return theirs.from();
+    }
+    Set<Long> present = theirs.cells().stream().map(Cell::version).collect(Collectors.toSet());
+    for (NamedCell cell : ours) {
+      if (cell.live()
+          && cell.deletableFrom() <= replica.state().purgedTimestamp()
+          && !present.contains(cell.version())) {
+        batch.pruner().dropDeleted(cell);
+      }
+    }
+    return ours.isEmpty() ? upTo : ours.get(ours.size() - 1).version();
+  }
+}

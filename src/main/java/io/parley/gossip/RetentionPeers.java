@@ -1,0 +1,116 @@
+package io.parley.gossip;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.Absence;
+import io.parley.replica.Compatibility;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
+import io.parley.replica.WriteBatch;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
+/** What the peers allow this node to drop, as of one turn. */
+public final class RetentionPeers {
+
+  /** A peer has cut a log at this size, beyond its end here. */
+  public record Cut(String peer, long size) {}
+
+  private final ReplicaState state;
+  private final Group group;
+  private final Compatibility versions;
+  private final MissingBodies bodies;
+  private final List<Peer> peers;
+
+  RetentionPeers(
+      ReplicaState state,
+      Group group,
+      Compatibility versions,
+      MissingBodies bodies,
+      List<Peer> all) {
+    this.state = state;
+    this.group = group;
+    this.versions = versions;
+    this.bodies = bodies;
+    this.peers =
+        all.stream()
+            .filter(
+                peer -> peer.state() != Peer.State.REMOVED && (peer.expected() || peer.member()))
+            .toList();
+  }
+
+  /** As {@link GossipStatus#stable}. */
+  public VersionVector stable() {
+    return group.stability.stable().minimum(state.version());
+  }
+
+  /** The number of nodes that stability covers, including this one. */
+  public int nodes() {
+    return 1 + peers.size();
+  }
+
+  /** Whether every node speaks a protocol with pruning. */
+  public boolean allKnowPruning() {
+    return versions.without(Absence.SINCE).isEmpty();
+  }
+
+  /** The peers for which a write is not stable yet. */
+  public List<String> lagging(Stamp write) {
+    return peers.stream()
+        .map(Peer::node)
+        .filter(
+            node ->
+                group.stability.reached(node).orElse(VersionVector.EMPTY).get(write.origin())
+                    < write.version())
+        .toList();
+  }
+
+  /** Whether stability covers a node. */
+  public boolean isRegistered(String node) {
+    return node.equals(state.current().node()) || group.stability.reached(node).isPresent();
+  }
+
+  /**
+   * Whether this node has caught up with every live peer since it met them, so knows their
+   * policies.
+   */
+  public boolean isCaughtUp() {
+    return peers.stream()
+        .filter(peer -> peer.state() == Peer.State.LIVE && peer.member())
+        .map(Peer::node)
+        .allMatch(
+            node ->
+                group.stability.reached(node).isPresent() || !group.faults.apart(node).isEmpty());
+  }
+
+  /** Whether no ready peer has a lower id. It picks one node for work that several would repeat. */
+  public boolean leads() {
+    return peers.stream()
+        .noneMatch(
+            peer ->
+                peer.state() == Peer.State.LIVE
+                    && peer.node().compareTo(state.current().node()) < 0
+                    && group.peers.highestVersion(peer.node()) >= Absence.SINCE
+                    && peer.report().map(NodeReport::problem).orElse("").isEmpty());
+  }
+
+  /** The logs whose entries must all expire here, so that they can jump to a peer's cut. */
+  public Map<Origin, Cut> cuts() {
+    group
+        .cuts
+        .entrySet()
+        .removeIf(one -> state.of(one.getKey()).log().size() >= one.getValue().size());
+    return Collections.unmodifiableMap(group.cuts);
+  }
+
+  /** Checks entries that arrived without a body, and returns whether to continue at once. */
+  public boolean checkBodies(WriteBatch batch) {
+    return bodies.step(batch);
+  }
+
+  /** How many bodies are known to be absent without a record, and are being fetched. */
+  public int missingBodies() {
+    return bodies.count();
+  }
+}

@@ -1,0 +1,39 @@
+package io.parley.node.retention;
+
+import io.parley.node.writer.Writer;
+import io.parley.retention.Cleaner;
+import io.parley.retention.CleanerStatus;
+import java.util.function.LongSupplier;
+
+/** Runs the {@link Cleaner} in the writer's turns. Thread-safe. */
+public final class CleanerTask {
+
+  private final Cleaner cleaner;
+  private final Writer writer;
+  private final LongSupplier time;
+  private volatile CleanerStatus status = CleanerStatus.IDLE;
+
+  /**
+   * @param time what ages are measured by, in microseconds since the epoch
+   */
+  public CleanerTask(Cleaner cleaner, Writer writer, LongSupplier time) {
+    this.cleaner = cleaner;
+    this.writer = writer;
+    this.time = time;
+  }
+
+  /** Starts the work that is due. Call it once a second. */
+  public void tick() {
+    writer.maintain(
+        batch -> {
+          boolean more = cleaner.step(batch, Math.min(batch.now(), time.getAsLong()));
+          status = cleaner.status();
+          return more;
+        });
+  }
+
+  /** As of the last step. */
+  public CleanerStatus status() {
+    return status;
+  }
+}

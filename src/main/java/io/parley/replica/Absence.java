@@ -1,0 +1,57 @@
+package io.parley.replica;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why an entry has no body. No leaf covers it, so a node matches it with a record (I19).
+ *
+ * @param time of that record, in microseconds since the epoch
+ * @param reason of an erasure
+ */
+public record Absence(Cause cause, long time, @Nullable String reason) {
+
+  /** The first protocol version with erasure, retention, resets and expiry. */
+  public static final int SINCE = 13;
+
+  public static final int MAX_REASON_CHARS = 500;
+
+  /** The order is part of the encoding. */
+  public enum Cause {
+    ERASED,
+    EXPIRED,
+    /** No record covers the entry, and no peer has its body. */
+    LOST
+  }
+
+  /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
+  public Absence {
+    Checks.atLeast("time", time, 0);
+    if (reason != null) {
+      Checks.text("reason", reason, MAX_REASON_CHARS);
+    }
+  }
+
+  /** The canonical bytes. */
+  public byte[] encode() {
+    int tag =
+        switch (cause) {
+          case ERASED -> 1;
+          case EXPIRED -> 2;
+          case LOST -> 3;
+        };
+    return new CanonicalWriter(tag).number(time).text(reason).toByteArray();
+  }
+
+  /** Reads what {@link #encode} wrote, or throws an {@link IllegalArgumentException}. */
+  public static Absence decode(byte[] bytes) {
+    CanonicalReader in = new CanonicalReader(bytes);
+    Cause cause = Cause.values()[Checks.range("cause", in.number(), 1, Cause.values().length) - 1];
+    Absence absence = new Absence(cause, in.natural(), in.text());
+    in.end();
+    return absence;
+  }
+
+  int weight() {
+    return 16 + (reason == null ? 0 : 3 * reason.length());
+  }
+}

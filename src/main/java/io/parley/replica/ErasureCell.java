@@ -1,0 +1,129 @@
+package io.parley.replica;
+
+import io.parley.merkle.Hash;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The record of an erasure: of one entry, or of all earlier entries with a key. It stays for ever,
+ * because such entries may still arrive.
+ *
+ * @param by the administrator
+ * @param target the entry's {@link Entry#digest}, or the {@link #hashOf hash of the key}
+ * @param stream limits a key to one stream
+ * @param except the streams that forbade erasure, ascending
+ * @param entry null for a key
+ */
+public record ErasureCell(
+    Stamp stamp,
+    String reason,
+    @Nullable String by,
+    Hash target,
+    @Nullable String stream,
+    List<String> except,
+    @Nullable EntryRef entry)
+    implements NamedCell {
+
+  /** This many of the longest names still fit a message. */
+  private static final int MAX_EXCEPT = 1800;
+
+  public static final CellKind<ErasureCell> KIND =
+      new CellKind<>(
+          17,
+          Absence.SINCE,
+          ErasureCell.class,
+          false,
+          (stamp, in) ->
+              new ErasureCell(
+                  stamp,
+                  in.name(),
+                  in.text(),
+                  in.hash(),
+                  in.text(),
+                  in.texts(ErasureCell.MAX_EXCEPT),
+                  in.flag() ? EntryRef.read(in) : null));
+
+  /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
+  public ErasureCell {
+    Checks.text("reason", reason, Absence.MAX_REASON_CHARS);
+    EntryAttributes.check("by", by);
+    if (stream != null) {
+      StreamPattern.requireName(stream);
+    }
+    except = Records.ascending("streams that forbid erasure", except, one -> one, MAX_EXCEPT);
+    except.forEach(StreamPattern::requireName);
+  }
+
+  /** The SHA-256 of a key's UTF-8. */
+  public static Hash hashOf(String key) {
+    return Hash.sha256(key.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** The entry's ref, or the key's partition: what a header can be looked up by. */
+  @Override
+  public String name() {
+    return entry == null ? nameOf(partition()) : entry.toString();
+  }
+
+  static String nameOf(int partition) {
+    return "key/" + partition;
+  }
+
+  int partition() {
+    return EntryAttributes.partition(target);
+  }
+
+  /** Whether it erases an entry. Without a body, the key is known only by its partition. */
+  public boolean covers(Entry candidate) {
+    String key = candidate.attributes().key();
+    return coversHeader(candidate)
+        && (entry != null
+            || (key == null ? absence().equals(candidate.absence()) : hashOf(key).equals(target)));
+  }
+
+  /** Whether it erases an entry, provided that the entry has the key, if this record names one. */
+  public boolean coversHeader(Entry candidate) {
+    if (entry != null) {
+      return entry.equals(EntryRef.of(candidate)) && target.equals(candidate.digest());
+    }
+    return candidate.timestamp() < timestamp()
+        && candidate.header().partition() == partition()
+        && (stream == null || stream.equals(candidate.stream()))
+        && !except.contains(candidate.stream());
+  }
+
+  /** What its entries get in place of their bodies. */
+  public Absence absence() {
+    return new Absence(Absence.Cause.ERASED, timestamp(), reason);
+  }
+
+  @Override
+  public boolean confidential() {
+    return true;
+  }
+
+  @Override
+  public CellKind<ErasureCell> kind() {
+    return KIND;
+  }
+
+  @Override
+  public void write(FieldWriter to) {
+    to.text(reason).text(by).hash(target).text(stream).texts(except).flag(entry != null);
+    if (entry != null) {
+      entry.write(to);
+    }
+  }
+
+  @Override
+  public boolean replaces(NamedCell other) {
+    return false;
+  }
+
+  /** It takes none of the names that limit counters and registers. */
+  @Override
+  public Usage usage() {
+    return new Usage(0, weight());
+  }
+}

@@ -1,0 +1,138 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import io.parley.merkle.Frontier;
+import io.parley.merkle.Hash;
+import io.parley.merkle.MerkleTree;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a log is cut, with all that its tree still needs of the entries before. Attached to a
+ * commit, it deletes those entries before new ones are inserted.
+ *
+ * @param size the number of cut entries, a positive multiple of {@link #BLOCK}
+ * @param version of the last cut entry
+ * @param timestamp of the last cut entry
+ * @param edge the hashes of the tiles that are partial at this size, from the highest level to 1
+ */
+public record LogStart(Origin origin, long size, long version, long timestamp, List<Hash> edge)
+    implements Attachment {
+
+  /** The width of a tile. */
+  public static final int BLOCK = 256;
+
+  private static final int LEVEL_BITS = 8;
+  private static final int LEVELS = Limits.VERSION_BITS / LEVEL_BITS;
+  private static final int TAG = 1;
+
+  /** Refuses inconsistent values with an {@link IllegalArgumentException}. */
+  public LogStart {
+    edge = List.copyOf(edge);
+    Checks.atLeast("timestamp", timestamp, 0);
+    if (size < BLOCK || size % BLOCK != 0) {
+      throw new IllegalArgumentException("cut: got " + size + ", want a multiple of " + BLOCK);
+    }
+    Checks.version(version, size);
+    Checks.range("hashes of a cut", edge.size(), above(size, 0), above(size, 0));
+  }
+
+  /**
+   * The start after cutting further.
+   *
+   * @param before null if the log is not cut yet
+   * @param entries the first stored ones, in whole blocks
+   */
+  public static LogStart after(@Nullable LogStart before, List<EntrySummary> entries) {
+    long size = before == null ? 0 : before.size;
+    EntrySummary last = entries.get(entries.size() - 1);
+    if (entries.get(0).header().sequence() != size
+        || last.header().sequence() != size + entries.size() - 1
+        || entries.size() % BLOCK != 0) {
+      throw new IllegalArgumentException("The entries are not whole blocks from sequence " + size);
+    }
+    List<Hash> edge = new ArrayList<>(before == null ? List.of() : before.edge);
+    for (EntrySummary entry : entries) {
+      edge.add(entry.entry().leaf());
+      for (long full = ++size; full % BLOCK == 0; full /= BLOCK) {
+        List<Hash> tile = edge.subList(edge.size() - BLOCK, edge.size());
+        Hash root = MerkleTree.root(tile);
+        tile.clear();
+        edge.add(root);
+      }
+    }
+    return new LogStart(
+        last.stamp().origin(), size, last.version(), last.stamp().timestamp(), edge);
+  }
+
+  private static int width(long size, int level) {
+    return (int) ((size >>> (LEVEL_BITS * level)) % BLOCK);
+  }
+
+  /** The number of the edge's hashes above a level. */
+  private static int above(long size, int level) {
+    return IntStream.range(level + 1, LEVELS).map(one -> width(size, one)).sum();
+  }
+
+  /** The root of the 256^level entries from position * 256^level on, if the edge has it. */
+  public Optional<Hash> hash(int level, long position) {
+    long count = level < LEVELS ? size >>> (LEVEL_BITS * level) : 0;
+    return position < count && position / BLOCK == count / BLOCK
+        ? Optional.of(edge.get(above(size, level) + (int) (position % BLOCK)))
+        : Optional.empty();
+  }
+
+  /** The tree over the cut entries. */
+  public Frontier frontier() {
+    ByteBuffer bytes =
+        ByteBuffer.allocate(Long.BYTES + Long.bitCount(size) * Hash.SIZE).putLong(size);
+    int at = 0;
+    for (long left = size; left > 0; left -= Long.highestOneBit(left)) {
+      int count = 1 << (Long.numberOfTrailingZeros(Long.highestOneBit(left)) % LEVEL_BITS);
+      bytes.put(MerkleTree.root(edge.subList(at, at + count)).bytes());
+      at += count;
+    }
+    return Frontier.decode(bytes.array());
+  }
+
+  /** An upper bound of the bytes that the start at this size takes in a message. */
+  static int weight(long size) {
+    return 128 + (Hash.SIZE + 8) * above(size, 0);
+  }
+
+  @Override
+  public String key() {
+    return origin.toString();
+  }
+
+  /** The canonical bytes; at most 41,000. */
+  public byte[] encode() {
+    CanonicalWriter out = new CanonicalWriter(TAG);
+    out.text(origin.node())
+        .number(origin.incarnation())
+        .number(size)
+        .number(version)
+        .number(timestamp)
+        .records(edge, (hash, to) -> to.hash(hash));
+    return out.toByteArray();
+  }
+
+  /** Reads what {@link #encode} wrote, or throws an {@link IllegalArgumentException}. */
+  public static LogStart decode(byte[] bytes) {
+    CanonicalReader in = new CanonicalReader(bytes);
+    Checks.range("tag", in.number(), TAG, TAG);
+    LogStart start =
+        new LogStart(
+            new Origin(in.name(), in.number()),
+            in.natural(),
+            in.natural(),
+            in.natural(),
+            in.records(LEVELS * BLOCK, FieldReader::hash));
+    in.end();
+    return start;
+  }
+}

@@ -1,0 +1,144 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Stages the removal of bodies, entries and cells in a batch. None of it gets a version or is sent
+ * to a peer, so the caller must have a replicated reason.
+ */
+public final class Pruner {
+
+  /** The most bodies that erasures drop in one commit. */
+  public static final int MAX_ERASED = 1024;
+
+  private final WriteSet writeSet;
+
+  Pruner(WriteSet writeSet) {
+    this.writeSet = writeSet;
+  }
+
+  /** Whether the batch has removed as many bytes as one transaction should. */
+  public boolean isFull() {
+    return writeSet.replacedBytes() > Limits.MAX_REPLACED_BYTES;
+  }
+
+  /** Drops a committed entry's body, and returns whether it still had one. */
+  public boolean dropBody(EntrySummary stored, Absence why) {
+    return current(stored).hasBody() && replace(stored, stored.entry().without(why));
+  }
+
+  /** Replaces a committed entry by one with the same leaf, and returns false if it is cut. */
+  public boolean replace(EntrySummary stored, Entry by) {
+    if (by.sequence() < writeSet.state(by.origin()).pruning().firstSequence()) {
+      return false;
+    }
+    writeSet.resize(by.origin(), current(stored).weight(), by.weight());
+    writeSet.attach(new BodyChange(by));
+    return true;
+  }
+
+  private EntrySummary current(EntrySummary stored) {
+    Map<String, BodyChange> changes = writeSet.attached(BodyChange.class);
+    BodyChange change = changes.isEmpty() ? null : changes.get(BodyChange.key(stored.stamp()));
+    return change == null ? stored : EntrySummary.of(change.entry());
+  }
+
+  /** Drops committed bodies that an erasure covers, and returns whether none are left. */
+  public boolean erase(ErasureCell erasure) {
+    int room = MAX_ERASED - writeSet.attached(BodyChange.class).size();
+    if (room <= 0) {
+      return false;
+    }
+    List<EntrySummary> found = writeSet.store().erasable(erasure, room);
+    for (EntrySummary entry : found) {
+      if (isFull()) {
+        return false;
+      }
+      dropBody(entry, erasure.absence());
+    }
+    return found.size() < room;
+  }
+
+  /** Cuts a log's first committed entries, which must be whole blocks. */
+  public void cut(List<EntrySummary> entries) {
+    cut(
+        LogStart.after(
+            writeSet.store().start(entries.get(0).stamp().origin()).orElse(null), entries),
+        entries);
+  }
+
+  private void cut(LogStart start, List<EntrySummary> entries) {
+    writeSet.resize(
+        start.origin(), entries.stream().mapToLong(one -> current(one).weight()).sum(), 0);
+    writeSet.mark(start.origin(), pruning -> pruning.cut(start));
+    writeSet.attach(start);
+  }
+
+  void jump(LogStart start) {
+    cut(start, remaining(start.origin()));
+  }
+
+  /** Whether a cut beyond the end of a log can belong to the same history. */
+  static boolean continues(OriginState state, LogStart start) {
+    return start.version() > Math.max(state.version(), state.pruning().cutVersion())
+        && start.timestamp() > state.timestamp();
+  }
+
+  /**
+   * Whether a delta's cut is beyond this log, whose own entries must expire first. So a jump drops
+   * no body (I19), and is a small transaction.
+   */
+  public boolean blocksJump(Delta delta) {
+    LogStart start = delta.start();
+    OriginState state = writeSet.state(delta.origin());
+    if (start == null || start.size() <= state.log().size() || !continues(state, start)) {
+      return false;
+    }
+    long stored = state.log().size() - state.pruning().firstSequence();
+    return stored >= LogStart.BLOCK
+        || remaining(delta.origin()).stream().filter(one -> !current(one).hasBody()).count()
+            != stored;
+  }
+
+  private List<EntrySummary> remaining(Origin origin) {
+    long after = writeSet.state(origin).pruning().cutVersion();
+    long upTo = writeSet.base().version(origin);
+    return after >= upTo
+        ? List.of()
+        : writeSet.store().summaries(origin, null, after, upTo, LogStart.BLOCK);
+  }
+
+  /** Drops a committed tombstone, which must be stable. */
+  public void purge(NamedCell tombstone) {
+    writeSet.drop(tombstone);
+    writeSet.mark(
+        tombstone.origin(), pruning -> pruning.purged(tombstone.version(), tombstone.timestamp()));
+  }
+
+  /** Drops a committed cell whose tombstone this node has missed. */
+  public void dropDeleted(NamedCell cell) {
+    writeSet.drop(cell);
+    writeSet.mark(cell.origin(), Pruning::removed);
+  }
+
+  /** Clears an origin's {@link Pruning#unreconciled}. */
+  public void reconciled(Origin origin) {
+    writeSet.mark(origin, pruning -> pruning.withUnreconciled(0));
+  }
+
+  /** Notes that records cover the absent bodies of an origin up to a committed version. */
+  public void verified(Origin origin, long version) {
+    boolean all =
+        version >= writeSet.base().version(origin)
+            && writeSet
+                .cells()
+                .noneMatch(
+                    cell ->
+                        cell instanceof Entry entry
+                            && !entry.hasBody()
+                            && entry.origin().equals(origin));
+    writeSet.mark(origin, pruning -> pruning.withUnverified(all ? 0 : version + 1));
+  }
+}

@@ -1,0 +1,132 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The committed records of retention and erasure, loaded when first needed. Only the writer may use
+ * it, and a reload of the replica replaces it.
+ */
+public final class Removals {
+
+  private final Store store;
+  private final SortedMap<String, RetentionCell> policies = new TreeMap<>();
+  private final SortedMap<Origin, SortedMap<String, ExpiryCell>> expiries = new TreeMap<>();
+  private final Map<Stamp, ErasureCell> pending = new LinkedHashMap<>();
+
+  /** By partition, the time of the latest erasure of a key. Later entries need no lookup. */
+  private final Map<Integer, Long> erased = new HashMap<>();
+
+  private boolean loaded;
+
+  Removals(Store store) {
+    this.store = store;
+  }
+
+  private void load() {
+    if (!loaded) {
+      load(RetentionCell.KIND);
+      load(ExpiryCell.KIND);
+      load(ErasureCell.KIND);
+      loaded = true;
+    }
+  }
+
+  private <C extends NamedCell> void load(CellKind<C> kind) {
+    DamagedException.skipping(kind, () -> store.all(kind)).forEach(this::add);
+  }
+
+  void committed(List<NamedCell> cells) {
+    if (loaded) {
+      cells.forEach(this::add);
+    }
+  }
+
+  private void add(NamedCell cell) {
+    if (cell instanceof RetentionCell policy) {
+      policies.put(policy.name(), policy);
+    } else if (cell instanceof ExpiryCell expiry) {
+      expiries
+          .computeIfAbsent(expiry.upTo().origin(), origin -> new TreeMap<>())
+          .put(expiry.name(), expiry);
+    } else if (cell instanceof ErasureCell erasure) {
+      pending.put(erasure.stamp(), erasure);
+      if (erasure.entry() == null) {
+        erased.merge(erasure.partition(), erasure.timestamp(), Math::max);
+      }
+    }
+  }
+
+  /** By stream. */
+  public SortedMap<String, RetentionCell> policies() {
+    load();
+    return Collections.unmodifiableSortedMap(policies);
+  }
+
+  /** The origins that have expired entries, ascending. */
+  public Set<Origin> expiring() {
+    load();
+    return Collections.unmodifiableSet(expiries.keySet());
+  }
+
+  /** An origin's expiries, by stream. */
+  public SortedMap<String, ExpiryCell> expiries(Origin origin) {
+    load();
+    return Collections.unmodifiableSortedMap(
+        expiries.getOrDefault(origin, Collections.emptySortedMap()));
+  }
+
+  /** The version up to which an origin's entries of a stream have expired. */
+  public long expiredUpTo(Origin origin, String stream) {
+    ExpiryCell expiry = expiries(origin).get(stream);
+    return expiry == null ? 0 : expiry.upTo().version();
+  }
+
+  /**
+   * The erasures that may still cover stored bodies; all after a load. Remove those that do not.
+   */
+  public Collection<ErasureCell> pendingErasures() {
+    load();
+    return pending.values();
+  }
+
+  boolean mayHaveErasedKey(Entry entry) {
+    load();
+    return entry.timestamp() < erased.getOrDefault(entry.header().partition(), 0L);
+  }
+
+  /** Why an entry must have no body; empty if no record covers it. Its own absence is preferred. */
+  public Optional<Absence> absence(Entry entry) {
+    Absence own = entry.absence();
+    Optional<ExpiryCell> expiry =
+        Optional.ofNullable(expiries(entry.origin()).get(entry.stream()))
+            .filter(one -> entry.version() <= one.upTo().version());
+    if (own != null && own.cause() == Absence.Cause.EXPIRED && expiry.isPresent()) {
+      return Optional.of(own);
+    }
+    List<ErasureCell> candidates = new ArrayList<>(erasures(EntryRef.of(entry).toString()));
+    if (mayHaveErasedKey(entry)) {
+      candidates.addAll(erasures(ErasureCell.nameOf(entry.header().partition())));
+    }
+    return candidates.stream()
+        .filter(one -> one.covers(entry))
+        .map(ErasureCell::absence)
+        .min(Comparator.comparing((Absence one) -> !one.equals(own)).thenComparing(Absence::time))
+        .or(() -> expiry.map(ExpiryCell::absence));
+  }
+
+  List<ErasureCell> erasures(String name) {
+    return DamagedException.skipping(ErasureCell.KIND, () -> store.named(ErasureCell.KIND, name));
+  }
+}

@@ -1,0 +1,27 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** Full scans, for a {@link Store} without a query of its own. */
+final class Scans {
+
+  private Scans() {}
+
+  static <C extends Cell> Stream<C> of(
+      OriginPages.Read<C> read, Origin origin, long after, long upTo) {
+    OriginPages<C> pages =
+        new OriginPages<>(
+            (same, from, to, max, bytes) -> read.page(same, Math.max(after, from), to, max, bytes),
+            origin,
+            upTo);
+    return StreamSupport.stream(pages.spliterator(), false).flatMap(List::stream);
+  }
+
+  static <C extends Cell> Stream<C> all(OriginPages.Read<C> read, Store store) {
+    return store.load().origins().stream()
+        .flatMap(state -> of(read, state.origin(), 0, state.version()));
+  }
+}

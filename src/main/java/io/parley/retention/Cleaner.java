@@ -1,0 +1,219 @@
+package io.parley.retention;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.gossip.Gossip;
+import io.parley.gossip.RetentionPeers;
+import io.parley.replica.DamagedException;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.LocalRecord;
+import io.parley.replica.LogIndex;
+import io.parley.replica.Removals;
+import io.parley.replica.Replica;
+import io.parley.replica.RetentionCell;
+import io.parley.replica.WriteBatch;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The background work of retention, erasure and expiry. All of it follows from stored records, so
+ * it resumes after a crash. Only the writer may use it.
+ */
+public final class Cleaner {
+
+  /**
+   * A node's settings.
+   *
+   * @param tombstones how long a tombstone stays at least, for watchers that resume
+   * @param identities how long a header with an identity stays at least
+   * @param minNodes nothing is stable while fewer nodes are known, as after a lost database
+   */
+  public record Options(Duration tombstones, Duration identities, IntSupplier minNodes) {
+
+    /** The defaults of a server. */
+    public static final Options DEFAULT =
+        new Options(Duration.ofMinutes(1), Duration.ofDays(7), () -> 1);
+  }
+
+  /** The erasures or origins that one step queries. */
+  private static final int QUERIES = 64;
+
+  /** What the jobs remember holds only until the replica is reloaded. */
+  private record Jobs(
+      Removals loaded,
+      ExpiryPlanner planner,
+      LogCutter cutter,
+      BodyExpiry bodies,
+      Tombstones tombstones) {}
+
+  private final Replica replica;
+  private final Gossip gossip;
+  private final LogIndex index;
+  private final LocalRecord.Source records;
+  private final Options options;
+  private @Nullable Jobs jobs;
+  private CleanerStatus status = CleanerStatus.IDLE;
+
+  /**
+   * The streams that were planned in this second. Under load, each step would find a few entries.
+   */
+  private final Set<String> planned = new HashSet<>();
+
+  private long second;
+
+  /**
+   * All arguments belong to one node.
+   *
+   * @param records saves work after a restart; may always be empty
+   */
+  public Cleaner(
+      Replica replica, Gossip gossip, LogIndex index, LocalRecord.Source records, Options options) {
+    this.replica = replica;
+    this.gossip = gossip;
+    this.index = index;
+    this.records = records;
+    this.options = options;
+  }
+
+  /** As of the last step. */
+  public CleanerStatus status() {
+    return status;
+  }
+
+  /**
+   * Stages some work. Call it about once a second, after a turn's messages and writes, and then
+   * commit or abandon the batch.
+   *
+   * @param now the time that ages are measured by; too early is safe
+   * @return whether to call it again at once
+   * @throws io.parley.replica.StoreException if the store fails
+   */
+  public boolean step(WriteBatch batch, long now) {
+    if (!gossip.writable() || gossip.restamping()) {
+      return false;
+    }
+    RetentionPeers peers = gossip.retention();
+    Step step =
+        new Step(
+            replica,
+            batch,
+            peers,
+            peers.nodes() < options.minNodes().getAsInt() ? VersionVector.EMPTY : peers.stable(),
+            now);
+    Jobs current = jobs();
+    if (second != TimeUnit.MICROSECONDS.toSeconds(now)) {
+      second = TimeUnit.MICROSECONDS.toSeconds(now);
+      planned.clear();
+    }
+    boolean more = erase(step);
+    more |= attempt(step, () -> peers.checkBodies(batch));
+    more |= retain(step, current);
+    more |= attempt(step, () -> Tombstones.expireRegisters(step));
+    // An older peer could not tell a new node that tombstones are absent.
+    if (peers.allKnowPruning()) {
+      List<Origin> due = current.tombstones().due(step);
+      more |=
+          due.stream()
+              .limit(QUERIES)
+              .anyMatch(origin -> attempt(step, () -> current.tombstones().purge(step, origin)));
+    }
+    status =
+        new CleanerStatus(
+            Stream.concat(current.planner().holds(), current.cutter().holds(step).stream())
+                .toList(),
+            step.removals().pendingErasures().size(),
+            peers.missingBodies(),
+            !step.state().isReconciled());
+    if (!more) {
+      planned.clear();
+    }
+    return more;
+  }
+
+  private Jobs jobs() {
+    if (jobs == null || !jobs.loaded().equals(replica.removals())) {
+      jobs =
+          new Jobs(
+              replica.removals(),
+              new ExpiryPlanner(index),
+              new LogCutter(TimeUnit.MICROSECONDS.convert(options.identities())),
+              new BodyExpiry(records),
+              new Tombstones(TimeUnit.MICROSECONDS.convert(options.tombstones())));
+    }
+    return jobs;
+  }
+
+  private static boolean erase(Step step) {
+    Collection<ErasureCell> pending = step.removals().pendingErasures();
+    boolean more = false;
+    for (ErasureCell erasure : pending.stream().limit(QUERIES).toList()) {
+      more |= attempt(step, () -> !step.batch().pruner().erase(erasure) || pending.remove(erasure));
+    }
+    return more && !pending.isEmpty();
+  }
+
+  /** Applies the committed expiries. Streams that have none left get their next ones. */
+  private boolean retain(Step step, Jobs current) {
+    Map<Origin, RetentionPeers.Cut> ahead = step.peers().cuts();
+    Set<Origin> origins = new TreeSet<>(step.removals().expiring());
+    origins.addAll(ahead.keySet());
+    Set<String> busy = new HashSet<>();
+    boolean more = false;
+    for (Origin origin : origins) {
+      // A row that the cut deletes need not be updated first.
+      boolean cutting = attempt(step, () -> current.cutter().cut(step, origin, ahead.get(origin)));
+      more |= cutting;
+      for (ExpiryCell expiry : step.removals().expiries(origin).values()) {
+        if (current.bodies().isPending(step, expiry)) {
+          busy.add(expiry.name());
+          more |=
+              !cutting
+                  && attempt(
+                      step,
+                      () ->
+                          current.bodies().apply(step, expiry) || !planned.contains(expiry.name()));
+        }
+      }
+    }
+
+    Holds needs = new Holds(step);
+    for (RetentionCell policy : step.removals().policies().values()) {
+      if (!busy.contains(policy.name()) && planned.add(policy.name())) {
+        more |=
+            attempt(
+                step,
+                () -> {
+                  int expired = current.planner().plan(step, needs, policy);
+                  if (expired == Step.ROWS) {
+                    planned.remove(policy.name());
+                  }
+                  return expired > 0;
+                });
+      }
+    }
+    return more;
+  }
+
+  /** Damage and a drain stop one job, and leave the others and the batch's writes alone. */
+  private static boolean attempt(Step step, BooleanSupplier job) {
+    try {
+      return job.getAsBoolean();
+    } catch (RuntimeException e) {
+      if (e instanceof DamagedException || step.batch().refusesWritesWith(e)) {
+        return false;
+      }
+      throw e;
+    }
+  }
+}

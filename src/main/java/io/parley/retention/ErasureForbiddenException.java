@@ -1,0 +1,11 @@
+package io.parley.retention;
+
+/** A stream forbids erasure. Nothing has changed. */
+public final class ErasureForbiddenException extends RuntimeException {
+
+  private static final long serialVersionUID = 1;
+
+  ErasureForbiddenException(String stream) {
+    super("Stream \"" + stream + "\" forbids erasure, and that cannot be undone");
+  }
+}

@@ -1,0 +1,110 @@
+package io.parley.retention;
+
+import io.parley.replica.Absence;
+import io.parley.replica.BodyChange;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.ErasureLockCell;
+import io.parley.replica.NamedCell;
+import io.parley.replica.Pruner;
+import io.parley.replica.Stamp;
+import io.parley.replica.Store;
+import io.parley.replica.WriteBatch;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes erasures. Both methods throw an {@link ErasureForbiddenException} for a stream that
+ * forbids it.
+ */
+public final class Erasures {
+
+  /**
+   * What an erasure did in its own commit.
+   *
+   * @param entries the bodies that it dropped at this node
+   * @param more whether the cleaner may have more to drop
+   */
+  public record Result(Absence absence, int entries, boolean more, List<String> skippedStreams) {}
+
+  private Erasures() {}
+
+  /** Erases one stored entry's body. Writes nothing if that was done before. */
+  public static Result entry(WriteBatch batch, Entry entry, String reason, @Nullable String by) {
+    requireErasable(batch, entry.stream());
+    EntryRef ref = EntryRef.of(entry);
+    boolean verified = !batch.result().of(entry.origin()).pruning().isUnverified(entry);
+    return Optional.ofNullable(entry.absence())
+        .filter(own -> verified && own.cause() == Absence.Cause.ERASED)
+        .or(
+            () ->
+                batch.named(ErasureCell.KIND, ref.toString()).stream()
+                    .filter(one -> one.covers(entry))
+                    .map(ErasureCell::absence)
+                    .findFirst())
+        .map(earlier -> new Result(earlier, 0, false, List.of()))
+        .orElseGet(
+            () ->
+                write(
+                    batch,
+                    stamp ->
+                        new ErasureCell(stamp, reason, by, entry.digest(), null, List.of(), ref)));
+  }
+
+  /**
+   * Erases all earlier entries with a key, including those that have not arrived yet.
+   *
+   * @param stream null: in all streams that allow it
+   */
+  public static Result key(
+      WriteBatch batch,
+      Store store,
+      String key,
+      @Nullable String stream,
+      String reason,
+      @Nullable String by) {
+    EntryAttributes.check("key", key);
+    if (stream != null) {
+      requireErasable(batch, stream);
+    }
+    List<String> except =
+        stream != null
+            ? List.of()
+            : Stream.concat(
+                    store.all(ErasureLockCell.KIND).stream(), batch.changes().put().stream())
+                .filter(ErasureLockCell.class::isInstance)
+                .map(NamedCell::name)
+                .distinct()
+                .sorted()
+                .toList();
+    return write(
+        batch,
+        stamp -> new ErasureCell(stamp, reason, by, ErasureCell.hashOf(key), stream, except, null));
+  }
+
+  private static void requireErasable(WriteBatch batch, String stream) {
+    if (!StreamPolicy.read(batch::named, stream).erasable()) {
+      throw new ErasureForbiddenException(stream);
+    }
+  }
+
+  private static Result write(WriteBatch batch, Function<Stamp, ErasureCell> cell) {
+    ErasureCell erasure = batch.write(cell);
+    Collection<BodyChange> changed = batch.attached(BodyChange.class).values();
+    long dropped =
+        Stream.concat(changed.stream().map(BodyChange::entry), batch.changes().entries().stream())
+            .filter(entry -> erasure.absence().equals(entry.absence()))
+            .count();
+    return new Result(
+        erasure.absence(),
+        (int) dropped,
+        changed.size() >= Pruner.MAX_ERASED || batch.pruner().isFull(),
+        erasure.except());
+  }
+}

@@ -1,0 +1,92 @@
+package io.parley.retention;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.LogIndex;
+import io.parley.replica.RetentionCell;
+import io.parley.replica.Stamp;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Turns the streams' limits into {@link ExpiryCell}s. */
+final class ExpiryPlanner {
+
+  /** The totals do not show erased entries, whose headers expire by age too. */
+  private static final long RESCAN_MICROS = 60_000_000;
+
+  private final LogIndex index;
+  private final Map<String, Long> scanned = new HashMap<>();
+  private final SortedMap<String, List<Hold>> holds = new TreeMap<>();
+
+  ExpiryPlanner(LogIndex index) {
+    this.index = index;
+  }
+
+  Stream<Hold> holds() {
+    return holds.values().stream().flatMap(List::stream);
+  }
+
+  /**
+   * Plans one stream, whose earlier expiries must be applied, or its totals would count them.
+   *
+   * @return how many entries expire
+   */
+  int plan(Step step, Holds needs, RetentionCell policy) {
+    String stream = policy.name();
+    holds.remove(stream);
+    LogIndex.StreamSummary totals = index.streams().get(stream);
+    if (totals == null
+        || !isDue(policy, totals, step.now())
+        || !step.batch().named(RetentionCell.KIND, stream).contains(policy)) {
+      return 0;
+    }
+    // A node that is catching up may hold a limit that was lifted since.
+    boolean forces = step.peers().isCaughtUp();
+    OldestEntries oldest =
+        new OldestEntries(
+            step.store(),
+            step.state(),
+            stream,
+            totals,
+            origin -> step.removals().expiredUpTo(origin, stream),
+            step.now());
+    SortedMap<Origin, Long> expired = new TreeMap<>();
+    int count = 0;
+    for (;
+        count < Step.ROWS
+            && (oldest.exceeds(policy.retention()) || oldest.exceeds(policy.hardLimit()));
+        count++) {
+      List<Hold> found =
+          forces && oldest.exceeds(policy.hardLimit())
+              ? List.of()
+              : needs.on(oldest.peek().entry());
+      if (!found.isEmpty()) {
+        holds.put(stream, found);
+        break;
+      }
+      Stamp stamp = oldest.take().stamp();
+      expired.put(stamp.origin(), stamp.version());
+    }
+    expired.forEach(
+        (origin, version) ->
+            step.batch()
+                .writeImplied(
+                    stamp -> new ExpiryCell(stamp, stream, new EntryRef(origin, version), null)));
+    if (count < Step.ROWS && !holds.containsKey(stream)) {
+      scanned.put(stream, step.now());
+    }
+    return count;
+  }
+
+  private boolean isDue(RetentionCell policy, LogIndex.StreamSummary totals, long now) {
+    boolean rescan = now - scanned.getOrDefault(policy.name(), 0L) > RESCAN_MICROS;
+    long age = rescan ? Long.MAX_VALUE : totals.entries() == 0 ? 0 : now - totals.first();
+    return Stream.of(policy.retention(), policy.hardLimit())
+        .anyMatch(limits -> limits.isExceeded(age, totals.entries(), totals.bytes()));
+  }
+}

@@ -1,0 +1,26 @@
+package io.parley.retention;
+
+/**
+ * Why entries of a stream stay although they are beyond its retention.
+ *
+ * @param name of the peer, group or other stream
+ * @param since the timestamp of the entry at which retention has stopped
+ */
+public record Hold(String stream, Kind kind, String name, long since) {
+
+  /** What needs the entry. */
+  public enum Kind {
+    /** A peer has not confirmed it. The name is {@code *} for nodes that are only configured. */
+    PEER,
+    /** A group has not acknowledged it. */
+    GROUP,
+    /** An older state that a group keeps would need it after a restore. */
+    STATE,
+    /** A group has parked it. */
+    PARKED,
+    /** Only headers stay: an earlier entry of another stream is kept, so the log cannot be cut. */
+    STREAM,
+    /** Only headers stay, to recognise duplicates. */
+    IDENTITY
+  }
+}

@@ -1,0 +1,85 @@
+package io.parley.retention;
+
+import io.parley.group.Group;
+import io.parley.group.Partition;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.GroupCell;
+import io.parley.replica.NamedCell;
+import io.parley.replica.Partitions;
+import io.parley.replica.WriteBatch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds who still needs an entry (I21). Use it for one step. */
+final class Holds {
+
+  private record Reader(Group group, EntryFilter filter) {}
+
+  private final Step step;
+  private @Nullable List<Reader> readers;
+
+  Holds(Step step) {
+    this.step = step;
+  }
+
+  List<Hold> on(Entry entry) {
+    List<Hold> holds = new ArrayList<>();
+    if (!EntryRef.of(entry).isCoveredBy(step.stable())) {
+      List<String> lagging = step.peers().lagging(entry.stamp());
+      for (String peer : lagging.isEmpty() ? List.of("*") : lagging) {
+        holds.add(new Hold(entry.stream(), Hold.Kind.PEER, peer, entry.timestamp()));
+      }
+    }
+    for (Reader reader : readers()) {
+      if (reader.filter().matches(entry)) {
+        need(reader.group(), entry)
+            .ifPresent(
+                kind ->
+                    holds.add(
+                        new Hold(entry.stream(), kind, reader.group().name(), entry.timestamp())));
+      }
+    }
+    return holds;
+  }
+
+  /** Includes the groups that this batch creates or rewinds. */
+  private List<Reader> readers() {
+    if (readers == null) {
+      WriteBatch batch = step.batch();
+      readers =
+          Stream.concat(step.store().all(GroupCell.KIND).stream(), batch.changes().put().stream())
+              .filter(GroupCell.class::isInstance)
+              .map(NamedCell::name)
+              .distinct()
+              .sorted()
+              .flatMap(name -> Group.find(batch::named, name, batch.now()).stream())
+              .map(group -> new Reader(group, group.definition().filter()))
+              .toList();
+    }
+    return readers;
+  }
+
+  private static Optional<Hold.Kind> need(Group group, Entry entry) {
+    Partition partition = group.partition(Partitions.of(entry, group.definition().partitions()));
+    EntryRef ref = EntryRef.of(entry);
+    if (!ref.isCoveredBy(partition.latest().cursor())) {
+      return Optional.of(Hold.Kind.GROUP);
+    }
+    if (partition.parked().stream().anyMatch(one -> one.ref().equals(ref))) {
+      return Optional.of(Hold.Kind.PARKED);
+    }
+    boolean restorable =
+        partition.checkpoints().stream()
+            .skip(1)
+            .anyMatch(
+                kept ->
+                    !ref.isCoveredBy(kept.cursor())
+                        || kept.parked().stream().anyMatch(one -> one.ref().equals(ref)));
+    return restorable ? Optional.of(Hold.Kind.STATE) : Optional.empty();
+  }
+}

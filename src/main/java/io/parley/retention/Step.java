@@ -1,0 +1,34 @@
+package io.parley.retention;
+
+import io.parley.crdt.VersionVector;
+import io.parley.gossip.RetentionPeers;
+import io.parley.replica.Removals;
+import io.parley.replica.Replica;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.Store;
+import io.parley.replica.WriteBatch;
+
+/**
+ * What the jobs of one {@link Cleaner#step} share. They read committed data, and stage in the
+ * batch.
+ *
+ * @param now the time that ages are measured by
+ */
+record Step(
+    Replica replica, WriteBatch batch, RetentionPeers peers, VersionVector stable, long now) {
+
+  /** The rows that one job handles. Writes wait meanwhile. */
+  static final int ROWS = 4096;
+
+  Store store() {
+    return replica.store();
+  }
+
+  ReplicaState state() {
+    return replica.state();
+  }
+
+  Removals removals() {
+    return replica.removals();
+  }
+}

@@ -1,0 +1,73 @@
+package io.parley.retention;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.NamedCell;
+import io.parley.replica.RegisterCell;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Writes the tombstones of expired registers, and purges stable tombstones (I20). */
+final class Tombstones {
+
+  /** Each costs a lookup here and at every peer. */
+  private static final int EXPIRED_AT_ONCE = 512;
+
+  private final long graceMicros;
+
+  /** By origin, the timestamp of the tombstone that is next once it is old enough. */
+  private final Map<Origin, Long> waiting = new HashMap<>();
+
+  private VersionVector examined = VersionVector.EMPTY;
+
+  Tombstones(long graceMicros) {
+    this.graceMicros = graceMicros;
+  }
+
+  /** Returns whether more registers may have expired. */
+  static boolean expireRegisters(Step step) {
+    List<RegisterCell> expired =
+        step.peers().leads() ? step.store().expired(step.now(), EXPIRED_AT_ONCE) : List.of();
+    for (RegisterCell cell : expired) {
+      if (!step.batch().pruner().isFull()) {
+        step.batch().writeImplied(cell::expiry);
+      }
+    }
+    return !expired.isEmpty();
+  }
+
+  /** The origins that may have tombstones to purge. */
+  List<Origin> due(Step step) {
+    return step.stable().above(examined).keySet().stream()
+        .filter(origin -> isOld(step, waiting.getOrDefault(origin, 0L)))
+        .toList();
+  }
+
+  private boolean isOld(Step step, long timestamp) {
+    return step.now() - timestamp >= graceMicros;
+  }
+
+  /** Returns whether the origin may have more. */
+  boolean purge(Step step, Origin origin) {
+    long upTo = step.stable().get(origin);
+    List<NamedCell> found = step.store().tombstones(origin, examined.get(origin), upTo, Step.ROWS);
+    boolean more = found.size() == Step.ROWS;
+    long done = more ? found.get(Step.ROWS - 1).version() : upTo;
+    waiting.remove(origin);
+    for (NamedCell cell : found) {
+      if (!isOld(step, cell.timestamp())) {
+        waiting.put(origin, cell.timestamp());
+        done = cell.version() - 1;
+        more = false;
+        break;
+      }
+      if (cell.isPurgeable(
+          () -> step.batch().named(cell.kind(), cell.name()), step.peers()::isRegistered)) {
+        step.batch().pruner().purge(cell);
+      }
+    }
+    examined = done == 0 ? examined : examined.with(origin, done);
+    return more;
+  }
+}
