@@ -5,7 +5,7 @@ info:
   description: |
     One shared, convergent state for a group of Jakarta EE servers. Paths are under the application, at /parley.
 
-    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users, forks and the audit; `parley-monitor` GET /metrics and /status alone; `parley-auditor` only GET under /tlog, and receipts without attributes and payload; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, submit states, and create and join groups; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
+    Every path answers 405 with Allow for a method that it does not have, and HEAD and OPTIONS where it has GET. A transfer coding other than `chunked` is answered by 501 (`unknown-transfer-coding`). There are no modification dates: date conditions are ignored. Every call needs credentials: `parley-reader` may make every GET but that of users, forks, erasures and the audit; `parley-monitor` GET /metrics, /retention and /status alone; `parley-auditor` only GET under /tlog, and receipts without attributes and payload; `parley-writer` what a reader may, and write to the log, counters, maxima and registers, submit states, and create and join groups; `parley-admin` everything. Rights may restrict a caller to some streams and names: lists and feeds omit the others, and other calls get 403.
 
     Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds. `Parley-Served-By` gives the node's origin. A route refuses a `Parley-` header that it cannot honour with 400.
 
@@ -27,6 +27,8 @@ tags:
   description: Append-only entries, and the feed for consumers
 - name: streams
   description: Named parts of the log, sources, and CloudEvents
+- name: retention
+  description: How long streams keep their entries, and erasure
 - name: tlog
   description: Signed heads, tiles and receipts, in the formats of c2sp.org
 - name: groups
@@ -38,7 +40,7 @@ tags:
 - name: batch
   description: Many small writes in one request
 - name: maxima
-  description: Named numbers that only rise
+  description: Named numbers that rise until they are reset
 - name: watch
   description: Changes of counters and registers
 - name: checkpoints
@@ -373,6 +375,7 @@ paths:
           $ref: '#/components/responses/NotFound'
         '406':
           $ref: '#/components/responses/NotAcceptable'
+        '410': {$ref: '#/components/responses/Gone'}
         '412':
           $ref: '#/components/responses/PreconditionFailed'
         '415':
@@ -431,6 +434,7 @@ paths:
           $ref: '#/components/responses/Forbidden'
         '406':
           $ref: '#/components/responses/NotAcceptable'
+        '410': {$ref: '#/components/responses/CursorExpired'}
         '415':
           $ref: '#/components/responses/UnsupportedMediaType'
         '421':
@@ -488,6 +492,7 @@ paths:
           $ref: '#/components/responses/Forbidden'
         '406':
           $ref: '#/components/responses/NotAcceptable'
+        '410': {$ref: '#/components/responses/CursorExpired'}
         '413':
           $ref: '#/components/responses/TooLarge'
         '415':
@@ -567,8 +572,9 @@ paths:
       responses:
         '200':
           description: 'For each counter `{"counter":"visits","value":"7"}`. For each maximum `{"maximum":"peak","value":"9"}`. For each register its name as `register`, `stamp`, `origin`, `timestamp`,
-            `mediaType` and the value as `json`, `text` or `base64`; or `"deleted":true`. The event `synced` ends the current values. The event `reset` says to discard
-            all values, because this node lacks a write that the client may have seen. Not every event has an id. A comment about every 15 s
+            `mediaType` and the value as `json`, `text` or `base64`; or `"deleted":true`, with `"expired":true` after its `expires`. An old deletion has an empty `stamp`, and no `origin` or `timestamp`.
+            A reset counter has `"deleted":true` and the value 0; a reset maximum has it without a value. The event `synced` ends the current values. The event `reset` says to discard
+            all values, because this node lacks a write that the client may have seen, or the client may have missed a deletion. Not every event has an id. A comment about every 15 s
             keeps the stream alive.'
           content:
             text/event-stream:
@@ -622,7 +628,8 @@ paths:
       - $ref: '#/components/parameters/to'
       responses:
         '200':
-          description: 'For each entry one event: its id is a cursor, its data is the entry as in the feed. The event `skipped` has only an id, after entries that were left out. A comment
+          description: 'For each entry one event: its id is a cursor, its data is the entry as in the feed. The event `skipped` has only an id, after entries that were left out.
+            The event `cursor-expired` has the cursor to continue with as `first`, and ends the stream. A comment
             about every 15 s keeps the stream alive.'
           content:
             text/event-stream:
@@ -645,6 +652,7 @@ paths:
           $ref: '#/components/responses/Forbidden'
         '406':
           $ref: '#/components/responses/NotAcceptable'
+        '410': {$ref: '#/components/responses/CursorExpired'}
         '415':
           $ref: '#/components/responses/UnsupportedMediaType'
         '421':
@@ -689,6 +697,7 @@ paths:
           $ref: '#/components/responses/Forbidden'
         '406':
           $ref: '#/components/responses/NotAcceptable'
+        '410': {$ref: '#/components/responses/CursorExpired'}
         '415':
           $ref: '#/components/responses/UnsupportedMediaType'
         '421':
@@ -738,6 +747,7 @@ paths:
           $ref: '#/components/responses/Forbidden'
         '406':
           $ref: '#/components/responses/NotAcceptable'
+        '410': {$ref: '#/components/responses/CursorExpired'}
         '413':
           $ref: '#/components/responses/TooLarge'
         '415':
@@ -791,6 +801,7 @@ paths:
           $ref: '#/components/responses/NotFound'
         '406':
           $ref: '#/components/responses/NotAcceptable'
+        '410': {$ref: '#/components/responses/Gone'}
         '415':
           $ref: '#/components/responses/UnsupportedMediaType'
         '421':
@@ -886,6 +897,145 @@ paths:
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/log/entries/{origin}/{sequence}/payload:
+    delete:
+      operationId: eraseEntry
+      tags: [retention]
+      summary: Erase an entry's payload and attributes on all nodes
+      description: Needs `parley-admin`, and is audited. The header stays, so the entry remains provable. Erasing twice is harmless. While a registered peer is too old for this, the response is 503.
+      parameters:
+      - $ref: '#/components/parameters/origin'
+      - {name: sequence, in: path, required: true, schema: {type: integer, format: int64, minimum: 0}}
+      - {name: reason, in: query, required: true, schema: {$ref: '#/components/schemas/ErasureReason'}}
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Recorded
+          content: {application/json: {schema: {$ref: '#/components/schemas/ErasureResult'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/ErasureResult'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/RetentionConflict'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/log/erasures:
+    post:
+      operationId: eraseKey
+      tags: [retention]
+      summary: Erase all earlier entries with a key on all nodes
+      description: Needs `parley-admin`, and is audited without the key. It also erases earlier entries that arrive later, such as those of a disconnected site. While a registered peer is too old for this, the response is 503.
+      parameters:
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/KeyErasure'}}
+      responses:
+        '200':
+          description: Recorded
+          content: {application/json: {schema: {$ref: '#/components/schemas/ErasureResult'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/ErasureResult'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/RetentionConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+    get:
+      operationId: listErasures
+      tags: [retention]
+      summary: The erasures, newest first
+      description: Needs `parley-admin`.
+      parameters:
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page
+          content: {application/json: {schema: {$ref: '#/components/schemas/ErasurePage'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/retention:
+    get:
+      operationId: getRetention
+      tags: [retention]
+      summary: What holds retention up, and where each log starts
+      description: Needs `parley-monitor`.
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The status at this node
+          content: {application/json: {schema: {$ref: '#/components/schemas/RetentionStatus'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '421': {$ref: '#/components/responses/Misdirected'}
@@ -1044,6 +1194,7 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
+        '410': {$ref: '#/components/responses/Gone'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '421': {$ref: '#/components/responses/Misdirected'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
@@ -1073,6 +1224,7 @@ paths:
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
         '406': {$ref: '#/components/responses/NotAcceptable'}
+        '410': {$ref: '#/components/responses/Gone'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '421': {$ref: '#/components/responses/Misdirected'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
@@ -1126,8 +1278,8 @@ paths:
       operationId: getStream
       tags:
       - streams
-      summary: The totals of one stream
-      description: 404 if this node has no entry of it.
+      summary: The totals and policy of one stream
+      description: 404 if this node knows neither an entry nor a policy of it.
       parameters:
       - $ref: '#/components/parameters/streamName'
       - $ref: '#/components/parameters/target'
@@ -1164,6 +1316,51 @@ paths:
           $ref: '#/components/responses/Internal'
         '503':
           $ref: '#/components/responses/Unavailable'
+    patch:
+      operationId: changeStream
+      tags: [retention]
+      summary: Change a stream's retention, or forbid erasure
+      description: Needs `parley-admin`, and is audited. The stream need not have entries yet. While a registered peer is too old for this, the response is 503.
+      parameters:
+      - $ref: '#/components/parameters/streamName'
+      - {name: confirm, in: query, description: Accepts that the change drops entries at once, schema: {type: boolean}}
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {$ref: '#/components/schemas/StreamChange'}}
+          application/merge-patch+json: {schema: {$ref: '#/components/schemas/StreamChange'}}
+      responses:
+        '200':
+          description: The stream after the change
+          content: {application/json: {schema: {$ref: '#/components/schemas/StreamSummary'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/StreamSummary'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/RetentionConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
   /api/v1/streams/{stream}/entries:
     post:
       operationId: appendToStream
@@ -2294,6 +2491,45 @@ paths:
           $ref: '#/components/responses/Internal'
         '503':
           $ref: '#/components/responses/Unavailable'
+    delete:
+      operationId: resetCounter
+      tags: [counters]
+      summary: Reset and delete a counter
+      description: Removes the changes that this node has seen; concurrent ones survive. A later change starts from 0. While a registered peer is too old for this, the response is 503.
+      parameters:
+      - {name: name, in: path, required: true, description: Percent-encoded UTF-8, schema: {type: string, minLength: 1, maxLength: 200}}
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+            Parley-Removed: {$ref: '#/components/headers/Parley-Removed'}
+        '204':
+          description: Reset, or unknown
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+            Parley-Removed: {$ref: '#/components/headers/Parley-Removed'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
   /api/v1/counters/{name}/increments:
     post:
       operationId: increment
@@ -2673,6 +2909,45 @@ paths:
           $ref: '#/components/responses/Unavailable'
         '507':
           $ref: '#/components/responses/LimitReached'
+    delete:
+      operationId: resetMaximum
+      tags: [maxima]
+      summary: Reset and delete a maximum
+      description: Removes the values that this node has seen; concurrent ones survive. While a registered peer is too old for this, the response is 503.
+      parameters:
+      - {name: name, in: path, required: true, description: Percent-encoded UTF-8, schema: {type: string, minLength: 1, maxLength: 200}}
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+            Parley-Removed: {$ref: '#/components/headers/Parley-Removed'}
+        '204':
+          description: Reset, or unknown
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+            Parley-Removed: {$ref: '#/components/headers/Parley-Removed'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
   /api/v1/registers:
     get:
       operationId: listRegisters
@@ -2761,6 +3036,7 @@ paths:
               $ref: '#/components/headers/Parley-Cursor'
             Parley-Served-By:
               $ref: '#/components/headers/Parley-Served-By'
+            Parley-Expires: {$ref: '#/components/headers/Parley-Expires'}
             Parley-Origin:
               description: Who wrote it
               schema:
@@ -2790,6 +3066,7 @@ paths:
               description: The stamp of the write, in double quotes
               schema:
                 type: string
+            Parley-Expires: {$ref: '#/components/headers/Parley-Expires'}
             Parley-Origin:
               description: Who wrote it
               schema:
@@ -2844,6 +3121,11 @@ paths:
         description: '`*`: only if it does not exist at this node; or stamps in double quotes: only if it has none of them'
         schema:
           type: string
+      - name: Parley-Expires
+        in: header
+        description: When the value expires on all nodes, as a duration, an RFC 3339 time or an HTTP date. A past time expires it at once. Without it the value stays, even if the previous one had an expiry
+        schema:
+          type: string
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/target'
@@ -2879,6 +3161,7 @@ paths:
               description: The stamp of the write, in double quotes
               schema:
                 type: string
+            Parley-Expires: {$ref: '#/components/headers/Parley-Expires'}
             Parley-Origin:
               description: Who wrote it
               schema:
@@ -5027,7 +5310,7 @@ components:
                 description: Where clients reach that node, if it advertises an address
         features:
           type: array
-          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts'
+          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry'
           items:
             type: string
         ready:
@@ -5493,6 +5776,12 @@ components:
         instance:
           type: string
           description: The path of the request
+        entries: {type: integer, format: int64, description: 'With `confirmation-required`: the entries that would be dropped'}
+        bytes: {type: integer, format: int64, description: 'With `confirmation-required`: the size of their payloads'}
+        exact: {type: boolean, description: 'With `confirmation-required`: false if the numbers are lower bounds'}
+        entry: {$ref: '#/components/schemas/Entry'}
+        firstSequence: {type: integer, format: int64, description: 'With `expired`, below the cut: the first entry that this node has of the log'}
+        first: {type: string, description: 'With `cursor-expired`: the cursor to continue with'}
       required:
       - type
       - title
@@ -5602,6 +5891,7 @@ components:
       - count
     Entry:
       type: object
+      description: With `erased`, `expired` or `lost` (no node has the body), it has neither payload nor attributes
       properties:
         origin:
           $ref: '#/components/schemas/Origin'
@@ -5645,12 +5935,22 @@ components:
         conflict:
           type: boolean
           description: In the feed, if another entry has this identity and other content
+        erased: {$ref: '#/components/schemas/Absence'}
+        expired: {$ref: '#/components/schemas/Absence'}
+        lost: {$ref: '#/components/schemas/Absence'}
       required:
       - origin
       - sequence
       - timestamp
       - mediaType
       - size
+    Absence:
+      type: object
+      description: When an entry lost its body and, for an erasure, why
+      required: [time]
+      properties:
+        time: {$ref: '#/components/schemas/Time'}
+        reason: {$ref: '#/components/schemas/ErasureReason'}
     EntryText:
       type: string
       description: Unicode without control characters
@@ -5663,7 +5963,8 @@ components:
       example: orders.berlin
     StreamSummary:
       type: object
-      required: [name, entries, bytes, firstWrite, lastWrite]
+      description: The totals count only entries with a body. Without any, the times are absent
+      required: [name, entries, bytes]
       properties:
         name:
           $ref: '#/components/schemas/StreamName'
@@ -5678,6 +5979,100 @@ components:
           $ref: '#/components/schemas/Time'
         lastWrite:
           $ref: '#/components/schemas/Time'
+        retention: {$ref: '#/components/schemas/RetentionLimits'}
+        hardLimit: {$ref: '#/components/schemas/RetentionLimits'}
+        erasable: {type: boolean}
+        heldBy: {type: array, items: {$ref: '#/components/schemas/RetentionHold'}}
+    RetentionLimits:
+      type: object
+      description: The oldest entries expire when any limit is exceeded
+      properties:
+        age: {type: string, description: A duration, example: P30D}
+        entries: {type: integer, format: int64}
+        bytes: {type: integer, format: int64, description: Of the payloads}
+    RetentionLimitsChange:
+      type: object
+      nullable: true
+      additionalProperties: false
+      properties:
+        age: {type: string, nullable: true, description: A duration, example: P30D}
+        entries: {type: integer, format: int64, minimum: 1, nullable: true}
+        bytes: {type: integer, format: int64, minimum: 1, nullable: true}
+    StreamChange:
+      type: object
+      description: A merge patch, in which null removes a limit. `retention` keeps what a peer, a group or a kept state still needs; `hardLimit` does not
+      additionalProperties: false
+      properties:
+        retention: {$ref: '#/components/schemas/RetentionLimitsChange'}
+        hardLimit: {$ref: '#/components/schemas/RetentionLimitsChange'}
+        erasable: {type: boolean, description: False is permanent}
+    RetentionHold:
+      type: object
+      description: Something that keeps entries beyond their retention. `since` is the timestamp of the entry at which retention has stopped
+      required: [kind, since]
+      properties:
+        stream: {$ref: '#/components/schemas/StreamName'}
+        kind: {type: string, enum: [peer, group, state, parked, stream, identity], description: With `stream` and `identity` only headers stay}
+        name: {type: string, description: 'The peer, group or other stream; `*` for nodes that are only configured. Absent if the caller may not read it'}
+        since: {$ref: '#/components/schemas/Time'}
+    RetentionStatus:
+      type: object
+      required: [heldBy, logs, pendingErasures, missingBodies, reconciling, wipePending]
+      properties:
+        heldBy: {type: array, items: {$ref: '#/components/schemas/RetentionHold'}}
+        logs: {type: array, items: {$ref: '#/components/schemas/LogStart'}}
+        pendingErasures: {type: integer, format: int64, description: Erasures that this node has not finished}
+        missingBodies: {type: integer, format: int64, description: Bodies that this node is fetching from its peers}
+        reconciling: {type: boolean, description: Whether this node is checking for deletions that it missed}
+        wipePending: {type: boolean, description: Whether erased bytes may still be in this node's files}
+    LogStart:
+      type: object
+      required: [origin, firstSequence]
+      properties:
+        origin: {$ref: '#/components/schemas/Origin'}
+        firstSequence: {type: integer, format: int64}
+    ErasureReason:
+      type: string
+      description: Readers see it, and it cannot be erased
+      minLength: 1
+      maxLength: 500
+    KeyErasure:
+      type: object
+      description: Without `stream`, it applies to all streams that allow erasure
+      required: [key, reason]
+      additionalProperties: false
+      properties:
+        key: {$ref: '#/components/schemas/EntryText'}
+        reason: {$ref: '#/components/schemas/ErasureReason'}
+        stream: {$ref: '#/components/schemas/StreamName'}
+    ErasureResult:
+      type: object
+      required: [time, reason, entries, more, skippedStreams]
+      properties:
+        time: {$ref: '#/components/schemas/Time'}
+        reason: {$ref: '#/components/schemas/ErasureReason'}
+        entries: {type: integer, format: int64, description: The entries that this request erased at this node}
+        more: {type: boolean, description: Whether this node erases more in the background}
+        skippedStreams: {type: array, items: {$ref: '#/components/schemas/StreamName'}, description: Those that forbid erasure}
+    Erasure:
+      type: object
+      description: Of one entry (`origin`, `sequence`), or of a key (`keyHash`, optionally `stream`)
+      required: [time, reason, by, node]
+      properties:
+        by: {type: string, description: The administrator}
+        node: {$ref: '#/components/schemas/NodeId'}
+        origin: {$ref: '#/components/schemas/Origin'}
+        sequence: {type: integer, format: int64}
+        keyHash: {$ref: '#/components/schemas/Hash'}
+        stream: {$ref: '#/components/schemas/StreamName'}
+        time: {$ref: '#/components/schemas/Time'}
+        reason: {$ref: '#/components/schemas/ErasureReason'}
+    ErasurePage:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Erasure'}}
+        next: {$ref: '#/components/schemas/Next'}
     StreamPage:
       type: object
       required: [items]
@@ -5718,7 +6113,7 @@ components:
     CloudEvent:
       type: object
       # Without `properties`: generated clients would drop the extensions.
-      description: The JSON format of CloudEvents 1.0. `specversion`, `id`, `source` and `type` are required
+      description: The JSON format of CloudEvents 1.0. `specversion`, `id`, `source` and `type` are required. An entry without a body has no data, but `parleyabsent`, `parleyabsenttime` and, if erased, `parleyabsentreason`
       additionalProperties: true
       example: {specversion: '1.0', id: order-7, source: /shop, type: order.placed, partitionkey: customer-42, data: {total: 12}}
     CloudEventBatch:
@@ -5862,7 +6257,7 @@ components:
       properties:
         op:
           type: string
-          enum: [append, increment, decrement, raise, put, delete]
+          enum: [append, increment, decrement, raise, put, delete, resetCounter, resetMaximum]
           description: '`put` and `delete` act on registers only; a counter or maximum of that name stays'
         name:
           type: string
@@ -5899,6 +6294,9 @@ components:
         ifNoneMatch:
           type: string
           description: For `put` and `delete`, a stamp or `*`
+        expires:
+          type: string
+          description: For `put`, as the header Parley-Expires
         stream:
           type: string
           description: For `append`; `default` if absent
@@ -5930,7 +6328,7 @@ components:
                 description: The status that this write would get as a single request
               body:
                 type: object
-                description: Its answer, or its problem. Of a counter only `name` and `value`
+                description: Its answer, or its problem. Of a counter only `name` and `value`; of a reset `name` and `removed`
             required: [status, body]
       required: [items]
     Maximum:
@@ -5987,6 +6385,8 @@ components:
           type: integer
           format: int64
           description: Bytes; absent for a deletion
+        expires:
+          $ref: '#/components/schemas/Time'
       required:
       - name
       - stamp
@@ -6739,6 +7139,7 @@ components:
         statistics: {$ref: '#/components/schemas/GroupStatistics'}
         members: {type: array, items: {$ref: '#/components/schemas/GroupMember'}}
         assignments: {type: array, items: {$ref: '#/components/schemas/PartitionAssignment'}}
+        overrun: {type: boolean, description: True if a partition is overrun}
     GroupPage:
       type: object
       required: [items]
@@ -6797,6 +7198,7 @@ components:
         lag: {$ref: '#/components/schemas/GroupLag'}
         parked: {type: integer}
         checkpoint: {$ref: '#/components/schemas/PartitionCheckpoint'}
+        overrun: {type: boolean, description: True while its cursor is behind expired entries}
     PartitionOwner:
       type: object
       required: [member]
@@ -6858,6 +7260,7 @@ components:
         cursors: {type: object, additionalProperties: {type: string}, description: By partition}
         replayed: {type: array, items: {type: string}, description: Acknowledge these refs with the cursors}
         more: {type: boolean}
+        overrun: {type: boolean, description: True if the poll skipped entries that were cut}
     PolledEntry:
       allOf:
       - $ref: '#/components/schemas/Entry'
@@ -6902,6 +7305,9 @@ components:
         sequence: {type: integer, format: int64}
         stream: {$ref: '#/components/schemas/StreamName'}
         key: {$ref: '#/components/schemas/EntryText'}
+        erased: {$ref: '#/components/schemas/Absence'}
+        expired: {$ref: '#/components/schemas/Absence'}
+        lost: {$ref: '#/components/schemas/Absence'}
     ParkedPage:
       type: object
       required: [items]
@@ -7017,6 +7423,7 @@ components:
         role: {type: string, enum: [writer, custodian], description: A custodian vouches only that it holds the log}
         witnesses: {type: array, items: {type: string}, description: The key names of the cosigners}
         unsigned: {type: integer, format: int64, description: The entries that this node has beyond the head}
+        firstIndex: {type: integer, format: int64, description: The first entry that this node has; retention has cut the earlier ones}
     SignedLogPage:
       type: object
       required: [items]
@@ -7220,6 +7627,16 @@ components:
     GroupConflict:
       description: '`stale-epoch`: the group was rewound or created again. `not-owner`: the member is not live, or does not hold the partition.
         `state-missing`: this node does not keep a state with that root; upload it again. `merge-conflict`: the request contradicts the group''s settings or state.'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    RetentionConflict:
+      description: '`confirmation-required`: the policy would drop `entries` and `bytes` at once; repeat with `confirm=true`. `erasure-forbidden`: the stream forbids erasure permanently.
+        `merge-conflict`: the Idempotency-Key was used for another request.'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    Gone:
+      description: '`erased`, `expired` or `lost`: the entry has no body; `entry` has its header. `expired` with `firstSequence`: retention has cut this part of the log.'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    CursorExpired:
+      description: '`cursor-expired`: retention has cut entries after the cursor. Continue with `first`.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     PreconditionFailed:
       description: '`precondition-failed`: what is stored is not what was expected, at this node.'
@@ -7546,6 +7963,14 @@ components:
       description: The nodes that have committed the write, if the request had this header
       schema:
         type: string
+    Parley-Removed:
+      description: The value that the reset removed. Absent for an unknown maximum, or if the caller may not read the name
+      schema:
+        $ref: '#/components/schemas/Exact'
+    Parley-Expires:
+      description: When the value expires, if it does
+      schema:
+        $ref: '#/components/schemas/Time'
     Parley-Next:
       description: With a CloudEvents batch, the page's `next`
       schema:
