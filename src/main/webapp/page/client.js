@@ -6,9 +6,11 @@ const TIMEOUT = 30_000;
 
 /** An answer that is an error; the message is the API's own sentence. */
 export class Refusal extends Error {
-  constructor(status, text) {
+  /** @param {Record<string, any>} [problem] the response's body */
+  constructor(status, text, problem = {}) {
     super(text);
     this.status = status;
+    this.problem = problem;
   }
 }
 
@@ -88,7 +90,7 @@ export async function call(method, where, {body, headers = {}, signal, timeout =
     logOut();
     left(problem.detail);
   }
-  throw new Refusal(answer.status, problem.detail ?? problem.title ?? `The request failed with status ${answer.status}.`);
+  throw new Refusal(answer.status, problem.detail ?? problem.title ?? `The request failed with status ${answer.status}.`, problem);
 }
 
 /** What a GET answers, as JSON. */

@@ -1,17 +1,21 @@
 import {Refusal, call, events, exact} from './client.js';
 import {el} from './dom.js';
-import {details, rowOf} from './entry.js';
+import {absenceOf, details, headerOf, rowOf} from './entry.js';
 import {table} from './table.js';
 import {count} from './text.js';
 import {badge, button, empty, filter, footer, hint, loading, notice, panel, toolbar} from './ui.js';
 import {messageOf} from './view.js';
 
 /** @import {Row} from './entry.js' */
+/** @import {OnErased} from './erase.js' */
 /** @import {Column} from './table.js' */
 /** @import {View} from './view.js' */
 /** @typedef {{rows: Row[], more: boolean}} Page */
 
 const PAGE_SIZE = 100;
+
+/** No event says that an entry was erased or has expired, so the page shown is polled. */
+const REFRESH_MILLIS = 5000;
 
 /** A cursor of very many origins is longer than a server accepts in an address. */
 const LONGEST_CURSOR = 8000;
@@ -32,11 +36,14 @@ export function entryPanel(view, {columns, none, draw}) {
   let rejection = '';
   const open = new Set();
 
+  /** Counts changes of page, so that only the latest takes effect. */
+  let turns = 0;
+
   /** @type {Page | undefined} the first page with the entries that are not drawn yet */
   let streamed;
 
   const pager = () =>
-    toolbar(button('Newer', newer, {disabled: pages.length < 2}), button('Older', view.action(older), {disabled: !pages.at(-1)?.more}));
+    toolbar(button('Newer', view.action(newer), {disabled: pages.length < 2}), button('Older', view.action(older), {disabled: !pages.at(-1)?.more}));
 
   function render() {
     if (rejection) {
@@ -60,12 +67,12 @@ export function entryPanel(view, {columns, none, draw}) {
   /** @type {(page: Page, found: Row[]) => unknown} */
   function content(page, found) {
     if (page.rows.length === 0) {
-      return none();
+      return pages.length > 1 ? empty('No older entries', 'They have expired or were erased.') : none();
     }
     const rows = table(found, {
       label: 'Entries',
       key: row => row.path,
-      details: {open, toggle, content: row => details(view, row)},
+      details: {open, toggle, content: row => details(view, row, onErased)},
       columns,
     });
     return [
@@ -91,28 +98,53 @@ export function entryPanel(view, {columns, none, draw}) {
   }
 
   function resume() {
+    turns++;
     following = new AbortController();
-    pages = pages.slice(0, 1);
+    // A page that was out of sight may hold erased payloads.
+    pages = pages.length > 1 ? [] : pages;
     open.clear();
     draw();
     follow(AbortSignal.any([view.signal, following.signal]));
   }
 
-  function newer() {
-    pages = pages.slice(0, -1);
-    draw();
-    scrollTo(0, 0);
+  const newer = () => turnTo(pages.length - 2, reread(query, view.signal, pages[pages.length - 2]));
+
+  function older() {
+    pause();
+    const last = pages[pages.length - 1].rows.at(-1);
+    return last && turnTo(pages.length, readOlder(query, view.signal, last));
   }
 
-  async function older() {
-    pause();
-    const from = pages;
-    const page = await read(query, view.signal, from.at(-1)?.rows.at(-1)?.path);
-    if (pages === from) {
-      pages = [...from, page];
+  /** @type {(index: number, reading: Promise<Page>) => Promise<void>} */
+  async function turnTo(index, reading) {
+    const turn = ++turns;
+    const page = await reading;
+    if (turn === turns) {
+      pages = [...pages.slice(0, index), page];
       draw();
       scrollTo(0, 0);
     }
+  }
+
+  async function refresh() {
+    const from = pages;
+    const shown = from.at(-1);
+    const page = shown && (await reread(query, view.signal, shown));
+    // A page that is too busy for this soon pushes its entries out.
+    if (page && pages === from && !streamed) {
+      pages = [...from.slice(0, -1), page];
+      draw();
+    }
+  }
+
+  /** @type {OnErased} */
+  function onErased(covers, erased) {
+    const without = (/** @type {Page} */ page) => page.rows.map(row => (covers(row) ? {...headerOf(row), erased} : row));
+    pages = pages.map(page => ({...page, rows: without(page)}));
+    if (streamed) {
+      streamed.rows = without(streamed);
+    }
+    draw();
   }
 
   /** @param {Row} row */
@@ -120,7 +152,7 @@ export function entryPanel(view, {columns, none, draw}) {
     const page = streamed ?? {...pages[0], rows: [...pages[0].rows]};
     // Entries arrive in causal order, but paging needs log order and no gap.
     const at = page.rows.findIndex(other => isBefore(other, row));
-    if (at >= 0 || !page.more) {
+    if ((at >= 0 || !page.more) && !page.rows.some(other => other.path === row.path)) {
       page.rows.splice(at < 0 ? page.rows.length : at, 0, row);
       page.more = page.rows.splice(PAGE_SIZE).length > 0 || page.more;
     }
@@ -175,7 +207,8 @@ export function entryPanel(view, {columns, none, draw}) {
     if (query.size > 0 && isInvalid(failure)) {
       rejection = messageOf(failure);
       pause();
-    } else {
+    } else if (!isCut(failure)) {
+      // After a 410, the next attempt starts above the cut.
       view.tell(follow, failure);
     }
   }
@@ -192,7 +225,8 @@ export function entryPanel(view, {columns, none, draw}) {
     resume();
   }
 
-  return {render, select};
+  view.every(REFRESH_MILLIS, refresh);
+  return {render, select, onErased};
 }
 
 /**
@@ -201,14 +235,43 @@ export function entryPanel(view, {columns, none, draw}) {
  */
 export const isInvalid = failure => failure instanceof Refusal && failure.status === 400;
 
+/** @param {unknown} failure */
+const isCut = failure => failure instanceof Refusal && failure.status === 410;
+
 /** @param {Row} row */
-const textOf = row => [row.line, row.origin, row.mediaType, row.stream, row.key, row.writer].join(' ').toLowerCase();
+const textOf = row => [row.line ?? absenceOf(row)?.textContent, row.origin, row.mediaType, row.stream, row.key, row.writer].join(' ').toLowerCase();
 
 /** @type {(selection: URLSearchParams, signal: AbortSignal, before?: string) => Promise<Page & {feed: string}>} */
 async function read(selection, signal, before) {
   const query = new URLSearchParams([...selection, ...Object.entries({limit: String(PAGE_SIZE), ...(before && {before})})]);
   const {items, more, feed} = exact(await (await call('GET', `log/latest?${query}`, {signal})).text());
   return {rows: items.map(rowOf), more, feed};
+}
+
+/** @type {(selection: URLSearchParams, signal: AbortSignal, last: Row) => Promise<Page>} */
+const readOlder = (selection, signal, last) =>
+  read(selection, signal, last.path).catch(failure => (isCut(failure) ? read(until(selection, last.timestamp), signal) : Promise.reject(failure)));
+
+/**
+ * Reads a page again from its newest entry: by time, because that entry may have been cut.
+ * @type {(selection: URLSearchParams, signal: AbortSignal, page: Page) => Promise<Page>}
+ */
+async function reread(selection, signal, page) {
+  const [newest] = page.rows;
+  if (!newest) {
+    return page;
+  }
+  return read(until(selection, nextMicrosecond(newest.timestamp)), signal);
+}
+
+/** @type {(selection: URLSearchParams, time: string) => URLSearchParams} */
+const until = (selection, time) => new URLSearchParams([...[...selection].filter(([name]) => name !== 'to'), ['to', time]]);
+
+/** @param {string} time RFC 3339 in UTC, with six decimals */
+function nextMicrosecond(time) {
+  const micros = Number(time.slice(-4, -1)) + 1;
+  const date = new Date(Date.parse(`${time.slice(0, -4)}Z`) + Math.floor(micros / 1000));
+  return date.toISOString().replace('Z', `${String(micros % 1000).padStart(3, '0')}Z`);
 }
 
 /** @type {(one: Row, other: Row) => boolean} */

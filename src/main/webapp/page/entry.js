@@ -2,21 +2,47 @@
 
 import {call, path} from './client.js';
 import {el} from './dom.js';
+import {eraseEntryButton} from './erase.js';
 import {download, highlighted, mediaTypeOf} from './payload.js';
-import {number, preciseTime, size} from './text.js';
-import {button, facts, field, hint, input, originName, timestamp, toolbar} from './ui.js';
+import {capitalised, number, preciseTime, size} from './text.js';
+import {badge, button, facts, field, hint, input, originName, timestamp, toolbar} from './ui.js';
 import {verifyButton} from './verify.js';
 
+/** @import {OnErased} from './erase.js' */
 /** @import {Column} from './table.js' */
 /** @import {View} from './view.js' */
 /** @typedef {{stream: string, key?: string, writer?: string, id?: string, source?: string, sourceSequence?: unknown, copyOf?: string}} Attributes */
 /** @typedef {Attributes & {origin: string, sequence: number, timestamp: string, mediaType: string, size: number, json?: unknown, text?: string, base64?: string}} Entry */
-/** @typedef {Entry & {path: string, line?: string}} Row */
+/** @typedef {{time: string, reason?: string}} Absence */
+/** @typedef {{erased?: Absence, expired?: Absence, lost?: Absence}} Absences */
+/** @typedef {Entry & Absences & {path: string, line?: string}} Row */
 
 const MAX_CHARACTERS = 16_384;
 
 /** Checked here, because a name such as ".." would change the request's path. */
 const STREAM_NAME = /^[\w-]+(\.[\w-]+)*$/;
+
+/** Why an entry may have no body. */
+const CAUSES = /** @type {const} */ ([
+  ['erased', 'warning', ''],
+  ['expired', 'neutral', 'Dropped by the stream’s retention'],
+  ['lost', 'bad', 'No node has the payload'],
+]);
+
+/**
+ * When and why an entry lost its body, if it did.
+ * @param {Absences} row
+ * @returns {HTMLElement | undefined}
+ */
+export function absenceOf(row) {
+  for (const [cause, tone, explanation] of CAUSES) {
+    const absence = row[cause];
+    if (absence) {
+      return el('span', {}, badge(tone, capitalised(cause)), ' ', timestamp(absence.time), ` · ${absence.reason ?? explanation}`);
+    }
+  }
+  return undefined;
+}
 
 /** @param {string} [text] */
 const abbreviated = text => text && el('span', {class: 'abbreviated', title: text}, text);
@@ -29,7 +55,7 @@ export const COLUMNS = {
   stream: ['Stream', row => abbreviated(row.stream), 'optional'],
   key: ['Key', row => abbreviated(row.key)],
   writer: ['Writer', row => abbreviated(row.writer), 'muted optional'],
-  payload: ['Payload', row => (row.line === undefined ? hint('Binary data') : el('code', {}, row.line.slice(0, 200))), 'fill clip'],
+  payload: ['Payload', row => absenceOf(row) ?? (row.line === undefined ? hint('Binary data') : el('code', {}, row.line.slice(0, 200))), 'fill clip'],
   type: ['Type', row => row.mediaType.split(';')[0], 'muted optional'],
   size: ['Size', row => size(row.size), 'number optional'],
 };
@@ -40,8 +66,12 @@ export function rowOf(entry) {
   return {...entry, path: `${entry.origin}/${entry.sequence}`, line: line?.slice(0, MAX_CHARACTERS)};
 }
 
-/** @type {(view: View, row: Row) => HTMLElement} */
-export function details(view, row) {
+/** @type {(row: Row) => Row} */
+export const headerOf = ({path, origin, sequence, timestamp, stream, mediaType, size}) => ({path, origin, sequence, timestamp, stream, mediaType, size});
+
+/** @type {(view: View, row: Row, onErased: OnErased) => HTMLElement} */
+export function details(view, row, onErased) {
+  const absence = absenceOf(row);
   const whole = row.json === undefined ? (row.text ?? '') : JSON.stringify(row.json, null, 2);
   const shown = whole.slice(0, MAX_CHARACTERS);
   const attributes = {
@@ -57,11 +87,15 @@ export function details(view, row) {
   return el(
     'div',
     {class: 'stack'},
+    absence && el('p', {class: 'fill'}, absence),
     shown && el('pre', {tabindex: 0}, row.json === undefined ? shown : highlighted(shown)),
     shown !== whole && hint('Truncated. Download the entry to see all of it.'),
     facts(attributes),
     facts({Origin: el('code', {}, row.origin), Sequence: number(row.sequence), Timestamp: row.timestamp, Type: row.mediaType, Size: size(row.size)}),
-    toolbar(verifyButton(view, row), download(view, 'Download', `log/entries/${row.path}`, `${row.origin}-${row.sequence}`)),
+    toolbar(
+      verifyButton(view, row),
+      !absence && [download(view, 'Download', `log/entries/${row.path}`, `${row.origin}-${row.sequence}`), eraseEntryButton(view, row, onErased)],
+    ),
   );
 }
 
@@ -78,7 +112,7 @@ export function appendButton(view, initial) {
       field(
         'Payload',
         el('textarea', {name: 'text', rows: 6, required: true, autofocus: Boolean(initial.stream)}),
-        'JSON or plain text. Entries cannot be deleted.',
+        'JSON or plain text. Entries cannot be edited.',
       ),
     ];
     view.dialog({title: 'Append entry', verb: 'Append', content}, append);
@@ -87,11 +121,17 @@ export function appendButton(view, initial) {
 }
 
 /** @param {FormData} form */
-async function append(form) {
+export function streamName(form) {
   const stream = String(form.get('stream')).trim();
   if (!STREAM_NAME.test(stream)) {
     throw new Error(`“${stream}” is not a stream name. Use A-Z, a-z, 0-9, _ and - between dots, such as orders.berlin.`);
   }
+  return stream;
+}
+
+/** @param {FormData} form */
+async function append(form) {
+  const stream = streamName(form);
   const body = String(form.get('text'));
   const key = encodeURIComponent(String(form.get('key')));
   await call('POST', path('streams', stream, 'entries'), {body, headers: {'Content-Type': mediaTypeOf(body), ...(key && {'Parley-Key': key})}});

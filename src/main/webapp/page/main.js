@@ -11,6 +11,7 @@ import {groups} from './views/groups.js';
 import {log} from './views/log.js';
 import {registers} from './views/registers.js';
 import {split} from './views/split.js';
+import {storage} from './views/storage.js';
 import {streams} from './views/streams.js';
 import {signedLogs} from './views/tlog.js';
 import {ROLES} from './views/users.js';
@@ -32,6 +33,7 @@ const VIEWS = [
   {id: 'counters', title: 'Counters', open: counters, outline: 'M8 3 6 17M14 3l-2 14M3.5 7.5h14M2.5 12.5h14'},
   {id: 'registers', title: 'Registers', open: registers, outline: 'M3 4h14v12H3zM8 4v12M3 10h14'},
   {id: 'checkpoints', title: 'Checkpoints', open: checkpoints, outline: 'M4 17V3h12l-3 4 3 4H4'},
+  {id: 'storage', title: 'Storage', open: storage, outline: 'M3 5c0-3 14-3 14 0S3 8 3 5v10c0 3 14 3 14 0V5M3 10c0 3 14 3 14 0'},
   {id: 'tlog', title: 'Signed logs', open: signedLogs, outline: 'M3 17h14M4 14l1-4 7-7 3 3-7 7z', allowed: user => user.may('parley-auditor')},
   {id: 'events', title: 'Events', open: events, outline: 'M2 10h4l2-6 4 12 2-6h4'},
   {id: 'audit', title: 'Audit log', open: audit, outline: 'M10 2l7 3c0 7-2 10-7 13-5-3-7-6-7-13zM7 10l2 2 4-4', allowed: isAdmin},

@@ -50,6 +50,9 @@ export const field = (label, control, help) => el('label', {class: 'field'}, el(
 /** @type {(name: string, attributes?: object) => HTMLElement} */
 export const input = (name, attributes) => el('input', {name, required: true, autocomplete: 'off', ...attributes});
 
+/** @type {(label: string, attributes: object) => HTMLElement} */
+export const checkbox = (label, attributes) => el('label', {class: 'checkbox'}, el('input', {type: 'checkbox', ...attributes}), label);
+
 /** @type {(placeholder: string, changed: (text: string) => void) => HTMLElement} */
 export function filter(placeholder, changed) {
   const oninput = (/** @type {{target: HTMLInputElement}} */ event) => changed(event.target.value);

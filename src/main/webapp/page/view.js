@@ -10,6 +10,9 @@ const TOAST_MILLIS = 8000;
 /** @param {unknown} failure */
 export const messageOf = failure => (failure instanceof Error ? failure.message : String(failure));
 
+/** Ends an action whose confirmation the user has declined. */
+class Declined extends Error {}
+
 /** The open view: draws, polls and runs the user's actions until another one is opened. */
 export class View {
   #ending = new AbortController();
@@ -110,6 +113,9 @@ export class View {
           this.toast('good', message);
         }
       } catch (failure) {
+        if (failure instanceof Declined) {
+          return;
+        }
         if (form?.isConnected) {
           form.append(el('output', {class: 'notice bad', role: 'alert'}, messageOf(failure)));
         } else {
@@ -134,6 +140,20 @@ export class View {
     });
     const buttons = toolbar(button('Cancel', () => dialog.close()), el('button', {class: danger ? 'primary danger' : 'primary'}, verb));
     const dialog = this.modal(title, el('form', {class: 'form', onsubmit}, el('h2', {}, title), content, buttons));
+    return dialog;
+  }
+
+  /**
+   * Asks before an action goes on. If the user declines, the action ends and its form stays open.
+   * @param {string} verb
+   * @param {unknown} content
+   * @returns {Promise<unknown>}
+   */
+  confirm(verb, content) {
+    return new Promise((resolve, reject) => {
+      const dialog = this.dialog({title: `${verb}?`, verb, danger: true, content}, resolve);
+      dialog.addEventListener('close', () => reject(new Declined()));
+    });
   }
 
   /**

@@ -1,5 +1,5 @@
 import {Changes} from '../changes.js';
-import {get, path, send} from '../client.js';
+import {Refusal, get, path, send} from '../client.js';
 import {el} from '../dom.js';
 import {List} from '../list.js';
 import {table} from '../table.js';
@@ -15,6 +15,9 @@ const COLUMNS = [
   ['Name', one => one.name, 'fill'],
   ['Value', one => el('strong', {}, integer(one.value)), 'number'],
 ];
+
+/** Parley keeps these counters itself. */
+const BUILT_IN = ['activity', 'events'];
 
 const WHOLE_NUMBER = {pattern: String.raw`\s*-?\d+\s*`, title: 'A whole number'};
 
@@ -34,8 +37,12 @@ export function counters(view) {
 
   /** @param {string} name */
   async function load(name) {
-    const counter = await get(path('counters', name), {signal: view.signal});
-    if (open.has(name)) {
+    const counter = await get(path('counters', name), {signal: view.signal}).catch(failure =>
+      failure instanceof Refusal && failure.status === 404 ? undefined : Promise.reject(failure),
+    );
+    if (!counter) {
+      open.delete(name);
+    } else if (open.has(name)) {
       open.set(name, counter);
       draw();
     }
@@ -57,10 +64,11 @@ export function counters(view) {
     changes.see(items);
     const rows = table(items, {
       label: 'Counters',
-      columns: COLUMNS,
+      columns: columns(one => !BUILT_IN.includes(one.name) && resetButton('counters', one)),
       key: one => one.name,
       details: {open, toggle, content: one => el('div', {class: 'stack'}, shares(one), changes.of(one.name))},
     });
+    const highest = table(maxima.items, {label: 'Maxima', key: one => one.name, columns: columns(one => resetButton('maxima', one))});
     view.show(
       heading(
         'Counters',
@@ -76,10 +84,30 @@ export function counters(view) {
         ),
         panel(
           {title: 'Maxima', description: 'The highest value written on any node', tools: maxima.filter()},
-          maxima.content(table(maxima.items, {label: 'Maxima', columns: COLUMNS}), empty('No maxima yet', 'A maximum is created by its first value.')),
+          maxima.content(highest, empty('No maxima yet', 'A maximum is created by its first value.')),
         ),
       ),
     );
+  }
+
+  /** @type {(action: (one: Counter) => unknown) => Column<Counter>[]} */
+  const columns = action => (view.user.may('parley-writer') ? [...COLUMNS, ['Actions', action, 'actions']] : COLUMNS);
+
+  /** @type {(kind: 'counters' | 'maxima', one: Counter) => HTMLElement} */
+  function resetButton(kind, {name, value}) {
+    /** @param {Event} event */
+    function confirm(event) {
+      // The click would also expand the row.
+      event.stopPropagation();
+      const effect = `“${name}”, now ${integer(value)}, will be deleted on all nodes, and its next write starts it again.`;
+      const content = el('p', {}, `${effect} Writes that ${view.user.node} has not received yet are kept.`);
+      view.dialog({title: kind === 'counters' ? 'Reset counter' : 'Reset maximum', verb: 'Reset', danger: true, content}, async () => {
+        await send('DELETE', path(kind, name));
+        (kind === 'counters' ? list : maxima).refresh();
+        return `Reset ${name}.`;
+      });
+    }
+    return button('Reset', confirm, {class: 'danger', 'aria-label': `Reset ${name}`});
   }
 
   function add() {

@@ -12,7 +12,7 @@ import {lagEntries, lagText, movePanel, partitionPanel} from './partitions.js';
 /** @import {Assignment, Lag, Move} from './partitions.js' */
 /** @typedef {{members: number, moves: number, checkpoints: number, meanCheckpointMillis: number, stateBytes: number, parked: number}} Statistics */
 /** @typedef {{streams: string[], partitions: number, start: string, lease: string, maxTries: number, keep: number}} Settings */
-/** @typedef {Settings & {name: string, lag: Lag, statistics: Statistics}} Summary */
+/** @typedef {Settings & {name: string, lag: Lag, statistics: Statistics, overrun?: boolean}} Summary */
 /** @typedef {{name: string, node: string, expires: string, partitions: number[]}} Member */
 /** @typedef {Summary & {members: Member[], assignments: Assignment[]}} Group */
 
@@ -56,6 +56,7 @@ export function group(view, name) {
     }
     view.show(
       head,
+      now.overrun && notice('warning', 'Entries have expired before this group processed them. It continues with what remains.'),
       stats(now),
       el('div', {class: 'columns', 'data-key': '/members'}, memberPanel(now.members), settingsPanel(now)),
       renderParked(now.statistics.parked),

@@ -1,17 +1,19 @@
 import {path} from '../client.js';
 import {el} from '../dom.js';
+import {absenceOf} from '../entry.js';
 import {download} from '../payload.js';
 import {table} from '../table.js';
 import {count, number} from '../text.js';
 import {badge, button, empty, facts, panel, timestamp, toolbar} from '../ui.js';
 import {verifyButton} from '../verify.js';
 
+/** @import {Absences} from '../entry.js' */
 /** @import {List} from '../list.js' */
 /** @import {Column, Details} from '../table.js' */
 /** @import {View} from '../view.js' */
 /** @import {GroupApi} from './group.js' */
 /** @typedef {{origin: string, sequence?: number, stream?: string, key?: string}} Source */
-/** @typedef {Source & {ref: string, partition: number, tries: number, error: string, time: string, replay: boolean}} Parked */
+/** @typedef {Source & Absences & {ref: string, partition: number, tries: number, error: string, time: string, replay: boolean}} Parked */
 /** @typedef {{refs: string[]} | {all: true}} Selection */
 
 /** @param {{count: number}} response */
@@ -84,16 +86,17 @@ export function parkedPanel(view, api, list, draw) {
 }
 
 /** @type {(view: View, parked: Parked) => HTMLElement} */
-const detailsOf = (view, {error, stream, key, origin, sequence}) =>
+const detailsOf = (view, {error, stream, key, origin, sequence, ...absences}) =>
   el(
     'div',
     {class: 'stack'},
     el('pre', {tabindex: 0}, error),
+    absenceOf(absences),
     sequence !== undefined && [
       facts({Stream: stream, ...(key && {Key: key}), Origin: el('code', {}, origin), Sequence: number(sequence)}),
       toolbar(
         verifyButton(view, {origin, sequence, stream, key}),
-        download(view, 'Download entry', path('log', 'entries', origin, sequence), `${origin}-${sequence}`),
+        !absenceOf(absences) && download(view, 'Download entry', path('log', 'entries', origin, sequence), `${origin}-${sequence}`),
       ),
     ],
   );

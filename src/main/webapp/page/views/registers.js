@@ -8,8 +8,8 @@ import {origin, size} from '../text.js';
 import {button, empty, field, heading, hint, input, originName, panel, submit, timestamp, toolbar} from '../ui.js';
 
 /** @import {View} from '../view.js' */
-/** @typedef {{name: string, stamp: string, origin: string, timestamp: string, mediaType: string, size: number}} Register */
-/** @typedef {{tag: string, type: string, text?: string, note?: string}} Value with a note in place of text that cannot be shown */
+/** @typedef {{name: string, stamp: string, origin: string, timestamp: string, mediaType: string, size: number, expires?: string}} Register */
+/** @typedef {{tag: string, type: string, expires?: string | null, text?: string, note?: string}} Value with a note in place of text that cannot be shown */
 
 const MAX_SHOWN_BYTES = 64 * 1024;
 const PARALLEL_READS = 4;
@@ -62,6 +62,7 @@ export function registers(view) {
         ['Type', one => one.mediaType.split(';')[0], 'muted optional'],
         ['Size', one => size(one.size), 'number optional'],
         ['Updated', one => timestamp(one.timestamp), 'optional'],
+        ['Expires', one => (one.expires ? timestamp(one.expires) : 'Never'), 'muted optional'],
         ['Origin', one => originName(one.origin), 'optional'],
       ],
     });
@@ -93,10 +94,11 @@ export function registers(view) {
       return [value.text && el('pre', {tabindex: 0}, value.text), hint('This value cannot be edited here.'), toolbar(tools)];
     }
     const onsubmit = view.action(async form => {
-      const headers = {'Content-Type': value.type, 'If-Match': value.tag};
+      const headers = {'Content-Type': value.type, 'If-Match': value.tag, ...expiryHeader(form)};
       const text = String(form.get('text'));
       const response = await call('PUT', where, {body: text, headers}).catch(onConflict(CONFLICT));
-      values.set(name, {type: value.type, text, tag: response.headers.get('ETag') ?? '', stamp: ''});
+      const {expires} = await response.json();
+      values.set(name, {type: value.type, text, expires, tag: response.headers.get('ETag') ?? '', stamp: ''});
       edits.delete(name);
       draw();
       list.refresh();
@@ -109,13 +111,15 @@ export function registers(view) {
     };
     // The form is replaced with each new value, so it is pinned from the first focus until a blur without changes.
     const onfocus = () => edits.set(name, value);
-    const onblur = (/** @type {{target: HTMLTextAreaElement}} */ event) => event.target.value === value.text && edits.delete(name);
+    const onblur = (/** @type {{target: HTMLTextAreaElement}} */ event) => isUntouched(event.target.form) && edits.delete(name);
     // Text typed during a save would be lost with the form.
     const onbeforeinput = (/** @type {{target: HTMLElement}} */ event) => !event.target.closest('[aria-busy]');
+    const editing = {readonly: !mayWrite, onfocus, onblur, oninput: onfocus};
     return el(
       'form',
       {class: 'stack', 'data-key': value.tag, onsubmit, onbeforeinput},
-      el('textarea', {name: 'text', rows: 5, 'aria-label': `Value of ${name}`, readonly: !mayWrite, onfocus, onblur, oninput: onfocus}, value.text),
+      el('textarea', {name: 'text', rows: 5, 'aria-label': `Value of ${name}`, ...editing}, value.text),
+      (mayWrite || value.expires) && expiryField({value: value.expires, ...editing}),
       toolbar(mayWrite && [submit('Save'), button('Discard', discard)], tools),
     );
   }
@@ -134,10 +138,10 @@ export function registers(view) {
   }
 
   function create() {
-    const content = [field('Name', input('name')), field('Value', el('textarea', {name: 'text', rows: 5}), 'Stored as plain text.')];
+    const content = [field('Name', input('name')), field('Value', el('textarea', {name: 'text', rows: 5}), 'Stored as plain text.'), expiryField()];
     view.dialog({title: 'New register', verb: 'Create', content}, async form => {
       const name = form.get('name');
-      const headers = {'Content-Type': 'text/plain; charset=utf-8', 'If-None-Match': '*'};
+      const headers = {'Content-Type': 'text/plain; charset=utf-8', 'If-None-Match': '*', ...expiryHeader(form)};
       await call('PUT', path('registers', name), {body: String(form.get('text')), headers}).catch(onConflict(`“${name}” already exists.`));
       list.refresh();
       return `Created ${name}.`;
@@ -148,6 +152,24 @@ export function registers(view) {
   const refreshValues = view.every(2000, loadValues);
   view.every(2000, () => list.load());
 }
+
+/** @param {object} [attributes] */
+const expiryField = attributes =>
+  field(
+    'Expires',
+    // A browser refuses other characters in a header.
+    input('expires', {required: false, pattern: '[ -~]*', ...attributes}),
+    'A duration such as 30m, or a time such as 2030-01-31T12:00:00Z. Empty means never.',
+  );
+
+/** @type {(form: FormData) => Record<string, string> | undefined} */
+function expiryHeader(form) {
+  const expires = String(form.get('expires')).trim();
+  return expires ? {'Parley-Expires': expires} : undefined;
+}
+
+/** @param {HTMLFormElement | null} form */
+const isUntouched = form => ['text', 'expires'].every(name => form?.[name]?.value === form?.[name]?.defaultValue);
 
 /** @type {(message: string) => (failure: unknown) => never} */
 const onConflict = message => failure => {
@@ -167,7 +189,8 @@ async function read(register, signal) {
     const response = await call('GET', path('registers', register.name), {signal});
     const type = response.headers.get('Content-Type') ?? listed.type;
     const text = textOf(type, new Uint8Array(await response.arrayBuffer()));
-    return {tag: response.headers.get('ETag') ?? listed.tag, type, text, note: text === undefined ? 'Binary data' : undefined};
+    const expires = response.headers.get('Parley-Expires');
+    return {tag: response.headers.get('ETag') ?? listed.tag, type, text, expires, note: text === undefined ? 'Binary data' : undefined};
   } catch (failure) {
     // Deleted since it was listed, or a name that the server rejects in a path.
     if (failure instanceof Refusal && [400, 404].includes(failure.status)) {

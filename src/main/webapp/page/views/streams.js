@@ -1,13 +1,14 @@
 import {el} from '../dom.js';
 import {entryPanel, isInvalid} from '../entries.js';
 import {COLUMNS, appendButton} from '../entry.js';
+import {eraseKeyButton} from '../erase.js';
 import {List} from '../list.js';
 import {table} from '../table.js';
 import {number, size} from '../text.js';
 import {button, empty, field, heading, input, panel, submit, timestamp, toolbar} from '../ui.js';
 
 /** @import {View} from '../view.js' */
-/** @typedef {{name: string, entries: number, bytes: number, lastWrite: string}} Stream */
+/** @typedef {{name: string, entries: number, bytes: number, lastWrite?: string}} Stream */
 
 /** The address has the same parameters as the API. */
 const PARAMETERS = ['stream', 'key', 'from', 'to'];
@@ -40,8 +41,9 @@ export function streams(view) {
 
   function draw() {
     const stream = query.getAll('stream').find(pattern => !pattern.includes('*'));
+    const key = query.get('key') ?? undefined;
     view.show(
-      heading('Streams', 'Find entries by stream, key and time', appendButton(view, {stream, key: query.get('key') ?? undefined})),
+      heading('Streams', 'Find entries by stream, key and time', eraseKeyButton(view, {stream, key}, entries.onErased), appendButton(view, {stream, key})),
       searchForm(query, search),
       list && streamPanel(list, query),
       entries.render(),
@@ -101,7 +103,7 @@ function streamPanel(list, query) {
       ['Name', link, 'stream-name'],
       ['Entries', one => number(one.entries), 'number'],
       ['Size', one => size(one.bytes), 'number'],
-      ['Last write', one => timestamp(one.lastWrite), 'number'],
+      ['Last write', one => (one.lastWrite ? timestamp(one.lastWrite) : '–'), 'number'],
     ],
   });
   const none = query.has('stream')

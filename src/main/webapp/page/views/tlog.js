@@ -9,7 +9,7 @@ import {badge, button, empty, field, heading, input, originName, panel, timestam
 import {verifyEntry} from '../verify.js';
 
 /** @import {View} from '../view.js' */
-/** @typedef {{origin: string, vkey: string, size: number, signer: string, role: string, witnesses: string[], unsigned: number}} SignedLog */
+/** @typedef {{origin: string, vkey: string, size: number, firstIndex: number, signer: string, role: string, witnesses: string[], unsigned: number}} SignedLog */
 /** @typedef {{node: string, log: string, witness: string, current: boolean}} NodeKeys */
 /** @typedef {{vkey: string, url: string, lastSuccess?: string, error?: string, pendingLogs: number}} Witness */
 /** @typedef {{origin: string, kind: string, time: string, detail: string}} Evidence */
@@ -58,15 +58,17 @@ const logTable = (view, logs) =>
       ['Origin', log => originName(log.origin)],
       ['Signed entries', log => number(log.size), 'number'],
       ['Unsigned', log => number(log.unsigned), 'number'],
+      ['Cut', log => number(log.firstIndex), 'number'],
       ['Signed by', log => [log.signer, el('span', {class: 'tag'}, log.role)]],
       ['Witnesses', log => log.witnesses.map(name => name.replace(/^parley\/witness\//, '')).join(', ') || 'None', 'fill'],
-      ['Actions', log => toolbar(button('Verify entry', () => chooseEntry(view, log))), 'actions unbroken'],
+      ['Actions', log => toolbar(button('Verify entry', () => chooseEntry(view, log), {disabled: log.firstIndex >= log.size})), 'actions unbroken'],
     ],
   });
 
 /** @type {(view: View, log: SignedLog) => void} */
-function chooseEntry(view, {origin, size}) {
-  const content = field('Sequence', input('sequence', {type: 'number', min: 0, value: size - 1}), `Entries 0 to ${number(size - 1)} are signed.`);
+function chooseEntry(view, {origin, size, firstIndex}) {
+  const help = `Entries ${number(firstIndex)} to ${number(size - 1)} are signed.${firstIndex > 0 ? ' Retention has cut the earlier ones.' : ''}`;
+  const content = field('Sequence', input('sequence', {type: 'number', min: firstIndex, value: size - 1}), help);
   view.dialog({title: `Verify an entry of ${origin}`, verb: 'Verify', content}, form => {
     // After this dialog has closed, so that the next one returns the focus to the table.
     setTimeout(() => verifyEntry(view, {origin, sequence: Number(form.get('sequence'))}));

@@ -41,6 +41,7 @@ class PageIT extends ClusterTest {
           Map.entry("counters", "activity"),
           Map.entry("registers", "0-of-the-page"),
           Map.entry("checkpoints", "of-the-page"),
+          Map.entry("storage", "For ever"),
           Map.entry("tlog", "parley/witness/n2+"),
           Map.entry("administration", "parley-admin"),
           Map.entry("audit", "POST /checkpoints"),

@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 
@@ -23,6 +24,9 @@ final class StubNode implements AutoCloseable {
   /** By the last segment of the path. Other requests get 503. */
   final Map<String, String> responses = new ConcurrentHashMap<>();
 
+  /** A request whose address contains one of these gets 410. */
+  final Set<String> gone = ConcurrentHashMap.newKeySet();
+
   private final HttpServer server =
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 
@@ -35,6 +39,7 @@ final class StubNode implements AutoCloseable {
   /** Leaves only an empty document, into which tests import the page's modules. */
   void reset() {
     responses.clear();
+    gone.clear();
     responses.put("blank.html", "<!DOCTYPE html>");
   }
 
@@ -51,11 +56,12 @@ final class StubNode implements AutoCloseable {
             : responses.get(file.getFileName().toString());
     byte[] body =
         (text == null ? "{\"detail\":\"Not signed yet; retry later\"}" : text).getBytes(UTF_8);
+    boolean isGone = gone.stream().anyMatch(exchange.getRequestURI().toString()::contains);
     try (exchange) {
       exchange
           .getResponseHeaders()
           .set("Content-Type", TYPES.getOrDefault(path.replaceAll(".*\\.", ""), "text/plain"));
-      exchange.sendResponseHeaders(text == null ? 503 : 200, body.length);
+      exchange.sendResponseHeaders(isGone ? 410 : text == null ? 503 : 200, body.length);
       exchange.getResponseBody().write(body);
     }
   }

@@ -1,0 +1,61 @@
+/** The dialogs that erase an entry, or all entries with a key. */
+
+import {path, send} from './client.js';
+import {el} from './dom.js';
+import {count, number} from './text.js';
+import {button, checkbox, facts, field, input, originName} from './ui.js';
+
+/** @import {Absence, Row} from './entry.js' */
+/** @import {View} from './view.js' */
+/** @typedef {Absence & {entries: number, more: boolean, skippedStreams: string[]}} Result */
+/** @typedef {(covers: (row: Row) => boolean, erased: Absence) => void} OnErased */
+
+const confirmation = () => [
+  field('Reason', input('reason'), 'Readers see it and it is kept for ever, so leave out personal data.'),
+  checkbox('I understand that this cannot be undone', {name: 'confirmed', required: true}),
+];
+
+/** @type {(view: View, row: Row, onErased: OnErased) => HTMLElement | false} */
+export function eraseEntryButton(view, row, onErased) {
+  function open() {
+    const content = [
+      el('p', {}, 'All nodes will erase this entry’s payload, key and writer. Its header stays in the signed log. Backups are not changed.'),
+      facts({Stream: row.stream, Key: row.key, Origin: originName(row.origin), Sequence: number(row.sequence)}),
+      confirmation(),
+    ];
+    view.dialog({title: 'Erase entry', verb: 'Erase', danger: true, content}, async form => {
+      const reason = encodeURIComponent(String(form.get('reason')).trim());
+      const result = await send('DELETE', `${path('log', 'entries', row.origin, row.sequence, 'payload')}?reason=${reason}`);
+      onErased(other => other.path === row.path, result);
+      return 'Entry erased.';
+    });
+  }
+  return view.user.may('parley-admin') && button('Erase entry', open, {class: 'danger'});
+}
+
+/** @type {(view: View, initial: {stream?: string, key?: string}, onErased: OnErased) => HTMLElement | false} */
+export function eraseKeyButton(view, initial, onErased) {
+  function open() {
+    const content = [
+      el('p', {}, 'All nodes will erase every entry written with this key until now. The headers stay in the signed log. Backups are not changed.'),
+      field('Key', input('key', {value: initial.key}), 'Exact match'),
+      field('Stream', input('stream', {value: initial.stream, required: false}), 'One name. Leave it empty to erase in all streams.'),
+      confirmation(),
+    ];
+    view.dialog({title: 'Erase by key', verb: 'Erase', danger: true, content}, async form => {
+      const key = String(form.get('key'));
+      const stream = String(form.get('stream')).trim() || undefined;
+      /** @type {Result} */
+      const result = await send('POST', 'log/erasures', {key, stream, reason: String(form.get('reason')).trim()});
+      const {entries, more, skippedStreams} = result;
+      onErased(row => row.key === key && row.timestamp < result.time && (!stream || row.stream === stream) && !skippedStreams.includes(row.stream), result);
+      const sentences = [
+        `Erased ${count(entries, 'entry', 'entries')} on ${view.user.node}.`,
+        more && 'The rest follows in the background.',
+        skippedStreams.length > 0 && `Skipped streams that forbid erasure: ${skippedStreams.join(', ')}.`,
+      ];
+      view.toast(entries === 0 || skippedStreams.length > 0 ? 'warning' : 'good', sentences.filter(Boolean).join(' '));
+    });
+  }
+  return view.user.may('parley-admin') && button('Erase by key', open, {class: 'danger'});
+}

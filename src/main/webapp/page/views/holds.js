@@ -1,0 +1,51 @@
+/** Who holds retention up, and what to do about it. */
+
+import {el} from '../dom.js';
+import {table} from '../table.js';
+import {panel, timestamp} from '../ui.js';
+
+/** @typedef {{stream: string, kind: string, name?: string, since: string}} Hold without a name if the user may not read it */
+
+/** @param {string} [name] */
+const group = name => (name ? ['Group ', el('a', {href: `#groups?${new URLSearchParams({group: name})}`}, name)] : 'A group');
+
+/** @type {Record<string, {holder(name?: string): unknown, advice: string, onlyHeaders?: boolean}>} */
+const KINDS = {
+  peer: {
+    holder: name => (name && name !== '*' ? `Peer ${name}` : 'A configured node'),
+    advice: 'It has not confirmed the entries. Bring it back, or remove it from the cluster if it is gone for good.',
+  },
+  group: {holder: group, advice: 'It has not processed the entries. Start its consumers, rewind it to now, or delete it.'},
+  state: {holder: group, advice: 'Restoring an older checkpoint needs the entries. Request new checkpoints, or keep fewer.'},
+  parked: {holder: group, advice: 'It has parked entries. Replay or discard them.'},
+  stream: {
+    holder: name => (name ? `Stream ${name}` : 'Another stream'),
+    advice: 'It keeps an older entry, so the log cannot be cut. Give it a shorter retention.',
+    onlyHeaders: true,
+  },
+  identity: {
+    holder: name => `Entry IDs of ${name ?? 'another stream'}`,
+    advice: 'They stay for parley.identity.retention, to recognise duplicates. Wait, or give that stream a hard limit.',
+    onlyHeaders: true,
+  },
+};
+
+/** @param {{kind: string}} hold */
+export const keepsPayloads = hold => !KINDS[hold.kind].onlyHeaders;
+
+/** @param {Hold[]} holds */
+export const holdPanel = holds =>
+  panel(
+    {title: 'Retention is held up', description: 'A hard limit drops payloads even if they are still needed'},
+    table(holds, {
+      label: 'Holds',
+      stacked: true,
+      columns: [
+        ['Stream', one => one.stream],
+        ['Held by', one => KINDS[one.kind].holder(one.name)],
+        ['Keeps', one => (keepsPayloads(one) ? 'Payloads' : 'Only headers')],
+        ['Oldest entry', one => timestamp(one.since)],
+        ['What to do', one => KINDS[one.kind].advice, 'fill wide'],
+      ],
+    }),
+  );

@@ -1,0 +1,149 @@
+/** Showing and changing a stream's retention, hard limit and ban on erasure. */
+
+import {Refusal, get, path, send} from '../client.js';
+import {el} from '../dom.js';
+import {streamName} from '../entry.js';
+import {count, seconds, size} from '../text.js';
+import {button, checkbox, field, hint, input, notice} from '../ui.js';
+
+/** @import {View} from '../view.js' */
+/** @typedef {{age?: string, entries?: number, bytes?: number}} Limits */
+/** @typedef {{name: string, retention?: Limits, hardLimit?: Limits, erasable: boolean}} Policy */
+
+const TIME_UNITS = {d: 86_400, h: 3600, m: 60, s: 1};
+const BINARY_UNITS = {TiB: 2 ** 40, GiB: 2 ** 30, MiB: 2 ** 20, KiB: 2 ** 10, B: 1};
+const SIZE_UNITS = {...BINARY_UNITS, TB: 1e12, GB: 1e9, MB: 1e6, kB: 1e3};
+
+/**
+ * In the largest unit that needs no rounding.
+ * @type {(value: number, units: Record<string, number>, separator: string) => string | undefined}
+ */
+function exactly(value, units, separator) {
+  const unit = Object.keys(units).find(name => value % units[name] === 0);
+  return unit && `${value / units[unit]}${separator}${unit}`;
+}
+
+/** @param {string} age ISO 8601 */
+const ageText = age => exactly(seconds(age), TIME_UNITS, '') ?? age;
+
+/** @param {string} text */
+function parseSize(text) {
+  const [, amount, unit = 'B'] = /^(\d+(?:\.\d+)?)\s*([a-z]+)?$/i.exec(text) ?? [];
+  const factor = Object.entries(SIZE_UNITS).find(([name]) => name.toLowerCase() === unit.toLowerCase())?.[1];
+  const bytes = Math.round(Number(amount) * Number(factor));
+  if (!Number.isSafeInteger(bytes)) {
+    throw new Error(`“${text}” is not a valid size. Use a number and a unit, such as 500 MiB or 1.5 GB.`);
+  }
+  return bytes;
+}
+
+const PARSERS = {age: String, entries: Number, bytes: parseSize};
+
+/** @type {(limits?: Limits) => Record<string, string | undefined>} */
+const fieldValues = ({age, entries, bytes} = {}) => ({
+  age: age && ageText(age),
+  entries: entries?.toString(),
+  bytes: bytes === undefined ? undefined : exactly(bytes, BINARY_UNITS, ' '),
+});
+
+/** @param {Limits} [limits] */
+export const limitsText = ({age, entries, bytes} = {}) =>
+  [age && ageText(age), entries !== undefined && count(entries, 'entry', 'entries'), bytes !== undefined && size(bytes)].filter(Boolean).join(' · ');
+
+/** @type {(policy: Policy, group: 'retention' | 'hardLimit', title: string, help: string) => HTMLElement} */
+function limitFields(policy, group, title, help) {
+  const values = fieldValues(policy[group]);
+  /** @type {(name: string, attributes?: object) => HTMLElement} */
+  const limit = (name, attributes) => input(`${group}.${name}`, {value: values[name], required: false, ...attributes});
+  return el(
+    'div',
+    {class: 'limits', role: 'group', 'aria-label': title},
+    el('h3', {}, title),
+    hint(help),
+    el(
+      'div',
+      {class: 'fields'},
+      field('Age', limit('age'), 'Such as 30d or 12h'),
+      field('Entries', limit('entries', {type: 'number', min: 1})),
+      field('Size', limit('bytes'), 'Such as 10 GiB'),
+    ),
+  );
+}
+
+/**
+ * Only the edited limits, so that another administrator's changes stay.
+ * @type {(form: FormData, policy: Policy, group: 'retention' | 'hardLimit') => object | undefined}
+ */
+function limitChanges(form, policy, group) {
+  const before = fieldValues(policy[group]);
+  const changes = Object.entries(PARSERS).flatMap(([name, parse]) => {
+    const text = String(form.get(`${group}.${name}`)).trim();
+    return text === (before[name] ?? '') ? [] : [[name, text ? parse(text) : null]];
+  });
+  return changes.length > 0 ? Object.fromEntries(changes) : undefined;
+}
+
+/** @type {(view: View, policy: Policy, onSaved: () => void) => void} */
+export function editPolicy(view, policy, onSaved) {
+  const {name, erasable} = policy;
+  const content = [
+    el('p', {}, 'The oldest entries expire on all nodes when any limit is exceeded. An empty field sets no limit.'),
+    limitFields(policy, 'retention', 'Retention', 'Keeps what a peer, a consumer group or a kept state still needs.'),
+    limitFields(policy, 'hardLimit', 'Hard limit', 'Drops entries even if they are still needed.'),
+    checkbox('Forbid erasure permanently', {name: 'forbid', checked: !erasable, disabled: !erasable}),
+  ];
+  view.dialog({title: `Retention of ${name}`, verb: 'Save', content}, async form => {
+    const patch = {
+      retention: limitChanges(form, policy, 'retention'),
+      hardLimit: limitChanges(form, policy, 'hardLimit'),
+      erasable: form.has('forbid') ? false : undefined,
+    };
+    if (Object.values(patch).every(change => change === undefined)) {
+      return 'Nothing changed.';
+    }
+    if (form.has('forbid')) {
+      await view.confirm('Forbid erasure', warning(`Nobody will ever be able to erase entries of ${name}.`, 'Retention still applies.'));
+    }
+    await save(view, name, patch);
+    onSaved();
+    return `Saved the retention of ${name}.`;
+  });
+}
+
+/** @type {(effect: string, detail: string) => HTMLElement} */
+const warning = (effect, detail) => notice('warning', el('strong', {}, effect), el('p', {}, `${detail} This cannot be undone.`));
+
+/** @type {(view: View, name: string, patch: object) => Promise<void>} */
+async function save(view, name, patch) {
+  const where = path('streams', name);
+  try {
+    await send('PATCH', where, patch);
+  } catch (failure) {
+    if (!(failure instanceof Refusal) || failure.problem.type !== 'urn:parley:problem:confirmation-required') {
+      throw failure;
+    }
+    const {entries, bytes, exact} = failure.problem;
+    const effect = `This drops ${exact === false ? 'at least ' : ''}${count(entries, 'entry', 'entries')} (${size(bytes)}) of ${name}.`;
+    await view.confirm('Drop entries', warning(effect, `That is the count on ${view.user.node}; all nodes drop them.`));
+    await send('PATCH', `${where}?confirm=true`, patch);
+  }
+}
+
+/**
+ * Asks for the stream's name, since one without entries is not listed.
+ * @type {(view: View, onSaved: () => void) => HTMLElement}
+ */
+export function policyButton(view, onSaved) {
+  function open() {
+    const content = field('Stream', input('stream'), 'It need not have entries yet.');
+    view.dialog({title: 'Set retention', verb: 'Continue', content}, async form => {
+      const name = streamName(form);
+      const policy = await get(path('streams', name), {signal: view.signal}).catch(failure =>
+        failure instanceof Refusal && failure.status === 404 ? {name, erasable: true} : Promise.reject(failure),
+      );
+      // After this dialog has closed, so that the next one returns the focus to the button.
+      setTimeout(() => editPolicy(view, policy, onSaved));
+    });
+  }
+  return button('Set retention', open, {class: 'primary'});
+}

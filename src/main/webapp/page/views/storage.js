@@ -1,0 +1,153 @@
+import {get} from '../client.js';
+import {el} from '../dom.js';
+import {List} from '../list.js';
+import {table} from '../table.js';
+import {count, number, size} from '../text.js';
+import {badge, button, empty, filter, footer, heading, hint, loading, notice, originName, panel, timestamp, toolbar} from '../ui.js';
+import {holdPanel, keepsPayloads} from './holds.js';
+import {editPolicy, limitsText, policyButton} from './retention.js';
+
+/** @import {Column} from '../table.js' */
+/** @import {View} from '../view.js' */
+/** @import {Hold} from './holds.js' */
+/** @import {Policy} from './retention.js' */
+/** @typedef {Policy & {entries: number, bytes: number, heldBy: {kind: string}[]}} Stream */
+/** @typedef {{origin: string, firstSequence: number}} LogStart */
+/** @typedef {{heldBy: Hold[], logs: LogStart[], pendingErasures: number, missingBodies: number, reconciling: boolean, wipePending: boolean}} Status */
+/** @typedef {{time: string, reason: string, by: string, origin?: string, sequence?: number, keyHash?: string, stream?: string}} Erasure */
+
+const PAGE_SIZE = 20;
+
+/**
+ * Storage and retention by stream, cut logs and erasures.
+ * @param {View} view
+ */
+export function storage(view) {
+  const isAdmin = view.user.may('parley-admin');
+  /** @type {List<Erasure>} */
+  const erasures = new List(view, 'log/erasures', draw, {pageSize: PAGE_SIZE});
+  /** @type {Stream[]} */
+  let streams = [];
+  /** @type {Status | undefined} */
+  let status;
+  let search = '';
+  let limit = PAGE_SIZE;
+
+  function draw() {
+    const head = heading('Storage', `What ${view.user.node} keeps, and for how long`, isAdmin && policyButton(view, () => poll()));
+    if (!status) {
+      view.show(head, loading());
+      return;
+    }
+    const cut = status.logs.filter(log => log.firstSequence > 0);
+    view.show(
+      head,
+      progress(status),
+      streamPanel(),
+      status.heldBy.length > 0 && holdPanel(status.heldBy),
+      cut.length > 0 && panel({title: 'Cut logs', description: 'Earlier entries are gone; the rest remains provable'}, logTable(cut)),
+      isAdmin && panel({title: 'Erasures'}, erasures.content(erasureTable(erasures.items), empty('No erasures', 'Erase an entry or a key in the Streams view.'))),
+    );
+  }
+
+  function streamPanel() {
+    const total = streams.reduce((sum, one) => sum + one.bytes, 0);
+    const found = streams.filter(one => one.name.toLowerCase().includes(search));
+    const columns = streamColumns(total);
+    if (isAdmin) {
+      columns.push(['Actions', one => toolbar(button('Edit', () => editPolicy(view, one, poll), {'aria-label': `Edit ${one.name}`})), 'actions unbroken']);
+    }
+    const tools = filter('Part of a name', text => {
+      search = text.trim().toLowerCase();
+      draw();
+    });
+    const more = button('Show more', () => {
+      limit += PAGE_SIZE;
+      draw();
+    });
+    const rows = table(found.slice(0, limit), {label: 'Streams', key: one => one.name, stacked: true, columns});
+    return panel(
+      {title: 'Storage by stream', description: `${size(total)} of payloads in ${count(streams.length, 'stream')}, largest first`, tools},
+      found.length > 0 ? rows : empty(search ? 'No matches' : 'No streams yet'),
+      found.length > limit && footer(hint(`${number(limit)} of ${count(found.length, 'stream')}`), more),
+    );
+  }
+
+  draw();
+  const poll = view.every(2000, async () => {
+    [streams, status] = await Promise.all([streamsBySize(view.signal), get('retention', {signal: view.signal}), isAdmin && erasures.load()]);
+    draw();
+  });
+}
+
+/**
+ * Reads all pages, because the API sorts by name.
+ * @type {(signal: AbortSignal) => Promise<Stream[]>}
+ */
+async function streamsBySize(signal) {
+  const all = [];
+  let after = '';
+  do {
+    const page = await get(`streams?${new URLSearchParams({limit: '1000', ...(after && {after})})}`, {signal});
+    all.push(...page.items);
+    after = page.next;
+  } while (after);
+  return all.sort((one, other) => other.bytes - one.bytes);
+}
+
+/** @type {(total: number) => Column<Stream>[]} */
+const streamColumns = total => [
+  ['Name', one => el('a', {href: `#streams?${new URLSearchParams({stream: one.name})}`}, one.name), 'stream-name wide'],
+  ['Entries', one => number(one.entries), 'number'],
+  ['Size', one => size(one.bytes), 'number'],
+  ['Share', one => share(one, total), 'share'],
+  ['Retention', one => [limitsText(one.retention) || (one.hardLimit ? '–' : 'For ever'), one.heldBy.some(keepsPayloads) && [' ', badge('warning', 'Held up')]]],
+  ['Hard limit', one => limitsText(one.hardLimit) || '–'],
+  ['Erasure', one => (one.erasable ? 'Allowed' : 'Forbidden')],
+];
+
+/** @type {(stream: Stream, total: number) => HTMLElement} */
+function share({name, bytes}, total) {
+  const percent = bytes === 0 ? 0 : Math.round((100 * bytes) / total) || '<1';
+  return el('div', {class: 'gauge'}, el('progress', {value: bytes, max: total || 1, 'aria-label': `Share of ${name}`}), el('span', {}, `${percent}%`));
+}
+
+/** @param {Status} status */
+function progress({pendingErasures, wipePending, missingBodies, reconciling}) {
+  const work = [
+    pendingErasures > 0 && `Applying ${count(pendingErasures, 'erasure')}.`,
+    wipePending && 'Erased bytes may still be in this node’s files.',
+    missingBodies > 0 && `Fetching ${count(missingBodies, 'missing payload')} from peers.`,
+    reconciling && 'Checking with peers for deletions that this node has missed.',
+  ].filter(Boolean);
+  return work.length > 0 && notice('info', el('strong', {}, 'In progress'), work.map(text => el('p', {}, text)));
+}
+
+/** @param {LogStart[]} logs */
+const logTable = logs =>
+  table(logs, {
+    label: 'Cut logs',
+    columns: [
+      ['Origin', log => originName(log.origin)],
+      ['First sequence', log => number(log.firstSequence), 'number'],
+    ],
+  });
+
+/** @param {Erasure} erasure */
+const subjectOf = ({origin, sequence, keyHash, stream}) =>
+  origin
+    ? [`Entry ${number(sequence)} of `, originName(origin)]
+    : ['Key with SHA-256 ', el('code', {title: keyHash}, `${keyHash?.slice(0, 8)}…`), ` in ${stream ?? 'all streams'}`];
+
+/** @param {Erasure[]} erasures */
+const erasureTable = erasures =>
+  table(erasures, {
+    label: 'Erasures',
+    stacked: true,
+    columns: [
+      ['Erased', subjectOf],
+      ['Time', one => timestamp(one.time)],
+      ['User', one => one.by],
+      ['Reason', one => one.reason, 'fill wide'],
+    ],
+  });
