@@ -30,9 +30,22 @@ public class SettingRow {
   /** The {@link PostgresLease}. */
   static final String LEASE = "node.lease";
 
+  /** The rows of {@link WipeMark}. */
+  static final String WIPE_REQUESTS = "wipe.requests";
+
+  static final String WIPE_FILES = "wipe.files";
+
   /** The stores' internal settings, hidden from callers of {@code StoredSettings}. */
   public static final Set<String> OWN =
-      Set.of(CURRENT_ORIGIN, CHECKPOINT_TOTALS, COMMIT, STORED, REDO_OPEN, LEASE);
+      Set.of(
+          CURRENT_ORIGIN,
+          CHECKPOINT_TOTALS,
+          COMMIT,
+          STORED,
+          REDO_OPEN,
+          LEASE,
+          WIPE_REQUESTS,
+          WIPE_FILES);
 
   public @Id String name;
 
