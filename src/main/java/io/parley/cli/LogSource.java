@@ -141,7 +141,9 @@ record LogSource(String location, @Nullable String name, Fetch fetch) {
     }
     String file = location + "/" + path.apply(tile);
     if (gone.get()) {
-      throw new GoneException(tile, file + ": HTTP 410, but not in a cut prefix of the signed log");
+      String hint = tile.equals(full) ? "" : "; the log may be cut beyond its latest head";
+      throw new GoneException(
+          tile, file + ": HTTP 410, but not in a cut prefix of the signed log" + hint);
     }
     // Unlike a node, a folder or a plain web server cannot say that it has pruned a file.
     throw name == null && tile.equals(full)

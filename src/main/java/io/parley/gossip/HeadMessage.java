@@ -41,7 +41,7 @@ public sealed interface HeadMessage extends Message {
   /**
    * Acknowledges an offer.
    *
-   * @param accepted the logs whose offered heads the sender now has
+   * @param accepted the logs whose offered heads the sender now has, or has cut its log beyond
    * @param conflicts prove that the sender's heads contradict offered ones
    */
   record Response(

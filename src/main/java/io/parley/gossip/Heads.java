@@ -180,7 +180,7 @@ public final class Heads {
     List<PrefixProof> conflicts = new ArrayList<>();
     for (Head head : offer.heads()) {
       Outcome outcome = accept(from, head).orElse(null);
-      if (outcome != Outcome.ACCEPTED) {
+      if (outcome != Outcome.ACCEPTED && outcome != Outcome.PRUNED) {
         accepted.remove(head.origin());
       }
       if (outcome == Outcome.AHEAD && head.origin().equals(offer.sender())) {

@@ -26,7 +26,9 @@ public final class CheckedHeads {
     /** No accepted key has signed it. */
     UNSIGNED,
     /** The log here has another root. */
-    CONTRADICTED
+    CONTRADICTED,
+    /** It ends below the cut, and the hashes to check it with are gone. No receipt needs it. */
+    PRUNED
   }
 
   private final String node;
@@ -106,12 +108,20 @@ public final class CheckedHeads {
       return Outcome.UNSIGNED;
     }
     withdrawOutdated(log);
-    if (!matches(verified, log)) {
+    Outcome outcome = compare(verified, log);
+    if (outcome == Outcome.ACCEPTED) {
+      add(verified, log);
+    } else if (outcome == Outcome.CONTRADICTED) {
       report(fork(peer, verified));
-      return Outcome.CONTRADICTED;
+    } else {
+      // Two roots of one size contradict each other without any tile.
+      state
+          .log(log.origin())
+          .find(verified.size())
+          .map(ours -> new PrefixProof(ours, ours.size(), ours.root(), List.of()))
+          .ifPresent(ours -> report(fork(peer, verified, ours)));
     }
-    add(verified, log);
-    return Outcome.ACCEPTED;
+    return outcome;
   }
 
   private boolean isValid(Head head, HeadSignature signature, boolean anyWritersKey) {
@@ -128,7 +138,12 @@ public final class CheckedHeads {
       Head withdrawn = old.heads().get(0);
       if (old.kind() == Evidence.Kind.WITHDRAWN && withdrawn.size() <= head.size()) {
         // The log has grown again, with the same entries or with others.
-        if (!matches(withdrawn, log)) {
+        Outcome outcome = compare(withdrawn, log);
+        if (outcome == Outcome.PRUNED) {
+          // Undecided, so the evidence stays.
+          continue;
+        }
+        if (outcome == Outcome.CONTRADICTED) {
           report(fork(node, withdrawn));
         }
         SignedLog now = state.log(log.origin());
@@ -141,10 +156,10 @@ public final class CheckedHeads {
   public void withdrawOutdated(OriginState log) {
     SignedLog signed = state.log(log.origin());
     Head latest = signed.latest().orElse(null);
-    if (latest == null || matches(latest, log)) {
+    if (latest == null || !isOutdated(latest, log)) {
       return;
     }
-    put(signed.withHeads(signed.heads().stream().filter(head -> matches(head, log)).toList()));
+    put(signed.withHeads(signed.heads().stream().filter(head -> !isOutdated(head, log)).toList()));
     withdrawals++;
     if (signed.evidence().stream().noneMatch(one -> one.roots().contains(latest.root()))) {
       report(
@@ -159,8 +174,24 @@ public final class CheckedHeads {
     }
   }
 
-  /** Whether the log begins with the head's entries. */
+  private boolean isOutdated(Head head, OriginState log) {
+    return compare(head, log) == Outcome.CONTRADICTED;
+  }
+
+  /** Whether the log is known to begin with the head's entries. */
   public boolean matches(Head head, OriginState log) {
+    return compare(head, log) == Outcome.ACCEPTED;
+  }
+
+  private Outcome compare(Head head, OriginState log) {
+    try {
+      return isPrefix(head, log) ? Outcome.ACCEPTED : Outcome.CONTRADICTED;
+    } catch (PrunedException e) {
+      return Outcome.PRUNED;
+    }
+  }
+
+  private boolean isPrefix(Head head, OriginState log) {
     long size = log.log().size();
     if (head.size() >= size) {
       return head.size() == size && head.root().equals(log.log().root());
@@ -176,13 +207,19 @@ public final class CheckedHeads {
     return false;
   }
 
-  /** Proves the root of this node's log at a size; empty if no head covers it. */
+  /** Proves the root of this node's log at a size; empty if no head covers it, or it is pruned. */
   public Optional<PrefixProof> prove(Origin origin, long size) {
-    return state
-        .log(origin)
-        .covering(size - 1)
-        .map(head -> PrefixProof.of(head, size, tiles))
-        .filter(PrefixProof::isValid);
+    SignedLog log = state.log(origin);
+    return log.covering(size - 1)
+        .flatMap(best -> prove(best, size).or(() -> prove(log.latest().orElseThrow(), size)));
+  }
+
+  private Optional<PrefixProof> prove(Head head, long size) {
+    try {
+      return Optional.of(PrefixProof.of(head, size, tiles)).filter(PrefixProof::isValid);
+    } catch (PrunedException e) {
+      return Optional.empty();
+    }
   }
 
   /** Checks a peer's proof that a larger head contradicts one of this node's. */

@@ -11,6 +11,7 @@ public interface LogTiles {
   /**
    * The hashes of a tile of any width.
    *
+   * @throws PrunedException if they are below the log's cut, and this node does not have them
    * @throws io.parley.replica.StoreException if they are damaged or unreadable, or the log does not
    *     reach them
    */

@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a node keeps of one log's heads. They all match its copy of the log.
+ * What a node keeps of one log's heads. They all match its copy of the log, or did before it was
+ * cut.
  *
  * @param heads by ascending size; may be empty
  * @param writing whether this database was still appending to the log when it last signed

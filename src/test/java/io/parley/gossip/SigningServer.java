@@ -9,9 +9,14 @@ import io.parley.local.MemoryHeadStore;
 import io.parley.local.MemoryStore;
 import io.parley.local.MemoryTiles;
 import io.parley.merkle.Hash;
+import io.parley.replica.Entry;
 import io.parley.replica.Replicas;
+import io.parley.replica.RetentionLimits;
+import io.parley.retention.Cleaner;
+import io.parley.retention.StreamPolicy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -22,6 +27,7 @@ final class SigningServer {
   final Server server;
   final NodeKeys keys;
   final Heads heads;
+  private final Cleaner cleaner;
   Consumer<Runnable> executor = Runnable::run;
 
   SigningServer(Server server, HeadStore store, int key, long seed) {
@@ -38,6 +44,13 @@ final class SigningServer {
             () -> Replicas.NOW + server.elapsed,
             server,
             new Random(seed));
+    cleaner =
+        new Cleaner(
+            server.replica,
+            server.gossip,
+            server.store.index(),
+            name -> Optional.empty(),
+            Cleaner.Options.DEFAULT);
     server.gossip.onHeads(heads::state, tiles, task -> executor.accept(() -> task.accept(heads)));
   }
 
@@ -68,6 +81,25 @@ final class SigningServer {
         batch ->
             IntStream.range(0, entries)
                 .forEach(i -> batch.append("text/plain", text.getBytes(StandardCharsets.UTF_8))));
+  }
+
+  /** Sets a hard limit, which waits for no peer. */
+  void keep(int entries) {
+    server.turn(
+        new StreamPolicy(
+                Entry.DEFAULT_STREAM,
+                RetentionLimits.NONE,
+                new RetentionLimits(0, entries, 0),
+                true)
+            ::write);
+  }
+
+  void clean() {
+    server.turn(batch -> cleaner.step(batch, batch.now()));
+  }
+
+  long first(Origin origin) {
+    return server.replica.state().of(origin).pruning().firstSequence();
   }
 
   Origin origin() {

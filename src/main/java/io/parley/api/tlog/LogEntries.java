@@ -11,6 +11,11 @@ public interface LogEntries {
   /** The state as of the last commit. */
   ReplicaState state();
 
+  /** Where a log is cut; 0 if it is whole. */
+  default long firstSequence(Origin origin) {
+    return state().of(origin).pruning().firstSequence();
+  }
+
   /** An entry with its body, if the log has it. */
   Optional<Entry> entry(Origin origin, long sequence);
 

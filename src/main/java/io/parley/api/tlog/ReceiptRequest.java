@@ -136,6 +136,10 @@ public final class ReceiptRequest {
    * do.
    */
   public byte[] read() {
+    // The log may have been cut while the request waited.
+    if (sequence < entries.firstSequence(origin)) {
+      throw EntryAccess.unknown(entries.state(), origin, sequence);
+    }
     SignedLog log = heads.state().log(origin);
     Head head = head(log).orElseThrow(() -> notSigned(log));
     Entry entry = withBody ? readable(entries.entry(origin, sequence)) : header;

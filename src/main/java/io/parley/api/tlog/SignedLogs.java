@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.parley.access.Rights;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
+import io.parley.api.text.Json;
 import io.parley.crdt.Origin;
 import io.parley.head.Head;
+import io.parley.head.PrunedException;
 import io.parley.node.error.UnknownNameException;
 import io.parley.node.head.HeadService;
 import io.parley.replica.Entry;
@@ -45,8 +47,12 @@ public record SignedLogs(HeadService heads, LogEntries entries) {
   /** The hashes of a tile. {@code index} is the rest of its path, such as {@code x001/234.p/5}. */
   public byte[] tile(String originText, String level, String index) {
     Origin origin = Origin.parse(originText);
-    return Tile.encode(
-        heads.tiles().read(origin, signedTile(origin, "tile/" + level + "/" + index, Tile::parse)));
+    Tile tile = signedTile(origin, "tile/" + level + "/" + index, Tile::parse);
+    try {
+      return Tile.encode(heads.tiles().read(origin, tile));
+    } catch (PrunedException e) {
+      throw pruned(origin, tile.path());
+    }
   }
 
   /** The leaves of a tile of level 0. */
@@ -60,7 +66,9 @@ public record SignedLogs(HeadService heads, LogEntries entries) {
     long from = tile.index() * Tile.WIDTH;
     List<Entry> found = entries.headers(origin, from, from + tile.width());
     if (found.isEmpty()) {
-      throw mismatch(origin);
+      throw from < entries.firstSequence(origin)
+          ? pruned(origin, tile.bundlePath())
+          : mismatch(origin);
     }
     return Bundle.encode(found.stream().map(Entry::canonical).toList());
   }
@@ -79,6 +87,15 @@ public record SignedLogs(HeadService heads, LogEntries entries) {
               .formatted(path, size, origin));
     }
     return tile;
+  }
+
+  private RequestException pruned(Origin origin, String path) {
+    long first = entries.firstSequence(origin);
+    return new RequestException(
+        ProblemKind.EXPIRED,
+        "%s is pruned; the log of %s begins at entry %d on this node"
+            .formatted(path, origin, first),
+        Json.object().add("firstSequence", first).build());
   }
 
   /** The log is damaged, or has just lost a suffix whose head is still to be withdrawn. */

@@ -52,6 +52,7 @@ public final class TlogJson {
         .add("name", KeyNames.log(head.origin()))
         .add("vkey", signature.key().toString())
         .add("size", head.size())
+        .add("firstIndex", state.of(head.origin()).pruning().firstSequence())
         .add("root", head.root().hex())
         .add("signer", signature.signer())
         .add("role", Json.label(signature.role()))

@@ -3,6 +3,7 @@ package io.parley.node.head;
 import io.parley.crdt.Origin;
 import io.parley.head.Head;
 import io.parley.head.LogTiles;
+import io.parley.head.PrunedException;
 import io.parley.merkle.Hash;
 import io.parley.node.config.WitnessSettings.Witness;
 import io.parley.node.head.WitnessHttp.Response;
@@ -13,6 +14,7 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Speaks C2SP tlog-witness with one witness. For one thread. */
@@ -68,15 +70,27 @@ final class WitnessClient {
     return cosignature(response.body(), head);
   }
 
-  private String request(long old, Head head) {
+  private String request(long old, Head head) throws RefusedException {
     StringBuilder body = new StringBuilder("old " + old + "\n");
     if (old > 0 && old < head.size()) {
-      for (Hash hash : tiles.tree(head.origin(), head.size()).consistency(old).path()) {
+      for (Hash hash : proof(old, head)) {
         body.append(Base64.getEncoder().encodeToString(hash.bytes())).append('\n');
       }
     }
     // A witness need not accept more than 16 signatures.
     return body.append('\n').append(head.only(one -> !one.role().cosigns()).note()).toString();
+  }
+
+  private List<Hash> proof(long old, Head head) throws RefusedException {
+    try {
+      return tiles.tree(head.origin(), head.size()).consistency(old).path();
+    } catch (PrunedException e) {
+      // The next attempt asks for the size again, and so notices a reset.
+      sizes.remove(head.origin());
+      throw new RefusedException(
+          "The witness last cosigned %s entries, and retention has pruned the hashes that link that head; ask its operator to reset this log"
+              .formatted(old));
+    }
   }
 
   private static void requireSuccess(int status, Head head) throws IOException, RefusedException {

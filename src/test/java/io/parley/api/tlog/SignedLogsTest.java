@@ -2,6 +2,7 @@ package io.parley.api.tlog;
 
 import static io.parley.api.tlog.SigningNode.assertRefused;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,6 +17,7 @@ import io.parley.merkle.ConsistencyProof;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import io.parley.node.head.WitnessStatus;
+import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.tlog.Bundle;
 import io.parley.tlog.Policy;
@@ -85,6 +87,25 @@ class SignedLogsTest {
     assertRefused(problem, "got", () -> logs.tile(origin, "0", index));
     assertRefused(problem, "got", () -> logs.tile(origin, "63", index));
     assertRefused(problem, "got", () -> logs.bundle(origin, index, Rights.ALL));
+  }
+
+  @Test
+  void whatIsPrunedIsGoneAndTheRestIsUnchanged() {
+    node.publish(node.head(290, "n1"));
+    byte[] upper = logs.tile(origin, "1", "000.p/1");
+    byte[] bundle = logs.bundle(origin, "001.p/34", Rights.ALL);
+    node.cutFirstTile();
+    node.dropBody(260, new Absence(Absence.Cause.ERASED, 1, "asked"));
+    for (String index : List.of("000", "000.p/5")) {
+      assertRefused("expired", "begins at entry 256", () -> logs.tile(origin, "0", index));
+      assertRefused("expired", "begins at entry 256", () -> logs.bundle(origin, index, Rights.ALL));
+    }
+    assertArrayEquals(upper, logs.tile(origin, "1", "000.p/1"));
+    assertArrayEquals(bundle, logs.bundle(origin, "001.p/34", Rights.ALL));
+    assertEquals(
+        256,
+        first(TlogJson.logs(node.state(), node.node.state(), null, null), "items")
+            .getInt("firstIndex"));
   }
 
   @Test

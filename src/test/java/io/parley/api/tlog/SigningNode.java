@@ -25,6 +25,7 @@ import io.parley.local.MemoryStore;
 import io.parley.local.MemoryTiles;
 import io.parley.node.head.HeadService;
 import io.parley.node.head.WitnessStatus;
+import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
@@ -85,6 +86,22 @@ final class SigningNode implements HeadService {
       head = keysOf(cosigner, 0).sign(head, HeadSignature.Role.PEER, 1);
     }
     return head;
+  }
+
+  void cutFirstTile() {
+    node.write(
+        batch -> {
+          batch.pruner().cut(store.summaries(origin, null, 0, 256, 256));
+          return true;
+        });
+  }
+
+  void dropBody(int sequence, Absence why) {
+    node.write(
+        batch ->
+            batch
+                .pruner()
+                .dropBody(store.summaries(origin, null, sequence, sequence + 1, 1).get(0), why));
   }
 
   void publish(Head... ascending) {
@@ -156,9 +173,12 @@ final class SigningNode implements HeadService {
 
     @Override
     public List<Entry> headers(Origin of, long from, long to) {
-      return to > state().of(of).log().size()
+      long first = firstSequence(of);
+      return from < first || to > state().of(of).log().size()
           ? List.of()
-          : node.entries().subList((int) from, (int) to);
+          : store
+              .entries(of, 0, Long.MAX_VALUE, 300, Long.MAX_VALUE)
+              .subList((int) (from - first), (int) (to - first));
     }
   }
 }

@@ -75,6 +75,17 @@ class OutsideWitnessesTest {
   }
 
   @Test
+  void aWitnessWhoseLastHeadIsPrunedIsNamedAndRejoinsAfterAReset() {
+    node.start(a.setting(), NEVER, SOON);
+    await(first, a);
+    node.prunedTiles = 1;
+    Head later = node.sign(LOG, 300);
+    awaitError(0, "last cosigned 3 entries, and retention has pruned");
+    a.forget();
+    await(later, a);
+  }
+
+  @Test
   void withoutWitnessesNoThreadStarts() {
     node.start("", NEVER, NEVER);
     assertEquals(List.of(), node.threads);

@@ -9,6 +9,7 @@ import io.parley.head.HeadSignature;
 import io.parley.head.HeadSignature.Role;
 import io.parley.head.HeadsState;
 import io.parley.head.NodeKeys;
+import io.parley.head.PrunedException;
 import io.parley.head.SignedLog;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
@@ -34,6 +35,7 @@ final class WitnessedNode implements AutoCloseable {
   final List<Head> cosigned = new CopyOnWriteArrayList<>();
 
   volatile boolean damaged;
+  volatile int prunedTiles;
   volatile boolean dropsCosignatures;
   NodeKeys keys = new NodeKeys("n1", new byte[32]);
 
@@ -103,6 +105,9 @@ final class WitnessedNode implements AutoCloseable {
   private List<Hash> read(Origin origin, Tile tile) {
     if (damaged) {
       throw new StoreException("A tile is damaged", null);
+    }
+    if (tile.level() == 0 && tile.index() < prunedTiles) {
+      throw new PrunedException(origin, tile);
     }
     int span = 1 << (8 * tile.level());
     int first = (int) tile.index() * 256;
