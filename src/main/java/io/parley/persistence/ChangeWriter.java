@@ -2,32 +2,39 @@ package io.parley.persistence;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
-import io.parley.merkle.SetHash;
 import io.parley.persistence.cell.CellRow;
+import io.parley.persistence.cell.ExpiringCells;
 import io.parley.persistence.index.IndexWriter;
 import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.OpenTiles;
 import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.log.OriginRow;
 import io.parley.persistence.log.Origins;
+import io.parley.persistence.log.PruningTable;
 import io.parley.persistence.log.TileRow;
 import io.parley.persistence.log.TileWriter;
 import io.parley.persistence.transaction.SettingRow;
 import io.parley.persistence.transaction.Statements;
+import io.parley.persistence.transaction.WipeMark;
+import io.parley.replica.BodyChange;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.LocalRecord;
+import io.parley.replica.LogStart;
 import io.parley.replica.OriginState;
+import io.parley.replica.Pruning;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
- * The statements of one transaction, and the state after its commit. Reads nothing to write a row:
+ * The statements of one transaction, and the state after its commit. Reads nothing to insert a row:
  * all cells are new, and what they replace is removed.
  */
 final class ChangeWriter {
@@ -48,7 +55,7 @@ final class ChangeWriter {
   private final OpenTiles tiles;
   private final IndexWriter index;
   private final Map<Origin, Integer> numbers = new HashMap<>();
-  private final Map<Origin, SetHash> hashes = new HashMap<>();
+  private final Map<Origin, OriginState> written = new HashMap<>();
 
   ChangeWriter(
       EntityManager em,
@@ -70,6 +77,7 @@ final class ChangeWriter {
       em.merge(new SettingRow(SettingRow.CURRENT_ORIGIN, changes.current().toString()));
     }
     writeOrigins(changes.origins());
+    prune(changes);
     EntryTable.insert(em, changes.entries(), this::number);
     writeTiles(changes.entries());
     index.write(em, changes.entries(), this::number);
@@ -79,16 +87,36 @@ final class ChangeWriter {
         cell -> OriginKey.of(number(cell.origin()), cell.version()));
     remove("parley_idempotent_answer where name", answers, IdempotentAnswer::key);
     changes.put().forEach(cell -> em.persist(new CellRow(number(cell.origin()), cell)));
+    ExpiringCells.insert(em, changes.put(), this::number);
     answers.forEach(answer -> em.persist(new IdempotentAnswerRow(answer)));
     GlobalCheckpoints.write(em, commit.checkpoints());
     LocalRecords.write(em, changes.attached(LocalRecord.class));
+    WipeMark.write(em, changes);
+  }
+
+  private void prune(Changes changes) {
+    Map<Origin, List<Entry>> bodies =
+        changes.attached(BodyChange.class).stream()
+            .map(BodyChange::entry)
+            .collect(Collectors.groupingBy(Entry::origin, HashMap::new, Collectors.toList()));
+    for (LogStart start : changes.attached(LogStart.class)) {
+      index.prune(
+          table(start.origin()),
+          Objects.requireNonNullElse(bodies.remove(start.origin()), List.of()),
+          start);
+    }
+    bodies.forEach((origin, changed) -> index.prune(table(origin), changed, null));
+  }
+
+  private EntryTable table(Origin origin) {
+    return origins.entries(em, origin).orElseThrow();
   }
 
   private void writeTiles(List<Entry> entries) {
     for (Entry entry : entries) {
       Optional<List<Hash>> leaves = tiles.add(entry);
       if ((entry.sequence() + 1) % TileRow.WIDTH == 0) {
-        TileWriter writer = new TileWriter(origins.entries(em, entry.origin()).orElseThrow());
+        TileWriter writer = new TileWriter(table(entry.origin()));
         long tile = entry.sequence() / TileRow.WIDTH;
         leaves.ifPresentOrElse(
             known -> writer.completed(tile, known), () -> writer.completed(tile));
@@ -99,7 +127,7 @@ final class ChangeWriter {
   /** What the database holds now, if the transaction was committed. */
   CommittedState committed(Changes changes) {
     numbers.forEach(origins::add);
-    return before.with(changes.current(), hashes);
+    return before.with(changes.current(), written);
   }
 
   private void writeOrigins(List<OriginState> states) {
@@ -112,7 +140,7 @@ final class ChangeWriter {
       } else {
         unknown.add(state);
       }
-      hashes.put(state.origin(), state.cells());
+      written.put(state.origin(), state);
     }
     if (!unknown.isEmpty()) {
       insert(unknown);
@@ -126,6 +154,9 @@ final class ChangeWriter {
     for (OriginState state : states) {
       number++;
       em.persist(new OriginRow(number, state));
+      if (!state.pruning().equals(Pruning.NONE)) {
+        PruningTable.write(em, number, state.pruning());
+      }
       numbers.put(state.origin(), number);
     }
     // Flush before the insert of rows that refer to these origins.
@@ -137,6 +168,9 @@ final class ChangeWriter {
   private void update(int number, OriginState state) {
     if (!before.has(state.origin(), state.cells())) {
       Statements.update(em, UPDATE_HASH, state.cells().encode(), number);
+    }
+    if (!before.has(state.origin(), state.pruning())) {
+      PruningTable.write(em, number, state.pruning());
     }
     int updated =
         Statements.update(

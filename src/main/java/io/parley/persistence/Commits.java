@@ -13,19 +13,23 @@ import io.parley.persistence.transaction.DirectCommits;
 import io.parley.persistence.transaction.Durability;
 import io.parley.persistence.transaction.StoreFailure;
 import io.parley.persistence.transaction.Transactions;
+import io.parley.replica.BodyChange;
+import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.Stamp;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
  * Runs the single writer's transactions. A transaction is durable once it returns.
  *
  * <p>Remembers the origins' numbers and what was written last. After a failure all of that is
- * forgotten and read again. Only the writer may call it, except {@link #relieve}.
+ * forgotten and read again. Only the writer may call it, except {@link #relieve} and {@link
+ * #prunings}.
  */
 final class Commits {
   /** A rewrite has no limit on its size, and would time out again at each retry. */
@@ -38,6 +42,7 @@ final class Commits {
   private final Runnable force;
 
   private final OpenTiles tiles = new OpenTiles();
+  private final AtomicLong prunings = new AtomicLong();
   private CommittedState written = CommittedState.UNKNOWN;
 
   /** Uses an embedded H2 database, or else transactions that are durable once they return. */
@@ -81,8 +86,19 @@ final class Commits {
           writer[0] = new ChangeWriter(em, origins, written, tiles, index);
           writer[0].write(commit);
         };
+    if (commit.changes().attachments().stream()
+        .anyMatch(one -> one instanceof BodyChange || one instanceof LogStart)) {
+      prunings.updateAndGet(count -> count | 1);
+    }
     failing(() -> durability.commit(work, () -> RedoRecord.of(commit, written)));
+    // Not after a failure, because that commit may still arrive.
+    prunings.updateAndGet(count -> count + count % 2);
     written = writer[0].committed(commit.changes());
+  }
+
+  /** For {@link io.parley.persistence.transaction.Reads#prunings}. */
+  long prunings() {
+    return prunings.get();
   }
 
   /** Runs other work in a transaction and drops the cached committed state. */
@@ -108,6 +124,7 @@ final class Commits {
   private void failing(Runnable write) {
     try {
       write.run();
+      origins.starts().committed();
       index.committed();
     } catch (RuntimeException e) {
       forget();
@@ -146,7 +163,7 @@ final class Commits {
             new RedoRecord.Stored() {
               @Override
               public SetHash cells(Origin origin) {
-                return row(em, OriginRow.class, number(em, origin)).state().cells();
+                return row(em, OriginRow.class, number(em, origin)).cells();
               }
 
               @Override

@@ -4,13 +4,13 @@ import io.parley.crdt.Origin;
 import io.parley.persistence.cell.CellBounds;
 import io.parley.persistence.cell.CellReader;
 import io.parley.persistence.cell.CellRow;
+import io.parley.persistence.cell.ExpiringCells;
+import io.parley.persistence.cell.RemovedNames;
 import io.parley.persistence.cell.TimestampWriter;
 import io.parley.persistence.h2.H2Transactions;
 import io.parley.persistence.index.IndexWriter;
 import io.parley.persistence.index.JpaLogIndex;
-import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.OriginKey;
-import io.parley.persistence.log.OriginRow;
 import io.parley.persistence.log.Origins;
 import io.parley.persistence.schema.Migration;
 import io.parley.persistence.transaction.CommitCounter;
@@ -26,9 +26,13 @@ import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.Entry;
+import io.parley.replica.EntrySummary;
+import io.parley.replica.ErasureCell;
 import io.parley.replica.Limits;
+import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
+import io.parley.replica.RegisterCell;
 import io.parley.replica.Reissue;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Restamping;
@@ -37,13 +41,12 @@ import io.parley.replica.StoreException;
 import io.parley.replica.Truncation;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
-import jakarta.persistence.LockModeType;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replica's store in a relational database.
@@ -54,9 +57,6 @@ import java.util.function.Consumer;
 public final class JpaStore implements Store {
   /** The size of a large value. */
   private static final int PROBE_ROW_BYTES = 256 * 1024;
-
-  /** A loaded row takes about 5 KiB, so all of them at once could fill the heap. */
-  private static final int ORIGINS_AT_ONCE = 1000;
 
   private static final List<Integer> CHECKPOINTS =
       CellKinds.ALL.stream()
@@ -72,6 +72,7 @@ public final class JpaStore implements Store {
   private final Suspects suspects = new Suspects();
   private final IdempotentAnswers answers;
   private final CellBounds bounds = new CellBounds();
+  private final RemovedNames removedNames = new RemovedNames();
   private final AtomicLong loads = new AtomicLong();
   private final DatabaseHealth health;
   private final StoredVersions versions;
@@ -97,7 +98,7 @@ public final class JpaStore implements Store {
     this.health = health;
     this.versions = new StoredVersions(counter);
     this.commits = new Commits(factory, transactions, origins, indexWriter, counter);
-    this.reads = new Reads(factory, counter, suspects::add);
+    this.reads = new Reads(factory, counter, suspects::add, commits::prunings);
     this.answers = new IdempotentAnswers(reads, this.commits);
     this.index =
         new JpaLogIndex(reads, origins, indexWriter, commits::run, versions::require, loads::get);
@@ -129,6 +130,10 @@ public final class JpaStore implements Store {
   void repair(List<? extends Cell> cells, Consumer<EntityManager> work) {
     bounds.include(cells);
     commits.run(work);
+  }
+
+  public RemovedNames removedNames() {
+    return removedNames;
   }
 
   public Origins origins() {
@@ -174,7 +179,7 @@ public final class JpaStore implements Store {
   }
 
   private Contents load(EntityManager em) {
-    List<OriginState> states = loadOrigins(em);
+    List<OriginState> states = origins.load(em);
     bounds.load(em);
     indexWriter.load(em);
     versions.committed(states);
@@ -189,31 +194,6 @@ public final class JpaStore implements Store {
             .map(CheckpointCell.class::cast)
             .toList();
     return new Contents(current.map(row -> Origin.parse(row.content)), states, checkpoints);
-  }
-
-  private List<OriginState> loadOrigins(EntityManager em) {
-    List<OriginState> states = new ArrayList<>();
-    int last = 0;
-    List<OriginRow> rows;
-    do {
-      rows =
-          em.createQuery(
-                  "select o from OriginRow o where o.originNo > :last and o.originNo <= :end order by o.originNo",
-                  OriginRow.class)
-              .setParameter("last", last)
-              .setParameter("end", last + ORIGINS_AT_ONCE)
-              .setLockMode(LockModeType.PESSIMISTIC_WRITE)
-              .getResultList();
-      for (OriginRow row : rows) {
-        // A truncated origin keeps its number.
-        Optional.of(row.state()).filter(state -> state.version() > 0).ifPresent(states::add);
-        origins.add(row.origin(), row.originNo);
-      }
-      em.clear();
-      last += ORIGINS_AT_ONCE;
-      // The numbers begin at 1 and have no gaps.
-    } while (rows.size() == ORIGINS_AT_ONCE);
-    return states;
   }
 
   /** The node starts without a damaged cell, and loads it after its repair. */
@@ -296,8 +276,37 @@ public final class JpaStore implements Store {
 
   @Override
   public long firstSequence(Origin origin) {
+    return start(origin).map(LogStart::size).orElse(0L);
+  }
+
+  @Override
+  public Optional<LogStart> start(Origin origin) {
+    return origins.start(reads, origin);
+  }
+
+  @Override
+  public List<EntrySummary> summaries(
+      Origin origin, @Nullable String stream, long after, long upTo, int max) {
+    return index.summaries(origin, stream, after, upTo, max);
+  }
+
+  @Override
+  public List<EntrySummary> erasable(ErasureCell erasure, int max) {
+    return index.erasable(erasure, max);
+  }
+
+  @Override
+  public List<NamedCell> tombstones(Origin origin, long after, long upTo, int max) {
     return reads.read(
-        "the start of a log", em -> origins.entries(em, origin).map(EntryTable::first).orElse(0L));
+        "tombstones",
+        em -> new ExpiringCells(em, origins, suspects::add).tombstones(origin, after, upTo, max));
+  }
+
+  @Override
+  public List<RegisterCell> expired(long time, int max) {
+    return reads.read(
+        "expired registers",
+        em -> new ExpiringCells(em, origins, suspects::add).expired(time, max));
   }
 
   @Override
@@ -349,6 +358,7 @@ public final class JpaStore implements Store {
       Changes changes, List<IdempotentAnswer> answers, CheckpointChanges checkpoints) {
     bounds.include(changes.entries());
     bounds.include(changes.put());
+    removedNames.add(changes.removed());
     visible.writing(changes);
     commits.write(new Commit(changes, answers, checkpoints));
     versions.committed(changes.origins());

@@ -4,7 +4,9 @@ import io.parley.crdt.Origin;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
 import io.parley.merkle.SetHash;
+import io.parley.replica.Absence;
 import io.parley.replica.Attachment;
+import io.parley.replica.BodyChange;
 import io.parley.replica.Cell;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
@@ -13,8 +15,10 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryBody;
 import io.parley.replica.EntryHeader;
 import io.parley.replica.LocalRecord;
+import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
+import io.parley.replica.Pruning;
 import io.parley.replica.Stamp;
 import io.parley.replica.Usage;
 import java.io.ByteArrayInputStream;
@@ -34,7 +38,10 @@ final class RedoRecord {
   /**
    * The first byte. A release must read all earlier formats, because a killed node leaves records.
    */
-  private static final int FORM = 3;
+  private static final int FORM = 4;
+
+  /** Has no prunings, absences, body changes or cuts. */
+  private static final int FORM_WITHOUT_PRUNING = 3;
 
   /** Ends before the local records. */
   private static final int FORM_WITHOUT_RECORDS = 2;
@@ -90,8 +97,7 @@ final class RedoRecord {
   private record Output(DataOutputStream out) {
     void commit(Commit commit, CommittedState before) throws IOException {
       Changes changes = commit.changes();
-      List<LocalRecord> records = changes.attached(LocalRecord.class);
-      out.write(records.isEmpty() ? FORM_WITHOUT_RECORDS : FORM);
+      out.write(FORM);
       out.writeUTF(changes.current().toString());
       all(
           changes.origins(),
@@ -103,15 +109,9 @@ final class RedoRecord {
             bytes(before.has(state.origin(), state.cells()) ? new byte[0] : state.cells().encode());
             out.writeLong(state.usage().names());
             out.writeLong(state.usage().bytes());
+            bytes(state.pruning().encode());
           });
-      all(
-          changes.entries(),
-          entry -> {
-            stamp(entry);
-            bytes(entry.header().encode());
-            bytes(entry.body().prefix());
-            bytes(entry.payload());
-          });
+      all(changes.entries(), this::entry);
       all(
           changes.put(),
           cell -> {
@@ -143,8 +143,21 @@ final class RedoRecord {
             out.writeLong(checkpoint.maxLogicalTime());
           });
       all(commit.checkpoints().removedIds(), out::writeUTF);
-      if (!records.isEmpty()) {
-        all(records, this::record);
+      all(changes.attached(LocalRecord.class), this::record);
+      all(changes.attached(BodyChange.class), change -> entry(change.entry()));
+      all(changes.attached(LogStart.class), start -> bytes(start.encode()));
+    }
+
+    private void entry(Entry entry) throws IOException {
+      stamp(entry);
+      bytes(entry.header().encode());
+      Absence absence = entry.absence();
+      out.writeBoolean(absence != null);
+      if (absence != null) {
+        bytes(absence.encode());
+      } else {
+        bytes(entry.body().prefix());
+        bytes(entry.payload());
       }
     }
 
@@ -182,14 +195,14 @@ final class RedoRecord {
         throw new IOException("form: got " + form + ", want 1 to " + FORM);
       }
       Origin current = origin();
-      List<OriginState> states = all(this::state);
+      List<OriginState> states = all(() -> state(form));
       List<Entry> entries = all(() -> entry(form));
       List<NamedCell> put = all(this::put);
       List<NamedCell> removed = all(this::removed);
       List<IdempotentAnswer> answers = all(this::answer);
       CheckpointChanges checkpoints =
           new CheckpointChanges(all(this::checkpoint), all(in::readUTF));
-      List<Attachment> records = form == FORM ? all(this::record) : List.of();
+
       return new Commit(
           new Changes(
               current,
@@ -197,11 +210,23 @@ final class RedoRecord {
               entries,
               put,
               removed,
-              records,
+              attachments(form),
               CheckpointCells.EMPTY,
               CheckpointCells.EMPTY),
           answers,
           checkpoints);
+    }
+
+    private List<Attachment> attachments(int form) throws IOException {
+      List<Attachment> attachments = new ArrayList<>();
+      if (form > FORM_WITHOUT_RECORDS) {
+        attachments.addAll(all(this::record));
+      }
+      if (form > FORM_WITHOUT_PRUNING) {
+        attachments.addAll(all(() -> new BodyChange(entry(form))));
+        attachments.addAll(all(() -> LogStart.decode(bytes())));
+      }
+      return attachments;
     }
 
     private LocalRecord record() throws IOException {
@@ -217,7 +242,7 @@ final class RedoRecord {
       return elements;
     }
 
-    private OriginState state() throws IOException {
+    private OriginState state(int form) throws IOException {
       Origin origin = origin();
       long version = in.readLong();
       long timestamp = in.readLong();
@@ -229,13 +254,19 @@ final class RedoRecord {
           timestamp,
           log,
           cells.length == 0 ? stored.cells(origin) : SetHash.decode(cells),
-          new Usage(in.readLong(), in.readLong()));
+          new Usage(in.readLong(), in.readLong()),
+          form > FORM_WITHOUT_PRUNING ? Pruning.decode(bytes()) : Pruning.NONE);
     }
 
     private Entry entry(int form) throws IOException {
-      return form != FORM_WITHOUT_HEADERS
-          ? new Entry(stamp(), EntryHeader.decode(bytes()), new EntryBody(bytes(), bytes()))
-          : new Entry(stamp(), in.readLong(), in.readUTF(), bytes(), bytes());
+      Stamp stamp = stamp();
+      if (form == FORM_WITHOUT_HEADERS) {
+        return new Entry(stamp, in.readLong(), in.readUTF(), bytes(), bytes());
+      }
+      EntryHeader header = EntryHeader.decode(bytes());
+      return form > FORM_WITHOUT_PRUNING && in.readBoolean()
+          ? new Entry(stamp, header, null).without(Absence.decode(bytes()))
+          : new Entry(stamp, header, new EntryBody(bytes(), bytes()));
     }
 
     private NamedCell put() throws IOException {

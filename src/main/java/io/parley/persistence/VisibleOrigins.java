@@ -3,30 +3,33 @@ package io.parley.persistence;
 import io.parley.crdt.OriginMap;
 import io.parley.replica.Cell;
 import io.parley.replica.Changes;
+import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.Store;
 import io.parley.replica.StoreException;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The origins' states as readers of the store see them. The store shows a commit before the writer
  * learns of it: briefly as a rule, and for long if the commit hangs or is in doubt. A reader
- * therefore asks the store for one cell of that commit, and never waits for the writer.
+ * therefore asks the store for one change of that commit, and never waits for the writer.
  *
  * <p>Only the writer reports; any thread may read.
  */
 final class VisibleOrigins {
   /**
    * @param attempted the states if the last write has committed
-   * @param witness a cell of that write, while its outcome is unknown
+   * @param witness tells whether the store shows that write, while its outcome is unknown
    */
   private record View(
       OriginMap<OriginState> committed,
       OriginMap<OriginState> attempted,
-      Optional<NamedCell> witness) {
+      Optional<BooleanSupplier> witness) {
     static View settled(OriginMap<OriginState> states) {
       return new View(states, states, Optional.empty());
     }
@@ -49,29 +52,47 @@ final class VisibleOrigins {
     for (OriginState state : changes.origins()) {
       after = after.with(state.origin(), state);
     }
-    // Entries need no witness: readers of the log stop at the writer's state.
-    view =
-        new View(before, after, changes.put().stream().min(Comparator.comparingInt(Cell::weight)));
+    view = new View(before, after, witness(changes));
+  }
+
+  /** New entries need none: readers of the log stop at the writer's state. */
+  private Optional<BooleanSupplier> witness(Changes changes) {
+    List<LogStart> cuts = changes.attached(LogStart.class);
+    if (!cuts.isEmpty()) {
+      return Optional.of(() -> store.firstSequence(cuts.get(0).origin()) >= cuts.get(0).size());
+    }
+    boolean puts = !changes.put().isEmpty();
+    return (puts ? changes.put() : changes.removed())
+        .stream()
+            .min(Comparator.comparingInt(Cell::weight))
+            .map(cell -> () -> isStored(cell) == puts);
   }
 
   void written() {
     loaded(view.attempted());
   }
 
-  /** States that cover every named cell which the store has returned so far. */
+  /**
+   * States that cover every named cell which the store has returned so far, and every cut and purge
+   * that it has shown.
+   */
   OriginMap<OriginState> get() {
     View before = view;
     // Read the view again, because a later commit may have replaced the witness.
-    return before.witness().filter(this::mayBeVisible).isPresent()
+    return before.witness().filter(VisibleOrigins::mayBeVisible).isPresent()
         ? before.attempted()
         : view.committed();
   }
 
-  private boolean mayBeVisible(NamedCell cell) {
+  private boolean isStored(NamedCell cell) {
+    return !store
+        .named(cell.origin(), cell.version() - 1, cell.version(), 1, cell.weight())
+        .isEmpty();
+  }
+
+  private static boolean mayBeVisible(BooleanSupplier witness) {
     try {
-      return !store
-          .named(cell.origin(), cell.version() - 1, cell.version(), 1, cell.weight())
-          .isEmpty();
+      return witness.getAsBoolean();
     } catch (StoreException e) {
       return true;
     }

@@ -20,12 +20,7 @@ public final class EntryBody {
    * IllegalArgumentException}.
    */
   public EntryBody(byte[] prefix, byte[] payload) {
-    this(
-        prefix,
-        prefix.length > Entry.SALT_BYTES
-            ? EntryAttributes.decode(Arrays.copyOfRange(prefix, Entry.SALT_BYTES, prefix.length))
-            : EntryAttributes.NONE,
-        payload);
+    this(prefix, attributesIn(prefix), payload);
   }
 
   private EntryBody(byte[] prefix, EntryAttributes attributes, byte[] payload) {
@@ -38,6 +33,13 @@ public final class EntryBody {
     this.attributes = attributes;
     this.payload = payload;
     this.digest = Hash.sha256(prefix, payload);
+  }
+
+  /** Decodes a {@link #prefix}. Refuses a bad one with an {@link IllegalArgumentException}. */
+  public static EntryAttributes attributesIn(byte[] prefix) {
+    return prefix.length > Entry.SALT_BYTES
+        ? EntryAttributes.decode(Arrays.copyOfRange(prefix, Entry.SALT_BYTES, prefix.length))
+        : EntryAttributes.NONE;
   }
 
   static EntryBody of(byte[] salt, EntryAttributes attributes, byte[] payload) {

@@ -67,8 +67,8 @@ final class FeedDuplicates {
       if (itself || location.version() > state.version(origin)) {
         continue;
       }
-      Entry copy = index.entry(location);
-      if (!filter.matches(copy)) {
+      Entry copy = index.find(location).orElse(null);
+      if (copy == null || !filter.matches(copy)) {
         continue;
       }
       if (!sameContent(entry, copy)) {

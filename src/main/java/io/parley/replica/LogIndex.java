@@ -5,6 +5,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 
@@ -46,6 +47,11 @@ public interface LogIndex {
   /** The entry at a location that {@link #locate} returned. */
   Entry entry(Location location);
 
+  /** As {@link #entry}, for a reader beside the writer: empty if the entry has been cut since. */
+  default Optional<Entry> find(Location location) {
+    return Optional.of(entry(location));
+  }
+
   /** The streams that have had entries, by name. It costs no query. */
   SortedMap<String, StreamSummary> streams();
 
@@ -65,7 +71,8 @@ public interface LogIndex {
   boolean expire(VersionVector stable, long before, int max);
 
   /**
-   * Changes whenever entries may have been removed or changed, which outdates caches. It costs no
+   * Changes whenever entries may have been removed or changed, which outdates caches. Retention and
+   * erasure need not change it: headers stay until the cut, which the state shows. It costs no
    * query.
    */
   default long generation() {

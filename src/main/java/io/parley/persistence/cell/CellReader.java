@@ -133,7 +133,7 @@ public final class CellReader {
         return sizes;
       }
       if (next++ >= first) {
-        sizes.add(new Sized(row.version, row.sizeBytes));
+        sizes.add(new Sized(row.version, row.payloadBytes()));
         version = row.version;
       }
     }

@@ -14,7 +14,10 @@ class IdentityRow {
   /** Sorts a row after all that can expire, so no sweep reads it. */
   static final long KEPT = 1L << 62;
 
-  /** The entry's, with {@link #KEPT} if it never expires. */
+  /**
+   * The entry's, with {@link #KEPT} if it stays until the cut. Without a body, an id cannot be told
+   * from a source's number, so it stays too.
+   */
   @Id long id;
 
   @Column(name = "hash_high", nullable = false)

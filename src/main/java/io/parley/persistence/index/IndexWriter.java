@@ -6,6 +6,8 @@ import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Entry;
+import io.parley.replica.LogIndex.StreamSummary;
+import io.parley.replica.LogStart;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 public final class IndexWriter {
   private static final String ADD_TO_TOTALS =
       "update parley_stream set entries = entries + ?, size_bytes = size_bytes + ?,"
+          + " first_id = case when entries = 0 then ? else first_id end,"
+          + " first_stamp = case when entries = 0 then ? else first_stamp end,"
           + " last_id = ?, last_stamp = ? where id = ?";
 
   private final AtomicReference<StreamCatalog> published = new AtomicReference<>();
@@ -34,6 +38,9 @@ public final class IndexWriter {
 
   /** What the current transaction adds to the totals, by the row's id. */
   private final Map<Long, StreamRow> added = new LinkedHashMap<>();
+
+  /** The totals of the streams that it has pruned, without {@link #added}. */
+  private final Map<String, StreamSummary> pruned = new HashMap<>();
 
   /** Null while it is not known what was committed. */
   private @Nullable StreamCatalog catalog;
@@ -54,16 +61,19 @@ public final class IndexWriter {
   /** Shows readers the streams of the last transaction. */
   public void committed() {
     if (catalog != null) {
+      pruned.forEach(catalog::replace);
       added.values().forEach(catalog::add);
       published.set(catalog);
     }
     added.clear();
+    pruned.clear();
   }
 
   /** Drops what the writer has cached. Readers keep the streams that were last committed. */
   public void forget() {
     catalog = null;
     openRuns.clear();
+    pruned.clear();
     added.clear();
   }
 
@@ -72,13 +82,28 @@ public final class IndexWriter {
     if (entries.isEmpty()) {
       return;
     }
-    if (catalog == null) {
-      catalog = StreamCatalog.read(em);
-    }
-    Batch batch = new Batch(em, catalog);
+    Batch batch = new Batch(em, known(em));
     entries.forEach(entry -> batch.add(originNumbers.applyAsInt(entry.origin()), entry));
     batch.write();
     SourceRanges.add(em, entries);
+  }
+
+  private StreamCatalog known(EntityManager em) {
+    if (catalog == null) {
+      catalog = StreamCatalog.read(em);
+    }
+    return catalog;
+  }
+
+  /**
+   * Changes bodies of a log and cuts it, with its index. Call it before {@link #write}.
+   *
+   * @param changed stored entries as they are from now on, in any order
+   */
+  public void prune(EntryTable table, List<Entry> changed, @Nullable LogStart start) {
+    for (String stream : new LogPruner(table, known(table.em())).run(changed, start)) {
+      pruned.put(stream, StreamCatalog.read(table.em(), stream));
+    }
   }
 
   /** Corrects totals that were migrated while these entries were damaged. */
@@ -206,7 +231,13 @@ public final class IndexWriter {
                   List.copyOf(added.values()),
                   row ->
                       new Object[] {
-                        row.entries, row.sizeBytes, row.lastId, row.lastStamp, row.id
+                        row.entries,
+                        row.sizeBytes,
+                        row.firstId,
+                        row.firstStamp,
+                        row.lastId,
+                        row.lastStamp,
+                        row.id
                       }));
       // Table by table, so that the inserts are batched.
       rows.addAll(runs);

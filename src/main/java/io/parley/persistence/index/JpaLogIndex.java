@@ -12,15 +12,21 @@ import io.parley.persistence.transaction.Reads;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.EntrySummary;
+import io.parley.replica.ErasureCell;
 import io.parley.replica.LogIndex;
+import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The index of a log in a relational database. Only the streams' totals are kept in memory. */
 public final class JpaLogIndex implements LogIndex {
@@ -57,11 +63,60 @@ public final class JpaLogIndex implements LogIndex {
 
   /** Resolves a filter. The result is valid for the entries that are committed by now. */
   public Selection select(EntityManager em, EntryFilter filter) {
-    return new Selection(
-        filter,
-        filter.streams().isEmpty()
-            ? null
-            : writer.catalog(() -> StreamCatalog.read(em)).matching(filter));
+    return new Selection(filter, filter.streams().isEmpty() ? null : catalog(em).matching(filter));
+  }
+
+  private StreamCatalog catalog(EntityManager em) {
+    return writer.catalog(() -> StreamCatalog.read(em));
+  }
+
+  /** As {@link io.parley.replica.Store#summaries}. */
+  public List<EntrySummary> summaries(
+      Origin origin, @Nullable String stream, long after, long upTo, int max) {
+    return reads.read(
+        "headers",
+        em -> {
+          requireVersion.accept(origin, upTo);
+          return origins
+              .entries(em, origin)
+              .map(table -> summaries(table, stream, after, upTo, max))
+              .orElse(List.of());
+        });
+  }
+
+  private List<EntrySummary> summaries(
+      EntryTable table, @Nullable String stream, long after, long upTo, int max) {
+    LogTree tree = new LogTree(table);
+    Selection selection =
+        new Selection(
+            EntryFilter.ALL, stream == null ? null : catalog(table.em()).numbers(List.of(stream)));
+    long from = sequenceAfter(table, tree, after);
+    // Each entry takes a version.
+    long to = from + Math.min(tree.size() - from, upTo - after);
+    List<EntrySummary> found = tree.summaries(selection.in(table, from, to).take(max));
+    for (EntrySummary entry : found) {
+      // Otherwise a damaged index could make another stream's entry expire.
+      if (stream != null && !stream.equals(entry.header().stream())) {
+        throw Selection.damagedIndex(table.origin(), entry.header().sequence());
+      }
+    }
+    return found.stream().takeWhile(entry -> entry.version() <= upTo).toList();
+  }
+
+  /** As {@link io.parley.replica.Store#erasable}. */
+  public List<EntrySummary> erasable(ErasureCell erasure, int max) {
+    EntryRef ref = erasure.entry();
+    return reads.read(
+        "entries to erase",
+        em ->
+            ref == null
+                ? new ErasableKeys(em, origins, catalog(em), erasure).find(max)
+                : origins.entries(em, ref.origin()).stream()
+                    .flatMap(
+                        table ->
+                            summaries(table, null, ref.version() - 1, ref.version(), max).stream())
+                    .filter(one -> one.hasBody() && erasure.coversHeader(one.entry()))
+                    .toList());
   }
 
   @Override
@@ -142,14 +197,14 @@ public final class JpaLogIndex implements LogIndex {
       }
       log.advance();
       chosen.add(row);
-      sum += row.sizeBytes;
+      sum += row.payloadBytes();
     }
     return chosen;
   }
 
   /** Checks the rows on either side, because a damaged one would mislead the search. */
   private long sequenceAfter(EntryTable table, LogTree tree, long version) {
-    if (version == 0) {
+    if (version <= table.cutVersion()) {
       return table.first();
     }
     long first = Math.min(tree.size(), origins.sequenceAfter(table, version));
@@ -167,13 +222,25 @@ public final class JpaLogIndex implements LogIndex {
 
   @Override
   public Entry entry(Location location) {
+    return find(location)
+        .orElseThrow(
+            () ->
+                new StoreException(
+                    "Entry %d of %s has just been cut; try again"
+                        .formatted(location.sequence(), location.origin()),
+                    null));
+  }
+
+  @Override
+  public Optional<Entry> find(Location location) {
     return reads.read(
         "an entry",
         em -> {
           requireVersion.accept(location.origin(), location.version());
-          return new LogTree(origins.entries(em, location.origin()).orElseThrow())
-              .entries(List.of(location.sequence()))
-              .get(0);
+          return origins
+              .entries(em, location.origin())
+              .filter(table -> location.sequence() >= table.first())
+              .map(table -> new LogTree(table).entries(List.of(location.sequence())).get(0));
         });
   }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The entries that a {@link Selection} has in a part of one origin's log. Use it for one of:
- * iterating, {@link #last} or {@link #count}.
+ * iterating, {@link #take}, {@link #last} or {@link #count}.
  */
 public final class SelectedLog {
   private static final int COUNTED_AT_ONCE = 4096;
@@ -51,6 +51,13 @@ public final class SelectedLog {
   /** Moves past the row that {@link #peek} returned. */
   public void advance() {
     headers.remove();
+  }
+
+  /** The next {@code max} sequences. Reads only the index. */
+  List<Long> take(int max) {
+    List<Long> found = first(start, end, max);
+    start = found.isEmpty() || found.size() < max ? end : found.get(max - 1) + 1;
+    return found;
   }
 
   private List<Long> first(long from, long to, int max) {

@@ -1,12 +1,17 @@
 package io.parley.persistence.index;
 
 import io.parley.persistence.log.OriginKey;
+import io.parley.persistence.transaction.Statements;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.LogIndex.StreamSummary;
 import io.parley.replica.StreamPattern;
 import jakarta.persistence.EntityManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -14,22 +19,40 @@ import org.jspecify.annotations.Nullable;
 
 /** The streams' numbers and totals in memory. Only the writer adds to it; any thread may read. */
 final class StreamCatalog {
+  private static final String TOTALS =
+      "select sum(entries), sum(size_bytes),"
+          + " coalesce(min(case when entries > 0 then first_stamp end), max(last_stamp)),"
+          + " max(last_stamp), name, min(id) from parley_stream";
+
+  private record Stored(StreamSummary totals, String name, int number) {
+    static Stored of(ResultSet row) throws SQLException {
+      return new Stored(
+          new StreamSummary(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4)),
+          row.getString(5),
+          (int) OriginKey.number(row.getLong(6)));
+    }
+  }
+
   private final ConcurrentNavigableMap<String, Integer> numbers = new ConcurrentSkipListMap<>();
   private final SortedMap<String, StreamSummary> totals = new ConcurrentSkipListMap<>();
   private int lastNumber;
 
   static StreamCatalog read(EntityManager em) {
     StreamCatalog catalog = new StreamCatalog();
-    String query =
-        "select s.name, min(s.id), sum(s.entries), sum(s.sizeBytes), min(s.firstStamp),"
-            + " max(s.lastStamp) from StreamRow s group by s.name";
-    for (Object[] row : em.createQuery(query, Object[].class).getResultList()) {
-      catalog.add(
-          (String) row[0],
-          (int) OriginKey.number((Long) row[1]),
-          new StreamSummary((Long) row[2], (Long) row[3], (Long) row[4], (Long) row[5]));
-    }
+    Statements.query(em, TOTALS + " group by name", Stored::of)
+        .forEach(one -> catalog.add(one.name(), one.number(), one.totals()));
     return catalog;
+  }
+
+  /** The stored totals of a known stream. */
+  static StreamSummary read(EntityManager em, String stream) {
+    return Statements.query(em, TOTALS + " where name = ? group by name", Stored::of, stream)
+        .get(0)
+        .totals();
+  }
+
+  void replace(String stream, StreamSummary summary) {
+    totals.put(stream, summary);
   }
 
   void add(StreamRow row) {
@@ -49,8 +72,23 @@ final class StreamCatalog {
             new StreamSummary(
                 a.entries() + b.entries(),
                 a.bytes() + b.bytes(),
-                Math.min(a.first(), b.first()),
+                first(a, b),
                 Math.max(a.last(), b.last())));
+  }
+
+  /** A stream without a body begins where it ends. */
+  private static long first(StreamSummary a, StreamSummary b) {
+    if (a.entries() == 0) {
+      return b.entries() == 0 ? Math.max(a.last(), b.last()) : b.first();
+    }
+    return b.entries() == 0 ? a.first() : Math.min(a.first(), b.first());
+  }
+
+  /** The numbers of those streams that are known. */
+  BitSet numbers(List<String> streams) {
+    BitSet known = new BitSet();
+    streams.stream().map(numbers::get).filter(Objects::nonNull).forEach(known::set);
+    return known;
   }
 
   @Nullable Integer number(String stream) {

@@ -7,7 +7,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
-/** The totals of one origin's entries in one stream. */
+/** The totals of one origin's bodies in one stream. The last entry need not have one. */
 @Entity
 @Table(name = "parley_stream")
 class StreamRow {
@@ -23,7 +23,7 @@ class StreamRow {
   @Column(name = "size_bytes", nullable = false)
   long sizeBytes;
 
-  /** Tells repairs which entry {@link #firstStamp} belongs to. */
+  /** The oldest entry with a body, if there is one. */
   @Column(name = "first_id", nullable = false)
   long firstId;
 
@@ -48,11 +48,14 @@ class StreamRow {
   }
 
   void add(long entryId, Entry entry) {
-    if (entries++ == 0) {
+    if (entries == 0) {
       firstId = entryId;
       firstStamp = entry.timestamp();
     }
-    sizeBytes += entry.header().size();
+    if (entry.hasBody()) {
+      entries++;
+      sizeBytes += entry.header().size();
+    }
     lastId = entryId;
     lastStamp = entry.timestamp();
   }

@@ -3,20 +3,30 @@ package io.parley.persistence.log;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
+import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryBody;
 import io.parley.replica.EntryHeader;
+import io.parley.replica.EntrySummary;
 import io.parley.replica.Stamp;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.util.Arrays;
 import java.util.Optional;
 
-/** A log entry; it changes only when it is repaired. */
+/**
+ * A log entry. Without a body, the payload column has its {@link Absence}, and the salt column a
+ * checksum of that. No body's prefix has the checksum's length, so neither can pass for the other.
+ */
 @Entity
 @Table(name = "parley_entry")
 public class EntryRow {
+  private static final int CHECKSUM_BYTES = 8;
+
+  /** The opposite of {@link #hasBody}, in SQL. */
+  static final String SQL_ABSENT = "octet_length(e.salt) = " + CHECKSUM_BYTES;
 
   /** {@link OriginKey} with the sequence. */
   @Id long id;
@@ -57,8 +67,47 @@ public class EntryRow {
     mediaType = header.mediaType();
     sizeBytes = header.size();
     digest = header.isPlain() ? header.digest().bytes() : header.encode();
-    prefix = entry.body().prefix();
-    payload = entry.payload();
+    Absence absence = entry.absence();
+    payload = absence == null ? entry.payload() : absence.encode();
+    prefix = absence == null ? entry.body().prefix() : checksum(payload);
+  }
+
+  private static byte[] checksum(byte[] absence) {
+    return Arrays.copyOf(Hash.sha256(absence).bytes(), CHECKSUM_BYTES);
+  }
+
+  /** Whether it holds a body, intact or not. */
+  public boolean hasBody() {
+    return prefix.length != CHECKSUM_BYTES;
+  }
+
+  /** The size of the payload that a read would load. */
+  public int payloadBytes() {
+    return hasBody() ? sizeBytes : 0;
+  }
+
+  private Absence absence() {
+    if (!Arrays.equals(prefix, checksum(payload))) {
+      throw new IllegalArgumentException("The absence contradicts its checksum");
+    }
+    return Absence.decode(payload);
+  }
+
+  /** The key in its body, if it is readable. Nothing is checked. */
+  public Optional<String> key() {
+    try {
+      return Optional.ofNullable(EntryBody.attributesIn(prefix).key());
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** As {@link #unchecked}, for one of {@link EntryTable#outlines}. */
+  Optional<EntrySummary> summary(Origin origin) {
+    return hasBody()
+        ? withoutBody(origin)
+            .map(entry -> EntrySummary.withBody(entry.stamp(), entry.header(), prefix.length))
+        : unchecked(origin).map(EntrySummary::of);
   }
 
   private EntryHeader header() {
@@ -99,8 +148,11 @@ public class EntryRow {
   /** The entry, if the columns agree with each other. {@link LogTree} checks the rest. */
   Optional<Entry> unchecked(Origin origin) {
     try {
+      Stamp written = new Stamp(origin, version, stamp);
       return Optional.of(
-          new Entry(new Stamp(origin, version, stamp), header(), new EntryBody(prefix, payload)));
+          hasBody()
+              ? new Entry(written, header(), new EntryBody(prefix, payload))
+              : new Entry(written, header(), null).without(absence()));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -6,6 +6,8 @@ import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
+import io.parley.replica.LogStart;
+import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -15,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -24,18 +27,24 @@ import org.jspecify.annotations.Nullable;
  * or transaction. Ranges of sequences include {@code from} and exclude {@code to}. Rows are not
  * managed, and {@link LogTree} checks them.
  *
- * @param first the sequence at which the stored log begins
+ * @param cut where the stored log began when this instance was made; null at 0
  */
-public record EntryTable(EntityManager em, int originNo, Origin origin, long first) {
+public record EntryTable(
+    EntityManager em, int originNo, Origin origin, @Nullable LogStart cut, LogStarts starts) {
   private static final String HEADER =
-      "select e.id, e.version, e.stamp, e.mediaType, e.sizeBytes, e.digest";
+      "select e.id, e.version, e.stamp, e.mediaType, e.sizeBytes, e.digest, e.prefix";
   private static final String RANGE =
       " from EntryRow e where e.id >= :from and e.id < :to order by e.id";
-  private static final int HEADER_COLUMNS = 6;
+  private static final int HEADER_COLUMNS = 7;
 
   /** Plain SQL for scattered rows: with an array, one statement serves any number of them. */
   private static final String SQL_HEADER =
-      "select e.id, e.version, e.stamp, e.media_type, e.size_bytes, e.digest";
+      "select e.id, e.version, e.stamp, e.media_type, e.size_bytes, e.digest, e.salt";
+
+  private static final String SQL_OUTLINE =
+      SQL_HEADER + ", case when " + EntryRow.SQL_ABSENT + " then e.payload end";
+
+  private static final String SQL_RANGE = " from parley_entry e where e.id >= ? and e.id < ?";
 
   private static final String SQL_AMONG =
       " from parley_entry e where e.id = any(?) order by e.id fetch first ? rows only";
@@ -79,7 +88,55 @@ public record EntryTable(EntityManager em, int originNo, Origin origin, long fir
     return timestamps;
   }
 
-  /** Rows without their bodies. */
+  /** Where the log is cut. */
+  public Optional<LogStart> start() {
+    return Optional.ofNullable(cut);
+  }
+
+  /** The sequence at which the stored log begins. */
+  public long first() {
+    return cut == null ? 0 : cut.size();
+  }
+
+  /** The version of the last cut entry, or 0. */
+  public long cutVersion() {
+    return cut == null ? 0 : cut.version();
+  }
+
+  /** The key of a sequence's row. */
+  public long id(long sequence) {
+    return OriginKey.of(originNo, sequence);
+  }
+
+  /** How many rows of a range exist and have a body. */
+  public long bodies(long from, long to) {
+    return Statements.query(
+            em,
+            "select count(*)" + SQL_RANGE + " and not " + EntryRow.SQL_ABSENT,
+            row -> row.getLong(1),
+            id(from),
+            id(to))
+        .get(0);
+  }
+
+  /** The rows that exist in a range, with their absences but without payloads. */
+  public List<EntryRow> outlines(long from, long to) {
+    return Statements.query(
+        em, SQL_OUTLINE + SQL_RANGE + " order by e.id", EntryTable::withPayload, id(from), id(to));
+  }
+
+  /** The same among ascending sequences. */
+  public List<EntryRow> outlines(List<Long> sequences) {
+    return areConsecutive(sequences)
+        ? outlines(sequences.get(0), sequences.get(0) + sequences.size())
+        : among(
+            sequences,
+            ids ->
+                Statements.query(
+                    em, SQL_OUTLINE + SQL_AMONG, EntryTable::withPayload, ids, ids.length));
+  }
+
+  /** Rows without their payloads. */
   public List<EntryRow> headers(long from, long to) {
     return select(HEADER + RANGE, from, to);
   }
@@ -109,7 +166,7 @@ public record EntryTable(EntityManager em, int originNo, Origin origin, long fir
   /** The rows of ascending sequences. Of each tile, only the needed leaf leaves the database. */
   List<WithLeaf> withLeaves(List<Long> sequences) {
     long tiles = TileRow.id(originNo, 0, 0) - OriginKey.of(originNo, 0) / TileRow.WIDTH;
-    String query = SQL_HEADER + ", e.salt, e.payload, " + SQL_LEAF + SQL_AMONG;
+    String query = SQL_HEADER + ", e.payload, " + SQL_LEAF + SQL_AMONG;
     return among(
         sequences,
         ids -> Statements.query(em, query, EntryTable::withLeaf, tiles, ids, ids.length));
@@ -133,15 +190,19 @@ public record EntryTable(EntityManager em, int originNo, Origin origin, long fir
           columns.getLong(3),
           columns.getString(4),
           columns.getInt(5),
-          columns.getBytes(6)
+          columns.getBytes(6),
+          columns.getBytes(7)
         });
   }
 
-  private static WithLeaf withLeaf(ResultSet columns) throws SQLException {
+  private static EntryRow withPayload(ResultSet columns) throws SQLException {
     EntryRow row = header(columns);
-    row.prefix = columns.getBytes(7);
     row.payload = columns.getBytes(8);
-    return new WithLeaf(row, columns.getBytes(9));
+    return row;
+  }
+
+  private static WithLeaf withLeaf(ResultSet columns) throws SQLException {
+    return new WithLeaf(withPayload(columns), columns.getBytes(9));
   }
 
   /** As {@link #headers(long, long)}, but only up to the first missing row. */
@@ -156,16 +217,30 @@ public record EntryTable(EntityManager em, int originNo, Origin origin, long fir
 
   /** Whole rows. */
   public List<EntryRow> rows(long from, long to) {
-    return select(HEADER + ", e.prefix, e.payload" + RANGE, from, to);
+    return select(HEADER + ", e.payload" + RANGE, from, to);
   }
 
   private List<EntryRow> select(String query, long from, long to) {
+    long low = Math.max(first(), from);
     List<Object[]> rows =
         em.createQuery(query, Object[].class)
-            .setParameter("from", OriginKey.of(originNo, Math.max(first, from)))
+            .setParameter("from", OriginKey.of(originNo, low))
             .setParameter("to", OriginKey.of(originNo, to))
             .getResultList();
+    if (rows.size() < to - low) {
+      requireUncut(low);
+    }
     return rows.stream().map(EntryTable::row).toList();
+  }
+
+  /** Makes the read start over. It would take cut rows for damage, or for the end of the log. */
+  private void requireUncut(long sequence) {
+    LogStart now = starts.of(em, originNo);
+    if (now != null && now.size() > sequence) {
+      throw new StoreException(
+          "The log of %s was cut at %d during the read; try again".formatted(origin, now.size()),
+          null);
+    }
   }
 
   private static EntryRow row(Object[] columns) {
@@ -176,11 +251,45 @@ public record EntryTable(EntityManager em, int originNo, Origin origin, long fir
     row.mediaType = (String) columns[3];
     row.sizeBytes = (Integer) columns[4];
     row.digest = (byte[]) columns[5];
+    row.prefix = (byte[]) columns[6];
     if (columns.length > HEADER_COLUMNS) {
-      row.prefix = (byte[]) columns[6];
       row.payload = (byte[]) columns[7];
     }
     return row;
+  }
+
+  /** Stores the bodies or absences of ascending entries in their rows. */
+  public void changeBodies(List<Entry> entries) {
+    List<Object[]> updates = new ArrayList<>();
+    int next = 0;
+    while (next < entries.size()) {
+      EntryRow row = new EntryRow(originNo, entries.get(next++));
+      while (next < entries.size() && continuesAbsence(entries.get(next - 1), entries.get(next))) {
+        next++;
+      }
+      updates.add(
+          new Object[] {row.prefix, row.payload, row.id, id(entries.get(next - 1).sequence())});
+    }
+    Statements.updateEach(
+        em,
+        "update parley_entry set salt = ?, payload = ? where id between ? and ?",
+        updates,
+        parameters -> parameters);
+  }
+
+  private static boolean continuesAbsence(Entry before, Entry entry) {
+    return entry.sequence() == before.sequence() + 1
+        && entry.absence() != null
+        && entry.absence().equals(before.absence());
+  }
+
+  /** Deletes the entries before a later start, and returns the rest of the log. */
+  public EntryTable cutAt(LogStart start) {
+    starts.write(em, originNo, start);
+    Statements.update(em, "delete" + SQL_RANGE, id(first()), id(start.size()));
+    EntryTable rest = new EntryTable(em, originNo, origin, start, starts);
+    new TileWriter(rest).cut(start);
+    return rest;
   }
 
   /** Writes an entry whose row is damaged or missing. */

@@ -16,8 +16,9 @@ public final class LogSearch {
    * @param guess the likely sequence; the nearer it is, the fewer rows are looked at
    */
   static long afterVersion(EntryTable table, long version, long guess) {
-    // A version is greater than its sequence.
-    return search(table, row -> row.version > version, guess, table.first(), version);
+    // Each entry since the cut has taken a version.
+    long end = table.first() + version - table.cutVersion();
+    return search(table, row -> row.version > version, guess, table.first(), end);
   }
 
   /**

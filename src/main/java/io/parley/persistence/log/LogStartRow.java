@@ -16,5 +16,9 @@ class LogStartRow {
   @Column(name = "first_sequence", nullable = false)
   long firstSequence;
 
+  /** The encoded {@link io.parley.replica.LogStart}. */
+  @Column(nullable = false)
+  byte[] content;
+
   protected LogStartRow() {}
 }

@@ -6,6 +6,7 @@ import io.parley.merkle.MerkleTree;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
+import io.parley.replica.EntrySummary;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -17,7 +18,8 @@ import java.util.Optional;
 /**
  * The stored Merkle tree of one log, against which its entries are checked. A leaf covers every
  * column of an entry. It is recorded in a tile or, after the last full tile, proved by the
- * frontier. Use it for one read or transaction.
+ * frontier. Below the cut, the edge of the log's start stands in for tiles. Use it for one read or
+ * transaction.
  */
 public final class LogTree {
   /** Stands for a hash that is lost. It matches nothing. */
@@ -41,6 +43,10 @@ public final class LogTree {
 
     long firstLeaf() {
       return from << (LEVEL_BITS * level);
+    }
+
+    long endLeaf() {
+      return (from + count) << (LEVEL_BITS * level);
     }
 
     /** The tile whose root is the hash at this offset. */
@@ -122,9 +128,25 @@ public final class LogTree {
     return entries;
   }
 
+  /** As {@link #entries(List)}, but reads no payload, and so checks no body. */
+  public List<EntrySummary> summaries(List<Long> sequences) {
+    List<EntrySummary> summaries = new ArrayList<>();
+    for (EntryRow row : table.outlines(sequences)) {
+      long sequence = sequences.get(summaries.size());
+      summaries.add(
+          row.summary(table.origin())
+              .filter(one -> has(sequence, one.entry().leaf()))
+              .orElseThrow(() -> table.damaged(sequence)));
+    }
+    if (summaries.size() < sequences.size()) {
+      throw table.damaged(sequences.get(summaries.size()));
+    }
+    return summaries;
+  }
+
   /** Confirms a search of [{@code from}, {@code to}) by the rows before and at its result. */
   public void checkAround(long found, long from, long to) {
-    long start = Math.max(from, found - 1);
+    long start = Math.max(Math.max(from, table.first()), found - 1);
     long end = Math.min(to, found + 1);
     List<EntryRow> rows = table.consecutiveHeaders(start, end);
     rows.forEach(this::check);
@@ -199,17 +221,34 @@ public final class LogTree {
       }
     } else {
       for (int i = 0; i < span.count(); i++) {
-        hashes.set(i, MerkleTree.root(stored(span.below(i))));
+        hashes.set(i, rootBelow(span, i));
       }
     }
     return hashes;
+  }
+
+  private Hash rootBelow(Span span, int offset) {
+    Span below = span.below(offset);
+    if (!isCut(below)) {
+      return MerkleTree.root(stored(below));
+    }
+    // The edge has the cut hashes of the one tile of each level that reaches beyond the cut.
+    return span.index() == table.first() >>> (LEVEL_BITS * (span.level() + 1))
+        ? table.start().orElseThrow().hash(span.level(), below.index()).orElseThrow()
+        : tile(below).map(MerkleTree::root).orElse(UNKNOWN);
+  }
+
+  /** Whether all entries under a span are below the cut. */
+  boolean isCut(Span span) {
+    return span.endLeaf() <= table.first();
   }
 
   private List<Hash> stored(Span span) {
     return span.isTile() ? tile(span).orElseGet(() -> computed(span)) : computed(span);
   }
 
-  private Optional<List<Hash>> tile(Span span) {
+  /** A full tile as it is stored, unchecked. */
+  Optional<List<Hash>> tile(Span span) {
     return Statements.query(
             table.em(),
             "select hashes from parley_tile where id = ?",

@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.SetHash;
 import io.parley.replica.OriginState;
+import io.parley.replica.Pruning;
 import io.parley.replica.Usage;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -60,13 +61,18 @@ public class OriginRow {
     return new Origin(node, incarnation);
   }
 
-  public OriginState state() {
+  public SetHash cells() {
+    return SetHash.decode(setHash);
+  }
+
+  public OriginState state(Pruning pruning) {
     return new OriginState(
         origin(),
         version,
         stamp,
         Frontier.decode(frontier),
-        SetHash.decode(setHash),
-        new Usage(names, usedBytes));
+        cells(),
+        new Usage(names, usedBytes),
+        pruning);
   }
 }

@@ -1,27 +1,65 @@
 package io.parley.persistence.log;
 
 import io.parley.crdt.Origin;
+import io.parley.persistence.transaction.Reads;
+import io.parley.replica.LogStart;
+import io.parley.replica.OriginState;
+import io.parley.replica.Pruning;
 import jakarta.persistence.EntityManager;
+import jakarta.persistence.LockModeType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The small numbers that stand for origins in the rows. Committed numbers are cached, because they
  * never change. Safe for any thread.
  */
 public final class Origins {
+  /** A loaded row takes about 5 KiB, so all of them at once could fill the heap. */
+  private static final int ORIGINS_AT_ONCE = 1000;
+
   private final Map<Origin, Integer> numbers = new ConcurrentHashMap<>();
   private final Map<Integer, Origin> origins = new ConcurrentHashMap<>();
 
   /** A search hint per origin: how many cells before the last position were not entries. */
   private final Map<Integer, Long> others = new ConcurrentHashMap<>();
 
-  /** The first sequences other than 0, by number; null until they are read. */
-  private volatile @Nullable Map<Integer, Long> firstSequences;
+  private final LogStarts starts = new LogStarts();
+
+  /**
+   * Reads all states, after the transactions that still write them. Only the writer may call it.
+   */
+  public List<OriginState> load(EntityManager em) {
+    List<OriginState> states = new ArrayList<>();
+    int last = 0;
+    List<OriginRow> rows;
+    do {
+      rows =
+          em.createQuery(
+                  "select o from OriginRow o where o.originNo > :last and o.originNo <= :end order by o.originNo",
+                  OriginRow.class)
+              .setParameter("last", last)
+              .setParameter("end", last + ORIGINS_AT_ONCE)
+              .setLockMode(LockModeType.PESSIMISTIC_WRITE)
+              .getResultList();
+      Map<Integer, Pruning> prunings = PruningTable.read(em, last, last + ORIGINS_AT_ONCE);
+      for (OriginRow row : rows) {
+        // A truncated origin keeps its number.
+        if (row.version > 0 || prunings.containsKey(row.originNo)) {
+          states.add(row.state(prunings.getOrDefault(row.originNo, Pruning.NONE)));
+        }
+        add(row.origin(), row.originNo);
+      }
+      em.clear();
+      last += ORIGINS_AT_ONCE;
+      // The numbers begin at 1 and have no gaps.
+    } while (rows.size() == ORIGINS_AT_ONCE);
+    starts.load(em);
+    return states;
+  }
 
   /** Remembers a committed number. */
   public void add(Origin origin, int number) {
@@ -33,23 +71,26 @@ public final class Origins {
   public void clear() {
     numbers.clear();
     origins.clear();
-    firstSequences = null;
+    starts.forget();
   }
 
   /** The entries of an origin, if it has a number. */
   public Optional<EntryTable> entries(EntityManager em, Origin origin) {
-    return number(em, origin).map(number -> new EntryTable(em, number, origin, first(em, number)));
+    return number(em, origin)
+        .map(number -> new EntryTable(em, number, origin, starts.of(em, number), starts));
   }
 
-  private long first(EntityManager em, int number) {
-    Map<Integer, Long> known = firstSequences;
-    if (known == null) {
-      known =
-          em.createQuery("select s from LogStartRow s", LogStartRow.class).getResultList().stream()
-              .collect(Collectors.toMap(row -> row.originNo, row -> row.firstSequence));
-      firstSequences = known;
-    }
-    return known.getOrDefault(number, 0L);
+  public LogStarts starts() {
+    return starts;
+  }
+
+  /** Where a log is cut. It costs no query, unless the log is unknown or being cut. */
+  public Optional<LogStart> start(Reads reads, Origin origin) {
+    Integer number = numbers.get(origin);
+    Map<Integer, LogStart> known = number == null ? null : starts.cache(number);
+    return known != null
+        ? Optional.ofNullable(known.get(number))
+        : reads.read("the start of a log", em -> entries(em, origin).flatMap(EntryTable::start));
   }
 
   /**
@@ -57,6 +98,9 @@ public final class Origins {
    * Sequential paging takes two lookups per page.
    */
   public long sequenceAfter(EntryTable table, long version) {
+    if (version <= table.cutVersion()) {
+      return table.first();
+    }
     long before = others.getOrDefault(table.originNo(), 0L);
     long sequence = LogSearch.afterVersion(table, version, version - before);
     others.put(table.originNo(), version - sequence);

@@ -1,5 +1,6 @@
 package io.parley.persistence.log;
 
+import io.parley.head.PrunedException;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import io.parley.persistence.log.LogTree.Span;
@@ -32,7 +33,11 @@ final class TileReader {
     this.damage = damage;
   }
 
-  /** Empty if the log does not reach the tile. */
+  /**
+   * Empty if the log does not reach the tile.
+   *
+   * @throws PrunedException if it is below the cut, and this node lacks it or a tile above it
+   */
   Optional<List<Hash>> read(Tile tile) {
     if (!tile.existsAt(tree.size())) {
       return Optional.empty();
@@ -68,6 +73,9 @@ final class TileReader {
   }
 
   private Subtree stored(Span tile, Predicate<Subtree> expected) {
+    if (tree.isCut(tile)) {
+      return kept(tile, expected);
+    }
     Subtree found = Subtree.of(tree.recorded(tile));
     if (!expected.test(found)) {
       found = computed(tile, expected);
@@ -76,11 +84,33 @@ final class TileReader {
     return found;
   }
 
+  /** No repair can restore a tile below the cut, so a damaged one counts as pruned. */
+  private Subtree kept(Span tile, Predicate<Subtree> expected) {
+    Subtree found = Subtree.of(tree.tile(tile).orElseThrow(() -> pruned(tile)));
+    if (expected.test(found)) {
+      return found;
+    }
+    LOG.log(
+        System.Logger.Level.WARNING,
+        "Tile %s of level %s of %s, below the cut, does not match the log's root"
+            .formatted(tile.index(), tile.level(), table.origin()));
+    return Optional.of(Subtree.of(tree.computed(tile)))
+        .filter(expected)
+        .orElseThrow(() -> pruned(tile));
+  }
+
+  private PrunedException pruned(Span tile) {
+    return new PrunedException(table.origin(), new Tile(tile.level(), tile.index(), Tile.WIDTH));
+  }
+
   private Subtree computed(Span span, Predicate<Subtree> expected) {
     List<Hash> hashes = new ArrayList<>(tree.computed(span));
     Subtree found = Subtree.of(hashes);
     // Search the level below for damaged tiles.
     for (int i = 0; span.level() > 0 && i < span.count() && !expected.test(found); i++) {
+      if (tree.isCut(span.below(i))) {
+        continue;
+      }
       List<Hash> below = tree.computed(span.below(i));
       Hash root = MerkleTree.root(below);
       if (!root.equals(hashes.get(i)) && !below.contains(LogTree.UNKNOWN)) {
@@ -109,7 +139,7 @@ final class TileReader {
   /** The first entry whose row and tile disagree, or else the first one under the span. */
   private long firstDifference(Span span, List<Hash> computed) {
     if (span.level() > 0) {
-      return span.firstLeaf();
+      return Math.max(table.first(), span.firstLeaf());
     }
     return span.from()
         + Math.max(0, Arrays.mismatch(tree.recorded(span).toArray(), computed.toArray()));

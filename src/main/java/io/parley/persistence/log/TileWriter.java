@@ -2,12 +2,16 @@ package io.parley.persistence.log;
 
 import io.parley.merkle.Hash;
 import io.parley.persistence.transaction.Statements;
+import io.parley.replica.LogStart;
 import java.util.List;
 
 /** Writes the tiles of one log, each once, in the transaction that completes it. */
 public final class TileWriter {
   /** Enough for the longest log. */
   private static final int LEVELS = 5;
+
+  /** The leaves of so many cut entries stay, so that earlier heads can be linked: 8 MiB. */
+  public static final long KEPT_LEAVES = 262_144;
 
   private final EntryTable table;
 
@@ -43,18 +47,28 @@ public final class TileWriter {
     write(0, index, leaves);
   }
 
+  /** Deletes the lowest-level tiles that are far below a new start. Those above stay for ever. */
+  public void cut(LogStart start) {
+    if (start.size() > KEPT_LEAVES) {
+      delete(0, 0, TileRow.id(table.originNo(), 0, (start.size() - KEPT_LEAVES) / TileRow.WIDTH));
+    }
+  }
+
   /** Deletes the tiles for the entries from {@code first} on. */
   void truncate(long first) {
     long index = first / TileRow.WIDTH;
     for (int level = 0; level < LEVELS; level++) {
-      table
-          .em()
-          .createQuery("delete from TileRow t where t.id >= :from and t.id < :to")
-          .setParameter("from", TileRow.id(table.originNo(), level, index))
-          .setParameter("to", TileRow.id(table.originNo(), level + 1, 0))
-          .executeUpdate();
+      delete(level, index, TileRow.id(table.originNo(), level + 1, 0));
       index /= TileRow.WIDTH;
     }
+  }
+
+  private void delete(int level, long fromIndex, long endId) {
+    Statements.update(
+        table.em(),
+        "delete from parley_tile where id >= ? and id < ?",
+        TileRow.id(table.originNo(), level, fromIndex),
+        endId);
   }
 
   private void write(int level, long index, List<Hash> hashes) {

@@ -50,7 +50,7 @@ final class LogScan {
       next =
           row == null
               ? null
-              : new Found(new LogPosition(row.stamp, origin, row.sequence()), row.sizeBytes);
+              : new Found(new LogPosition(row.stamp, origin, row.sequence()), row.payloadBytes());
       return next != null;
     }
 
@@ -111,7 +111,7 @@ final class LogScan {
         .states()
         .forEach(
             (origin, of) -> {
-              if (of.log().size() > 0
+              if (of.log().size() > of.pruning().firstSequence()
                   && selection.mayMatch(earliest.applyAsLong(origin), of.timestamp())
                   && (after == null || of.timestamp() >= after.timestamp())) {
                 unopened.add(Map.entry(origin, earliest.applyAsLong(origin)));

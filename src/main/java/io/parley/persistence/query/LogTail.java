@@ -46,7 +46,7 @@ final class LogTail {
       ToLongFunction<Origin> earliest) {
     List<OriginState> byTime =
         states.stream()
-            .filter(state -> state.log().size() > 0)
+            .filter(state -> state.log().size() > state.pruning().firstSequence())
             .filter(
                 state ->
                     selection.mayMatch(earliest.applyAsLong(state.origin()), state.timestamp()))
@@ -80,7 +80,7 @@ final class LogTail {
         // A damaged timestamp would leave a hole in the page.
         rows.subList(i - 1, i + 1).forEach(new LogTree(table)::check);
       }
-      latest.put(new LogPosition(row.stamp, table.origin(), row.sequence()), row.sizeBytes);
+      latest.put(new LogPosition(row.stamp, table.origin(), row.sequence()), row.payloadBytes());
       if (latest.size() > max) {
         latest.pollFirstEntry();
       }

@@ -42,7 +42,9 @@ public final class Migration {
           "V12__log_starts.sql",
           "V13__streams.sql",
           "V15__heads.sql",
-          "V16__local_records.sql");
+          "V16__local_records.sql",
+          "V17__pruning.sql",
+          "V18__expiry.sql");
 
   private static final String FOLDER = "db/migration/";
 

@@ -1,10 +1,13 @@
 package io.parley.persistence.transaction;
 
 import io.parley.replica.DamagedException;
+import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,29 +16,54 @@ import org.jspecify.annotations.Nullable;
  *
  * @param counter of a database that may lack commits for a while; reads fail then
  * @param damage is told of damaged rows
+ * @param prunings how many commits that remove bodies or entries have begun and ended: odd during
+ *     one
  */
 public record Reads(
     EntityManagerFactory factory,
     @Nullable CommitCounter counter,
-    Consumer<DamagedException> damage) {
+    Consumer<DamagedException> damage,
+    LongSupplier prunings) {
+  /** A reader at the start of a log may lose against several cuts in a row. */
+  private static final int ATTEMPTS = 32;
 
   /** Uses a database that always has what was committed. */
   public Reads(EntityManagerFactory factory) {
-    this(factory, null, e -> {});
+    this(factory, null, e -> {}, () -> 0);
   }
 
   /**
    * Returns what {@code read} returns; its failure becomes a {@link
-   * io.parley.replica.StoreException}.
+   * io.parley.replica.StoreException}. A read that fails while a log is pruned runs again.
    */
   public <T> T read(String what, Function<EntityManager, T> read) {
     try (EntityManager em = factory.createEntityManager()) {
-      return counter == null ? read.apply(em) : counter.read(em, read);
+      return retrying(em, read);
     } catch (DamagedException e) {
       damage.accept(e);
       throw e;
     } catch (RuntimeException e) {
       throw StoreFailure.of("read " + what, e);
     }
+  }
+
+  /** Rows that go between two statements look damaged, but only damage fails the same way twice. */
+  private <T> T retrying(EntityManager em, Function<EntityManager, T> read) {
+    String failure = null;
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      long before = prunings.getAsLong();
+      try {
+        return counter == null ? read.apply(em) : counter.read(em, read);
+      } catch (StoreException e) {
+        boolean raced = before % 2 != 0 || before != prunings.getAsLong();
+        if (!raced || Objects.equals(failure, e.getMessage())) {
+          throw e;
+        }
+        failure = e.getMessage();
+        em.clear();
+      }
+    }
+    throw new StoreException(
+        "Entries are being removed faster than they can be read; try again", null);
   }
 }

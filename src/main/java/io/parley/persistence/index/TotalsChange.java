@@ -1,0 +1,121 @@
+package io.parley.persistence.index;
+
+import io.parley.persistence.log.EntryRow;
+import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.log.OriginKey;
+import io.parley.persistence.transaction.Statements;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryHeader;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What the bodies that go or return in one transaction change in a {@link StreamRow}. */
+final class TotalsChange {
+  private static final int MAX_ROWS = 1024;
+
+  /** The sequences between which a stream has bodies, inclusive. */
+  private record Bounds(long entries, long first, long last) {}
+
+  private final int streamNo;
+
+  /** Sizes by sequence. */
+  private final Map<Long, Integer> dropped = new HashMap<>();
+
+  private long entries;
+  private long bytes;
+  private long firstRestored = Long.MAX_VALUE;
+
+  TotalsChange(int streamNo) {
+    this.streamNo = streamNo;
+  }
+
+  void drop(EntryHeader header) {
+    entries--;
+    bytes -= header.size();
+    dropped.put(header.sequence(), header.size());
+  }
+
+  void restore(EntryHeader header) {
+    entries++;
+    bytes += header.size();
+    firstRestored = Math.min(firstRestored, header.sequence());
+  }
+
+  /** Call it after the entries' rows have changed. */
+  void write(EntryTable table) {
+    long id = OriginKey.of(table.originNo(), streamNo);
+    Bounds before =
+        Statements.query(
+                table.em(),
+                "select entries, first_id, last_id from parley_stream where id = ?",
+                row ->
+                    new Bounds(
+                        row.getLong(1),
+                        OriginKey.number(row.getLong(2)),
+                        OriginKey.number(row.getLong(3))),
+                id)
+            .get(0);
+    long from = before.entries() == 0 ? firstRestored : Math.min(firstRestored, before.first());
+    long uncounted = takeUnsized(table);
+    Optional<EntryRow> oldest = oldest(table, from, before.last() + 1);
+    if (oldest.isEmpty()) {
+      Statements.update(
+          table.em(), "update parley_stream set entries = 0, size_bytes = 0 where id = ?", id);
+    } else {
+      Statements.update(
+          table.em(),
+          "update parley_stream set entries = ?, size_bytes = greatest(0, size_bytes + ?), first_id = ?, first_stamp = ? where id = ?",
+          Math.max(1, before.entries() + entries),
+          bytes + uncounted,
+          table.id(oldest.get().sequence()),
+          oldest.get().stamp,
+          id);
+    }
+  }
+
+  /** The dropped bytes that the totals never had; see {@link UnsizedEntryRow}. */
+  private long takeUnsized(EntryTable table) {
+    if (dropped.isEmpty()) {
+      return 0;
+    }
+    List<Long> unsized =
+        Statements.query(
+                table.em(),
+                "select id from parley_unsized_entry where id between ? and ?",
+                row -> OriginKey.number(row.getLong(1)),
+                table.id(Collections.min(dropped.keySet())),
+                table.id(Collections.max(dropped.keySet())))
+            .stream()
+            .filter(dropped::containsKey)
+            .toList();
+    Statements.updateEach(
+        table.em(),
+        "delete from parley_unsized_entry where id = ?",
+        unsized,
+        sequence -> new Object[] {table.id(sequence)});
+    return unsized.stream().mapToLong(sequence -> dropped.getOrDefault(sequence, 0)).sum();
+  }
+
+  private Optional<EntryRow> oldest(EntryTable table, long from, long to) {
+    BitSet stream = new BitSet();
+    stream.set(streamNo);
+    SelectedLog log = new Selection(EntryFilter.ALL, stream).in(table, from, to);
+    // As a rule, the oldest bodies go, and the next entry has one.
+    int rows = 1 + (int) dropped.keySet().stream().filter(at -> at >= table.first()).count();
+    for (List<Long> next = log.take(rows); !next.isEmpty(); next = log.take(rows)) {
+      Optional<EntryRow> found =
+          table.outlines(next.stream().filter(at -> !dropped.containsKey(at)).toList()).stream()
+              .filter(EntryRow::hasBody)
+              .findFirst();
+      if (found.isPresent()) {
+        return found;
+      }
+      rows = Math.min(MAX_ROWS, 4 * rows);
+    }
+    return Optional.empty();
+  }
+}
