@@ -166,7 +166,28 @@ groups:
         annotations:
           summary: "Group {{ $labels.group }} has {{ $value }} parked entries. Replay or discard them."
 
-      # By node_exporter. The log of entries only grows.
+      - alert: ParleyGroupOverrun
+        expr: min by (group) (parley_group_overrun) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "Entries expired before group {{ $labels.group }} handled them."
+
+      # The other kinds keep only headers, and are normal.
+      - alert: ParleyRetentionHeld
+        expr: parley_retention_holds{kind=~"peer|group|state|parked"} > 0
+        for: 1d
+        labels: {severity: ticket}
+        annotations:
+          summary: "Retention at {{ $labels.instance }} has been held up for over a day ({{ $labels.kind }}). GET /retention says by whom."
+
+      - alert: ParleyBodiesMissing
+        expr: parley_retention_missing_bodies > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Feeds at {{ $labels.instance }} wait for bodies that no peer has delivered."
+
+      # By node_exporter.
       - alert: ParleyDisk
         expr: node_filesystem_avail_bytes{mountpoint=~"/|/var|/var/lib|/var/lib/.*"} / node_filesystem_size_bytes < 0.2
         for: 10m

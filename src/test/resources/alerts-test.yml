@@ -158,3 +158,19 @@ tests:
           - exp_labels: {severity: ticket, instance: n1}
             exp_annotations: {summary: "An outside witness does not cosign for n1. GET /tlog/keys says why."}
       - {eval_time: 70m, alertname: ParleyEvidence, exp_alerts: []}
+
+  - name: retention waits for a peer, and the cut for a stream
+    interval: 1m
+    input_series:
+      - series: parley_retention_holds{instance="n1",kind="peer"}
+        values: 1x1450 0
+      - series: parley_retention_holds{instance="n1",kind="stream"}
+        values: 1x1451
+    alert_rule_test:
+      - {eval_time: 1439m, alertname: ParleyRetentionHeld, exp_alerts: []}
+      - eval_time: 1440m
+        alertname: ParleyRetentionHeld
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1, kind: peer}
+            exp_annotations: {summary: "Retention at n1 has been held up for over a day (peer). GET /retention says by whom."}
+      - {eval_time: 1451m, alertname: ParleyRetentionHeld, exp_alerts: []}

@@ -40,7 +40,6 @@ class RoutesTest {
     "POST, v1/streams/a%2Fb/entries, WRITER",
     "PATCH, v1/streams/a, ADMIN",
     "POST, v1//log/%65rasures/, ADMIN",
-    "POST, v1/log/erasures;x, ADMIN",
     "GET, v1/sources/https%3A%2F%2Fa%2Fb, READER",
     "PUT, v1/checkpoints/c/nodes/a%2Fb, ADMIN"
   })

@@ -77,14 +77,23 @@ class ReleasedNodesIT {
       if (server != cluster.server(2)) {
         String refusal = putUser(server, "the first password").expect(503).body();
         assertTrue(refusal.matches(".*n[23].*"), refusal);
-        assertStreamsAndGroupsWaitForOldPeers(server);
+        assertNewWritesWaitForOldPeers(server);
       }
     }
     assertAllEntriesAreInDefault();
     useStreams();
     useClusterUser();
     useGroup();
-  }
+eraseFirst(cluster.client(0)).expect(200);
+cluster.awaitEqual();
+String erased = "/log/entries/" + cluster.client(0).origin() + "/0";
+cluster.servers().forEach(server -> server.client().call("GET", erased, null, null).expect(410));
+}
+
+/** The released WAR wrote this entry. */
+private static NodeClient.Answer eraseFirst(NodeClient node) {
+return node.call("DELETE", "/log/entries/" + node.origin() + "/0/payload?reason=asked", null, null);
+}
 
   /** A node with a users file would ignore the cluster's users. */
   private static ServerSetup withAccounts(String product) {
@@ -105,13 +114,20 @@ class ReleasedNodesIT {
     }
   }
 
-  private void assertStreamsAndGroupsWaitForOldPeers(Server upgraded) {
+  private void assertNewWritesWaitForOldPeers(Server upgraded) {
     NodeClient node = upgraded.client();
     String old = upgraded == cluster.server(0) ? ".*n[23].*" : ".*n3.*";
     int before = node.entries().size();
     for (NodeClient.Answer response :
         List.of(
             putGroup(node),
+node.call("PATCH", "/streams/default", NodeClient.JSON, "{\"retention\":{\"entries\":1}}"),
+node.call("PATCH", "/streams/default", NodeClient.JSON, "{\"erasable\":false}"),
+node.call("POST", "/log/erasures", NodeClient.JSON, "{\"key\":\"k\",\"reason\":\"asked\"}"),
+eraseFirst(node),
+node.call("DELETE", "/counters/upgraded", null, null),
+node.call("DELETE", "/maxima/" + upgraded, null, null),
+node.call("PUT", "/registers/session", NodeClient.JSON, "{}", "Parley-Expires", "PT1H"),
             append(node, "orders"),
             append(node, "default", "Parley-Key", "customer-42"),
             append(node, "default", "Parley-Id", "order-1"),

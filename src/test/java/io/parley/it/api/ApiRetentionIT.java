@@ -1,0 +1,78 @@
+package io.parley.it.api;
+
+import io.parley.it.Tier;
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static io.parley.it.support.Eventually.eventually;
+import io.parley.it.api.ApiClient.Answer;
+
+/** Policies and erasures on streams of this test, which is too little for a cut. */
+@Tag(Tier.DEFAULT)
+class ApiRetentionIT extends ApiTest {
+  private final String name = "kept-" + UUID.randomUUID();
+  private final String stream = "/streams/" + name;
+  private final String key = "person-" + UUID.randomUUID();
+
+  private Answer send(String method, String path, String json) {
+    return api.call(method, path, bytes(json.replace('\'', '"')), "Content-Type", JSON, "Parley-Nodes", "1");
+  }
+
+  /** Returns the entry's path. */
+  private String append(String id, int status) {
+    JsonObject entry = api.post(stream + "/entries", "text/plain", "secret", "Parley-Key", key, "Parley-Id", id).is(status).json();
+    return "/log/entries/" + entry.getString("origin") + "/" + entry.getInt("sequence");
+  }
+
+  @Test
+  void anErasedPayloadIsInNoResponseAndItsRetryDoesNotBringItBack() {
+    String entry = append("1", 201);
+    append("2", 201);
+    Answer before = api.get(entry).is(200);
+    assertEquals("no-store", before.header("Cache-Control"));
+
+    assertNull(fault(send("DELETE", entry + "/payload", ""), 400, "invalid-request"));
+    assertEquals(1, send("DELETE", entry + "/payload?reason=by+mistake", "").is(200).json().getInt("entries"));
+    Answer byKey = send("POST", "/log/erasures", "{'key':'" + key + "','reason':'asked'}").is(200);
+    assertEquals(1, byKey.json().getInt("entries"));
+    assertFalse(byKey.header("Parley-Cursor").isEmpty());
+
+    assertEquals(entry, append("1", 200));
+    assertNull(fault(api.get(entry, "If-None-Match", before.header("ETag")), 410, "erased"));
+    api.call("HEAD", entry, null).is(410);
+    for (String path : List.of("/log/feed", "/log/entries", "/log/latest")) {
+      String page = api.get(path + "?stream=" + name).is(200).text();
+      assertTrue(page.contains("by mistake") && page.contains("asked"), page);
+      assertFalse(page.contains("secret") || page.contains(key), page);
+    }
+    assertTrue(api.get("/log/erasures").is(200).text().contains("by mistake"));
+    String audit = eventually("the audit", () -> api.get("/audit").text(), text -> text.contains(entry + "/payload") && text.contains("/log/erasures"));
+    assertFalse(audit.contains(key));
+  }
+
+  @Test
+  void aConfirmedLimitExpiresBodiesThatCannotBeErased() {
+    assertTrue(api.get("/status").json().get("features").toString().contains("\"retention\""));
+    assertFalse(send("PATCH", stream, "{'erasable':false}").is(200).json().getBoolean("erasable"));
+    String old = append("1", 201);
+    String recent = append("2", 201);
+    assertNull(fault(send("DELETE", old + "/payload?reason=asked", ""), 409, "erasure-forbidden"));
+
+    // Other tests leave groups that would hold a retention up.
+    String policy = "{'hardLimit':{'entries':1}}";
+    Answer refusal = send("PATCH", stream, policy);
+    assertNull(fault(refusal, 409, "confirmation-required"));
+    assertEquals(6, refusal.json().getInt("bytes"));
+    send("PATCH", stream + "?confirm=true", policy).is(200);
+
+    eventually("the expiry", () -> assertNull(fault(api.get(old), 410, "expired")));
+    api.get(recent).is(200);
+    assertEquals(0, api.get("/retention").is(200).json().getInt("missingBodies"));
+  }
+}
