@@ -7,6 +7,7 @@ import io.parley.group.GroupRefusedException.Reason;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
+import io.parley.replica.ExpiryCell;
 import io.parley.replica.FailedEntry;
 import io.parley.replica.GroupCell;
 import io.parley.replica.LogIndex;
@@ -128,7 +129,7 @@ public final class Progress {
     SortedMap<EntryRef, FailedEntry> failed = new TreeMap<>();
     for (FailedEntry one : parked) {
       FailedEntry before = stored.get(one.ref());
-      if (before == null && partitionOf(one.ref()) != number) {
+      if (before == null && !isCut(one.ref()) && partitionOf(one.ref()) != number) {
         throw new InvalidInputException(
             "parked: got " + one.ref() + ", want an entry of partition " + number);
       }
@@ -191,9 +192,24 @@ public final class Progress {
         List.of(from, to),
         unused ->
             to.above(from).entrySet().stream()
-                .anyMatch(
-                    end ->
-                        first(end.getKey(), from.get(end.getKey()), end.getValue()).isPresent()));
+                    .anyMatch(
+                        end ->
+                            first(end.getKey(), from.get(end.getKey()), end.getValue()).isPresent())
+                || passesCutEntries(from, to));
+  }
+
+  /** Only their expiries tell whether cut entries were the group's. */
+  private boolean passesCutEntries(VersionVector from, VersionVector to) {
+    return !from.covers(to.minimum(batch.result().cuts()))
+        && index.streams().keySet().stream()
+            .filter(filter::matchesStream)
+            .flatMap(stream -> batch.named(ExpiryCell.KIND, stream).stream())
+            .map(ExpiryCell::upTo)
+            .anyMatch(last -> last.isCoveredBy(to) && !last.isCoveredBy(from));
+  }
+
+  private boolean isCut(EntryRef ref) {
+    return ref.isCoveredBy(batch.result().cuts());
   }
 
   /** The group's first entry in a range of versions. It may have arrived in this batch. */
@@ -214,6 +230,10 @@ public final class Progress {
 
   private int partitionOf(EntryRef ref) {
     requireHere(ref.origin(), ref.version());
+    if (isCut(ref)) {
+      throw new GroupRefusedException(
+          Reason.CONFLICT, "Retention has removed entry " + ref + "; continue with the next one");
+    }
     Entry entry =
         first(ref.origin(), ref.version() - 1, ref.version())
             .orElseThrow(

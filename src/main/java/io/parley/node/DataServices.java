@@ -3,7 +3,9 @@ package io.parley.node;
 import io.parley.node.config.Settings;
 import io.parley.node.group.GroupLag;
 import io.parley.node.group.GroupService;
+import io.parley.node.group.Overruns;
 import io.parley.node.group.PollService;
+import io.parley.node.retention.RetentionService;
 import io.parley.node.state.BatchService;
 import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
@@ -30,7 +32,9 @@ public record DataServices(
     BatchService batches,
     GroupService groups,
     PollService polls,
-    GroupLag groupLag) {
+    GroupLag groupLag,
+    Overruns overruns,
+    RetentionService retention) {
 
   /** Creates the services over one writer, its store, and the node's time in microseconds. */
   public static DataServices of(
@@ -53,6 +57,8 @@ public record DataServices(
         new BatchService(writer),
         new GroupService(cells, store, index, time),
         new PollService(writer, store, index),
-        new GroupLag(writer, index));
+        new GroupLag(writer, index),
+        new Overruns(store),
+        new RetentionService(writer, store, index, time));
   }
 }

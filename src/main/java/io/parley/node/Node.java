@@ -18,6 +18,7 @@ import io.parley.node.state.EventLog;
 import io.parley.node.writer.ReplicationWaits;
 import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
+import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.GroupCell;
 import io.parley.replica.ReplicaState;
@@ -170,6 +171,11 @@ public class Node implements NodeStatus {
   @Override
   public boolean acceptsGroups() {
     return running().writer.status().protocol() >= GroupCell.SINCE;
+  }
+
+  @Override
+  public boolean acceptsRetention() {
+    return running().writer.status().protocol() >= Absence.SINCE;
   }
 
   @Override

@@ -24,6 +24,9 @@ public interface NodeStatus {
   /** Whether every peer understands consumer groups. */
   boolean acceptsGroups();
 
+  /** Whether all peers understand retention, erasure, resets and expiry. */
+  boolean acceptsRetention();
+
   /** The state as of the last commit. */
   ReplicaState state();
 

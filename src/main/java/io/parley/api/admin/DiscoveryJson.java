@@ -24,6 +24,9 @@ public final class DiscoveryJson {
     if (node.acceptsGroups()) {
       features.add("groups");
     }
+    if (node.acceptsRetention()) {
+      features.add("retention");
+    }
     return with(addresses.getOrDefault(node.state().current().node(), ""), Json.object())
         .add("nodes", nodes)
         .add("features", features);

@@ -9,6 +9,7 @@ import io.parley.api.route.RequestContext;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
+import io.parley.node.retention.CleanerTask;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -34,6 +35,7 @@ public class MetricsResource {
 
   @Inject private NodeStatus node;
   @Inject private Service<DataServices> data;
+  @Inject private Service<CleanerTask> cleaner;
   @Inject private Service<PrometheusMeterRegistry> nodeMetrics;
 
   /** One scrape. */
@@ -64,6 +66,9 @@ public class MetricsResource {
                   .tag("stream", stream.getKey())
                   .register(registry);
             });
+    RetentionMetrics retention = new RetentionMetrics(registry);
+    retention.addStatus(cleaner.get().status(), rights, node.time());
+    retention.addCounts(data.get().retention().dropped(), node.state());
     // Groups are read from the database, and a scrape must not wait for one that is down.
     if (node.ready()) {
       GroupMetrics.register(registry, data.get(), rights);

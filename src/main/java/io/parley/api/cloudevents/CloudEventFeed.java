@@ -7,6 +7,7 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
 import io.parley.api.text.JsonMembers;
 import io.parley.api.text.Times;
+import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.Feed;
 import jakarta.json.JsonObjectBuilder;
@@ -90,6 +91,14 @@ public final class CloudEventFeed {
     String key = entry.attributes().key();
     if (key != null) {
       attributes.add(ContextAttributes.KEY, key);
+    }
+    Absence absence = entry.absence();
+    if (absence != null) {
+      attributes
+          .add("parleyabsent", Json.label(absence.cause()))
+          .add("parleyabsenttime", Times.rfc3339(absence.time()));
+      Optional.ofNullable(absence.reason())
+          .ifPresent(reason -> attributes.add("parleyabsentreason", reason));
     }
     return EventData.event(attributes, type, entry.hasBody() ? entry.payload() : new byte[0]);
   }

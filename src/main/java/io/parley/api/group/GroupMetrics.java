@@ -11,6 +11,7 @@ import io.parley.node.group.GroupLag;
 import io.parley.replica.StoreException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** The metrics of the groups that a caller may read, for one scrape. */
@@ -20,7 +21,8 @@ public final class GroupMetrics {
   /** Callers make groups, so only those that lag most get time series for their partitions. */
   private static final int MAX_PARTITIONS = 1024;
 
-  private record Figures(String group, Group.Statistics totals, GroupLag.Report lag) {}
+  private record Figures(
+      String group, Group.Statistics totals, GroupLag.Report lag, Set<Integer> overrun) {}
 
   private final MeterRegistry registry;
 
@@ -46,8 +48,15 @@ public final class GroupMetrics {
       List<Group> groups =
           data.groups().all().stream().filter(group -> GroupRights.mayRead(rights, group)).toList();
       List<GroupLag.Report> lags = data.groupLag().of(groups);
+      List<Set<Integer>> overruns = data.overruns().of(groups);
       return IntStream.range(0, groups.size())
-          .mapToObj(i -> new Figures(groups.get(i).name(), groups.get(i).statistics(), lags.get(i)))
+          .mapToObj(
+              i ->
+                  new Figures(
+                      groups.get(i).name(),
+                      groups.get(i).statistics(),
+                      lags.get(i),
+                      overruns.get(i)))
           .sorted(Comparator.comparingDouble(figures -> -figures.lag().total().seconds()))
           .toList();
     } catch (StoreException e) {
@@ -65,6 +74,7 @@ public final class GroupMetrics {
         "0 while the lag is only a lower limit",
         tags,
         figures.lag().total().exact() ? 1 : 0);
+    gauge("overrun", "Partitions that a hard limit has overtaken", tags, figures.overrun().size());
     gauge("members", "Members with a lease", tags, totals.members());
     gauge("parked", "Parked entries", tags, totals.parked());
     gauge("state.bytes", "Size of the states in the latest checkpoints", tags, totals.stateBytes());

@@ -3,6 +3,7 @@ package io.parley.api.group;
 import io.parley.access.Rights;
 import io.parley.api.http.Cursor;
 import io.parley.api.http.Paging;
+import io.parley.api.log.EntryJson;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -42,27 +44,38 @@ public record GroupReads(DataServices data, Rights rights) {
             .toList();
     List<Group> shown = rest.stream().limit(max).toList();
     List<GroupLag.Report> lags = data.groupLag().of(shown);
+    List<Set<Integer>> overruns = data.overruns().of(shown);
     return Paging.page(
         IntStream.range(0, shown.size()).boxed().toList(),
         rest.size() > max,
-        i -> withLag(GroupJson.summary(shown.get(i)), lags.get(i).total()),
+        i ->
+            withLag(
+                GroupJson.summary(shown.get(i)), lags.get(i).total(), !overruns.get(i).isEmpty()),
         i -> Cursor.encode(GROUPS, shown.get(i).name()));
   }
 
   public JsonObjectBuilder one(String name) {
     Group group = group(name);
     GroupLag.Report lag = data.groupLag().of(group);
-    return withLag(GroupJson.summary(group), lag.total())
+    Set<Integer> overrun = data.overruns().of(List.of(group)).get(0);
+    return withLag(GroupJson.summary(group), lag.total(), !overrun.isEmpty())
         .add("members", Json.array(group.members(), lease -> GroupJson.member(group, lease)))
         .add(
             "assignments",
             Json.array(
                 group.partitions(),
                 one ->
-                    withLag(GroupJson.assignment(group, one), lag.partitions().get(one.number()))));
+                    withLag(
+                        GroupJson.assignment(group, one),
+                        lag.partitions().get(one.number()),
+                        overrun.contains(one.number()))));
   }
 
-  private static JsonObjectBuilder withLag(JsonObjectBuilder json, GroupLag.Lag lag) {
+  private static JsonObjectBuilder withLag(
+      JsonObjectBuilder json, GroupLag.Lag lag, boolean overrun) {
+    if (overrun) {
+      json.add("overrun", true);
+    }
     return json.add(
         "lag",
         Json.object()
@@ -97,6 +110,7 @@ public record GroupReads(DataServices data, Rights rights) {
     Optional<Entry> entry = data.groups().entry(failed.ref());
     entry.ifPresent(one -> json.add("sequence", one.sequence()).add("stream", one.stream()));
     entry.map(one -> one.attributes().key()).ifPresent(key -> json.add("key", key));
+    entry.ifPresent(one -> EntryJson.addAbsence(json, one));
     return json;
   }
 

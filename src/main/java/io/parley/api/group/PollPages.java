@@ -80,14 +80,14 @@ public final class PollPages {
                 cursors.add(
                     partition.toString(), encoded.computeIfAbsent(cursor, FeedCursor::encode)));
     List<String> replayed = page.replayed().stream().map(EntryRef::toString).toList();
-    return EntryJson.page(
-        page.items(),
-        PollPages::item,
+    JsonObjectBuilder fields =
         Json.object()
             .add("epoch", page.epoch().toString())
             .add("cursors", cursors)
             .add("replayed", Json.strings(replayed))
-            .add("more", page.more()));
+            .add("more", page.more());
+    return EntryJson.page(
+        page.items(), PollPages::item, poll.isOverrun() ? fields.add("overrun", true) : fields);
   }
 
   private static byte[] item(PollService.Item item) {

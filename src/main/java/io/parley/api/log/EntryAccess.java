@@ -3,9 +3,12 @@ package io.parley.api.log;
 import io.parley.access.Caller;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
+import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
+import io.parley.api.text.Times;
 import io.parley.crdt.Origin;
 import io.parley.node.error.UnknownNameException;
+import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.ReplicaState;
 import java.util.regex.Pattern;
@@ -26,14 +29,24 @@ public final class EntryAccess {
     return Long.parseLong(text);
   }
 
-  public static UnknownNameException unknown(ReplicaState state, Origin origin, long sequence) {
+  /** Why the log does not have an entry: it was cut, or has not arrived. */
+  public static RuntimeException unknown(ReplicaState state, Origin origin, long sequence) {
+    long first = state.of(origin).pruning().firstSequence();
+    if (sequence < first) {
+      return new RequestException(
+          ProblemKind.EXPIRED,
+          "Entry %s/%d has expired; this log begins at %d.".formatted(origin, sequence, first),
+          Json.object().add("firstSequence", first).build());
+    }
     long size = state.of(origin).log().size();
     return new UnknownNameException(
         "entry: got %d of %s, this node has %s"
             .formatted(
                 sequence,
                 origin,
-                size == 0 ? "none of this origin" : "those from 0 to " + (size - 1)));
+                size == first
+                    ? "none of this origin"
+                    : "those from " + first + " to " + (size - 1)));
   }
 
   /** The refusal does not name the stream, which is hidden from the caller too. */
@@ -45,5 +58,38 @@ public final class EntryAccess {
               .formatted(caller.name(), entry.origin(), entry.sequence()));
     }
     return entry;
+  }
+
+  /** As {@link #withBody(Entry)}, but asks for a retry while a peer may yet deliver the body. */
+  public static Entry withBody(ReplicaState state, Entry entry) {
+    if (state.of(entry.origin()).pruning().isUnverified(entry)) {
+      throw new RequestException(
+          ProblemKind.BEHIND,
+          "This node has neither the payload of entry %s/%d nor the record of its removal yet; retry, or ask another node."
+              .formatted(entry.origin(), entry.sequence()));
+    }
+    return withBody(entry);
+  }
+
+  /** Refuses an entry without a body. The refusal shows its header, so check the rights first. */
+  public static Entry withBody(Entry entry) {
+    Absence absence = entry.absence();
+    if (absence == null) {
+      return entry;
+    }
+    throw new RequestException(
+        switch (absence.cause()) {
+          case ERASED -> ProblemKind.ERASED;
+          case EXPIRED -> ProblemKind.EXPIRED;
+          case LOST -> ProblemKind.LOST;
+        },
+        "Entry %s/%d has no payload: %s at %s%s"
+            .formatted(
+                entry.origin(),
+                entry.sequence(),
+                Json.label(absence.cause()),
+                Times.rfc3339(absence.time()),
+                absence.reason() == null ? "" : " (" + absence.reason() + ")"),
+        Json.object().add("entry", EntryJson.withoutPayload(entry, false, Json.object())).build());
   }
 }

@@ -9,6 +9,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.persistence.query.LogPage;
 import io.parley.persistence.query.LogPosition;
+import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Feed;
@@ -41,6 +42,13 @@ public final class EntryJson {
 
   /** An item that begins with the fields of {@code json}. */
   public static byte[] of(Entry entry, boolean conflict, JsonObjectBuilder json) {
+    JsonObjectBuilder fields = withoutPayload(entry, conflict, json);
+    return entry.hasBody()
+        ? Payloads.object(fields, entry.mediaType(), entry.payload())
+        : Json.bytes(fields);
+  }
+
+  static JsonObjectBuilder withoutPayload(Entry entry, boolean conflict, JsonObjectBuilder json) {
     json.add("origin", entry.origin().toString())
         .add("sequence", entry.sequence())
         .add("timestamp", Times.rfc3339(entry.timestamp()))
@@ -60,8 +68,23 @@ public final class EntryJson {
     if (conflict) {
       json.add("conflict", true);
     }
-    json.add("mediaType", entry.mediaType()).add("size", entry.payload().length);
-    return Payloads.object(json, entry.mediaType(), entry.payload());
+    json.add("mediaType", entry.mediaType()).add("size", entry.header().size());
+    addAbsence(json, entry);
+    return json;
+  }
+
+  /** Says why an entry has no body, if so. */
+  public static void addAbsence(JsonObjectBuilder json, Entry entry) {
+    Absence absence = entry.absence();
+    if (absence != null) {
+      json.add(Json.label(absence.cause()), absence(absence));
+    }
+  }
+
+  static JsonObjectBuilder absence(Absence absence) {
+    JsonObjectBuilder json = Json.object().add("time", Times.rfc3339(absence.time()));
+    addIfPresent(json, "reason", absence.reason());
+    return json;
   }
 
   private static void addIfPresent(JsonObjectBuilder json, String name, @Nullable String value) {

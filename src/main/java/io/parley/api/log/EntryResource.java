@@ -1,6 +1,7 @@
 package io.parley.api.log;
 
 import io.parley.api.http.Paging;
+import io.parley.api.problem.LocatedException;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.PageBudget;
 import io.parley.api.response.StoredBytes;
@@ -11,6 +12,7 @@ import io.parley.crdt.Origin;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.error.UnknownNameException;
+import io.parley.node.state.CellService;
 import io.parley.persistence.query.LogPage;
 import io.parley.persistence.query.LogPosition;
 import io.parley.persistence.query.LogReader;
@@ -43,6 +45,7 @@ public class EntryResource {
   @Inject private NodeStatus node;
   @Inject private Service<LogReader> logReader;
   @Inject private PageBudget budget;
+  @Inject private Service<CellService> cells;
 
   /** A page in log order, or in its reverse. */
   @GET
@@ -152,10 +155,19 @@ public class EntryResource {
       throw RequestException.invalid(
           "before: got %s, want an entry's origin, '/' and its sequence".formatted(Quoted.of(id)));
     }
+    try {
+      return find(state, Origin.parse(parts.group(1)), Long.parseLong(parts.group(2)));
+    } catch (UnknownNameException e) {
+      throw new LocatedException("before", e);
+    }
+  }
+
+  private Entry find(ReplicaState state, Origin origin, long sequence) {
+    // A cut may be newer than the state.
     return logReader
         .get()
-        .entry(state, Origin.parse(parts.group(1)), Long.parseLong(parts.group(2)))
-        .orElseThrow(() -> new UnknownNameException("before: this node has no entry " + id));
+        .entry(state, origin, sequence)
+        .orElseThrow(() -> EntryAccess.unknown(cells.get().visibleState(), origin, sequence));
   }
 
   /** The payload as it was written. */
@@ -168,12 +180,9 @@ public class EntryResource {
       @Context HttpServletRequest request) {
     Origin origin = Origin.parse(originText);
     long sequence = EntryAccess.sequence(sequenceText);
-    Entry entry =
-        logReader
-            .get()
-            .entry(node.state(), origin, sequence)
-            .orElseThrow(() -> EntryAccess.unknown(node.state(), origin, sequence));
-    Response response = StoredBytes.of(readable(entry, request)).read(headers, request);
+    ReplicaState state = node.state();
+    Entry entry = EntryAccess.withBody(state, readable(find(state, origin, sequence), request));
+    Response response = StoredBytes.of(entry).read(headers, request);
     PayloadHeaders.of(entry).forEach(response.getHeaders()::add);
     return response;
   }

@@ -2,13 +2,16 @@ package io.parley.api.log;
 
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
+import io.parley.api.stream.FeedCursor;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.crdt.VersionVector;
+import io.parley.node.state.CursorExpiredException;
 import io.parley.node.state.FeedService;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.Feed;
+import jakarta.json.JsonObject;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -18,11 +21,16 @@ public final class FeedPages {
 
   /** Reads a page. Fails with {@link ProblemKind#BEHIND} if this node can deliver nothing yet. */
   public static Feed read(FeedService feed, VersionVector after, EntryFilter filter, int max) {
-    Feed page = feed.read(after, filter, max);
+    Feed page;
+    try {
+      page = feed.read(after, filter, max);
+    } catch (CursorExpiredException e) {
+      throw expired(e);
+    }
     if (page.behind() && page.entries().isEmpty()) {
       throw new RequestException(
           ProblemKind.BEHIND,
-          "after: this node has not received all writes that the cursor covers, so it cannot tell whether the next entry is a duplicate; retry, or ask another node");
+          "after: this node has not received all writes that the cursor covers, so it cannot tell whether the next entry is a duplicate, or it still lacks that entry's body; retry, or ask another node");
     }
     return page;
   }
@@ -39,5 +47,27 @@ public final class FeedPages {
         Json.object()
             .add("entries", oldest.isEmpty() ? 0 : count.getAsLong())
             .add("age", Times.duration(age)));
+  }
+
+  /**
+   * Fails with {@link ProblemKind#CURSOR_EXPIRED} if selected entries after the cursor were cut.
+   */
+  public static void requireUncut(FeedService feed, VersionVector after, EntryFilter filter) {
+    try {
+      feed.requireUncut(after, filter);
+    } catch (CursorExpiredException e) {
+      throw expired(e);
+    }
+  }
+
+  private static RequestException expired(CursorExpiredException e) {
+    return new RequestException(
+        ProblemKind.CURSOR_EXPIRED,
+        e.getMessage() + ". To skip them, continue with the cursor in \"first\".",
+        first(e));
+  }
+
+  static JsonObject first(CursorExpiredException e) {
+    return Json.object().add("first", FeedCursor.encode(e.first())).build();
   }
 }

@@ -142,6 +142,7 @@ public class FeedResource {
         after,
         () -> {
           VersionVector cursor = FeedCursor.decode(after);
+          FeedPages.requireUncut(data.get().feed(), cursor, filter);
           return FeedPages.lag(
               data.get().feed().oldest(cursor, filter),
               () -> logReader.get().countAfter(node.state(), filter, cursor),
@@ -202,6 +203,7 @@ public class FeedResource {
   @Path("events")
   @Produces(MediaType.SERVER_SENT_EVENTS)
   @EventStreamAdmission.Required
+  @FeedAdmission.Required
   public void events(
       @QueryParam("after") String after,
       @QueryParam("stream") List<String> stream,
@@ -225,6 +227,7 @@ public class FeedResource {
   @HEAD
   @Path("events")
   @Produces(MediaType.SERVER_SENT_EVENTS)
+  @FeedAdmission.Required
   public Response eventsHead(
       @QueryParam("after") String after,
       @QueryParam("stream") List<String> stream,

@@ -2,6 +2,7 @@ package io.parley.api.log;
 
 import io.parley.api.stream.EventSource;
 import io.parley.crdt.VersionVector;
+import io.parley.node.state.CursorExpiredException;
 import io.parley.node.state.FeedService;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
@@ -35,9 +36,20 @@ public final class LogEvents implements EventSource {
 
   @Override
   public EventPage next() {
+    try {
+      return read();
+    } catch (CursorExpiredException e) {
+      // It has no id, so that a client which ignores it gets 410 when it reconnects.
+      return new EventPage(
+          List.of(new Event(null, FeedPages.first(e)::toString, "cursor-expired")), false, true);
+    }
+  }
+
+  private EventPage read() {
+    // An id that lacked another origin's cut would count as expired.
+    VersionVector at = position.merge(feed.cuts());
     Feed page = feed.read(position, filter, PAGE);
     List<Event> events = new ArrayList<>();
-    VersionVector at = position;
     for (Entry entry : page.entries()) {
       at = at.with(entry.origin(), entry.version());
       events.add(

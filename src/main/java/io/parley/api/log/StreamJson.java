@@ -9,16 +9,23 @@ import io.parley.api.stream.FilterQuery;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.api.text.Times;
+import io.parley.node.DataServices;
 import io.parley.node.error.UnknownNameException;
+import io.parley.node.retention.RetentionService;
 import io.parley.node.state.StreamService;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.LogIndex.SequenceRange;
 import io.parley.replica.LogIndex.StreamSummary;
 import io.parley.replica.StreamPattern;
+import io.parley.retention.CleanerStatus;
+import io.parley.retention.Hold;
+import io.parley.retention.StreamPolicy;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +38,8 @@ public final class StreamJson {
 
   /** Takes the query's parameters as they were sent. */
   public static JsonObjectBuilder list(
-      StreamService streams,
+      DataServices data,
+      CleanerStatus cleaner,
       Rights rights,
       List<String> patterns,
       @Nullable String limit,
@@ -40,35 +48,49 @@ public final class StreamJson {
         EntryFilter.ALL.inStreams(FilterQuery.patterns(patterns)).inStreams(rights.readStreams());
     int max = Paging.limit(limit);
     String last = after == null ? "" : Cursor.decode(LIST, after);
-    List<Map.Entry<String, StreamSummary>> found =
-        streams.all().tailMap(last).entrySet().stream()
-            .filter(one -> !one.getKey().equals(last) && filter.matchesStream(one.getKey()))
-            .limit(max + 1L)
-            .toList();
+    Map<String, StreamPolicy> policies = data.retention().policies();
+    NavigableSet<String> names = new TreeSet<>(data.streams().all().keySet());
+    names.addAll(policies.keySet());
     return Paging.first(
         max,
-        found,
-        one -> of(one.getKey(), one.getValue()),
-        one -> Cursor.encode(LIST, one.getKey()));
+        names.tailSet(last, false).stream().filter(filter::matchesStream).limit(max + 1L).toList(),
+        name ->
+            of(
+                data,
+                cleaner,
+                rights,
+                policies.getOrDefault(name, RetentionService.byDefault(name))),
+        name -> Cursor.encode(LIST, name));
   }
 
-  public static JsonObjectBuilder one(StreamService streams, Rights rights, String name) {
+  public static JsonObjectBuilder one(
+      DataServices data, CleanerStatus cleaner, Rights rights, String name) {
     rights.requireReadStream(StreamPattern.requireName(name));
-    StreamSummary summary = streams.all().get(name);
-    if (summary == null) {
+    StreamPolicy policy = data.retention().policy(name);
+    if (!data.streams().all().containsKey(name)
+        && policy.equals(RetentionService.byDefault(name))) {
       throw new UnknownNameException(
           "stream: got %s, of which this node has no entry".formatted(Quoted.of(name)));
     }
-    return of(name, summary);
+    return of(data, cleaner, rights, policy);
   }
 
-  private static JsonObjectBuilder of(String name, StreamSummary summary) {
-    return Json.object()
-        .add("name", name)
-        .add("entries", summary.entries())
-        .add("bytes", summary.bytes())
-        .add("firstWrite", Times.rfc3339(summary.first()))
-        .add("lastWrite", Times.rfc3339(summary.last()));
+  static JsonObjectBuilder of(
+      DataServices data, CleanerStatus cleaner, Rights rights, StreamPolicy policy) {
+    String name = policy.stream();
+    StreamSummary summary = data.streams().all().getOrDefault(name, new StreamSummary(0, 0, 0, 0));
+    JsonObjectBuilder json =
+        Json.object()
+            .add("name", name)
+            .add("entries", summary.entries())
+            .add("bytes", summary.bytes());
+    if (summary.entries() > 0) {
+      json.add("firstWrite", Times.rfc3339(summary.first()))
+          .add("lastWrite", Times.rfc3339(summary.last()));
+    }
+    List<Hold> holds = cleaner.holds().stream().filter(hold -> hold.stream().equals(name)).toList();
+    return json.addAll(RetentionJson.policy(policy))
+        .add("heldBy", Json.array(holds, hold -> RetentionJson.hold(hold, rights)));
   }
 
   /** The right to append is enough, so that a producer can resume without reading its stream. */

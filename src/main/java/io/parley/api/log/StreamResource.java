@@ -3,18 +3,21 @@ package io.parley.api.log;
 import io.parley.access.Caller;
 import io.parley.access.Rights;
 import io.parley.api.cloudevents.CloudEventHeaders;
+import io.parley.api.http.JsonFields;
 import io.parley.api.http.Lines;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Paths;
 import io.parley.api.http.RequestBody;
 import io.parley.api.http.TextBody;
 import io.parley.api.response.AsyncResponses;
+import io.parley.api.response.DataWrites;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.api.session.IdempotencyKey;
 import io.parley.node.DataServices;
 import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
+import io.parley.node.retention.CleanerTask;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
@@ -24,6 +27,7 @@ import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -33,6 +37,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,7 +46,7 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Appending to a stream, and the totals of streams. */
+/** Appending to a stream, and the totals and policies of streams. */
 @NullMarked
 @Path("streams")
 @Produces(MediaType.APPLICATION_JSON)
@@ -49,6 +54,8 @@ import org.jspecify.annotations.Nullable;
 public class StreamResource {
   @Inject private Service<DataServices> services;
   @Inject private AsyncResponses responses;
+  @Inject private Service<CleanerTask> cleaner;
+  @Inject private DataWrites writes;
 
   /** Appends the body as one entry, or each of its lines. */
   @POST
@@ -116,7 +123,7 @@ public class StreamResource {
       @Context HttpServletRequest request) {
     Rights rights = RequestContext.of(request).caller().rights();
     return Responses.json(
-        StreamJson.list(services.get().streams(), rights, patterns, limit, after));
+        StreamJson.list(services.get(), cleaner.get().status(), rights, patterns, limit, after));
   }
 
   /** The totals of one stream. */
@@ -124,6 +131,21 @@ public class StreamResource {
   @Path("{stream}")
   public Response one(@PathParam("stream") String stream, @Context HttpServletRequest request) {
     Rights rights = RequestContext.of(request).caller().rights();
-    return Responses.json(StreamJson.one(services.get().streams(), rights, stream));
+    return Responses.json(StreamJson.one(services.get(), cleaner.get().status(), rights, stream));
+  }
+
+  /** Changes what a stream keeps. */
+  @PATCH
+  @Path("{stream}")
+  public void change(
+      @PathParam("stream") String stream,
+      @QueryParam("confirm") @Nullable String confirm,
+      InputStream body,
+      @Context HttpHeaders headers,
+      @Context UriInfo uri) {
+    JsonFields fields = RequestBody.patch(body, headers, RetentionWrites.POLICY_FIELDS);
+    writes.respond(
+        RetentionWrites.policy(services.get(), cleaner.get().status(), stream, fields, confirm),
+        uri);
   }
 }

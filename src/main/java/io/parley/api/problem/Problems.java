@@ -18,6 +18,7 @@ import io.parley.node.error.UnknownNameException;
 import io.parley.replica.DamagedException;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
+import io.parley.retention.ErasureForbiddenException;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
@@ -75,6 +76,9 @@ public final class Problems {
     }
     if (cause instanceof GroupRefusedException refused) {
       return Problem.of(kind(refused.reason()), String.valueOf(refused.getMessage()));
+    }
+    if (cause instanceof ErasureForbiddenException) {
+      return Problem.of(ProblemKind.ERASURE_FORBIDDEN, String.valueOf(cause.getMessage()));
     }
     if (cause instanceof WebApplicationException http) {
       return of(http.getResponse());

@@ -14,8 +14,13 @@ public interface EventSource {
    * A page of events.
    *
    * @param more whether more events are ready now
+   * @param last whether the stream ends after it
    */
-  record EventPage(List<Event> events, boolean more) {}
+  record EventPage(List<Event> events, boolean more, boolean last) {
+    public EventPage(List<Event> events, boolean more) {
+      this(events, more, false);
+    }
+  }
 
   /**
    * One event.

@@ -160,7 +160,7 @@ final class EventStream {
     send(page, beat)
         .whenComplete(
             (sent, failure) -> {
-              if (failure != null) {
+              if (failure != null || page.last()) {
                 close();
                 return;
               }

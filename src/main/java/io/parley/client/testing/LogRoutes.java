@@ -18,6 +18,7 @@ import io.parley.persistence.query.LogPosition;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.Feed;
+import io.parley.retention.CleanerStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +85,8 @@ final class LogRoutes {
   static Reply streams(MemoryNode node, Call call) {
     return Reply.json(
         StreamJson.list(
-            node.data().streams(),
+            node.data(),
+            CleanerStatus.IDLE,
             Rights.ALL,
             FilterQuery.of(call.query()).streams(),
             call.parameter("limit"),
@@ -92,7 +94,7 @@ final class LogRoutes {
   }
 
   static Reply stream(MemoryNode node, Call call) {
-    return Reply.json(StreamJson.one(node.data().streams(), Rights.ALL, call.segment(1)));
+    return Reply.json(StreamJson.one(node.data(), CleanerStatus.IDLE, Rights.ALL, call.segment(1)));
   }
 
   static Reply source(MemoryNode node, Call call) {

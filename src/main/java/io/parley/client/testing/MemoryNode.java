@@ -94,6 +94,11 @@ final class MemoryNode implements NodeStatus {
   }
 
   @Override
+  public boolean acceptsRetention() {
+    return true;
+  }
+
+  @Override
   public long time() {
     return network.time();
   }

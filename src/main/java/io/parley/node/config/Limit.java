@@ -33,8 +33,20 @@ public record Limit(String what, long max, String setting) {
   public void require(long present, long more) {
     if (!admits(present, more)) {
       throw new LimitReachedException(
-          "Too many %s: this node has %d, the request adds %d, and the limit is %d%s."
-              .formatted(what, present, more, max, setting.isEmpty() ? "" : " (" + setting + ")"));
+          "Too many %s: this node has %d, the request adds %d, and the limit is %d%s.%s"
+              .formatted(
+                  what,
+                  present,
+                  more,
+                  max,
+                  setting.isEmpty() ? "" : " (" + setting + ")",
+                  remedy()));
     }
+  }
+
+  private String remedy() {
+    return setting.equals(LimitSettings.MAX_BYTES.name())
+        ? " To make room, set a retention with PATCH /streams/{stream}; GET /retention says what holds one up."
+        : "";
   }
 }

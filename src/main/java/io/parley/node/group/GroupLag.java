@@ -5,6 +5,7 @@ import io.parley.group.Group;
 import io.parley.node.writer.Writes;
 import io.parley.replica.GroupEpoch;
 import io.parley.replica.LogIndex;
+import io.parley.replica.ReplicaState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -60,9 +61,13 @@ public final class GroupLag {
   }
 
   private Report report(Group group, Backlog.Budget budget) {
+    ReplicaState state = writer.state();
+    // A group continues at the cut.
     List<VersionVector> cursors =
-        group.partitions().stream().map(partition -> partition.latest().cursor()).toList();
-    Backlog.Result counted = backlog(group).count(writer.state(), cursors, budget);
+        group.partitions().stream()
+            .map(partition -> partition.latest().cursor().merge(state.cuts()))
+            .toList();
+    Backlog.Result counted = backlog(group).count(state, cursors, budget);
     List<Lag> lags = new ArrayList<>();
     for (int partition = 0; partition < cursors.size(); partition++) {
       long millis = Math.max(0, group.now() - counted.counts().oldest()[partition]) / 1000;

@@ -31,6 +31,7 @@ public final class Poll {
   private final LongSupplier time;
   private final Supplier<Group> groups;
   private final @Nullable Assignment assignment;
+  private final Group opened;
   private Start start;
 
   /** There is nothing to deliver between the start and these cursors. */
@@ -51,6 +52,7 @@ public final class Poll {
     this.groupChecked = service.state();
     this.entriesChecked = groupChecked.entries();
     Group group = groups.get();
+    this.opened = group;
     this.assignment =
         request.maxWait().isZero() ? null : service.assignment(group, request.member());
     this.nextExpiry = nextExpiry(group);
@@ -67,6 +69,11 @@ public final class Poll {
     }
     wasRead = true;
     return scan(request.max());
+  }
+
+  /** Whether the last {@link #read} has skipped entries that were cut. */
+  public synchronized boolean isOverrun() {
+    return service.isOverrun(opened, start);
   }
 
   private Result scan(int max) {

@@ -199,14 +199,15 @@ public final class PollService {
       if (!ref.isCoveredBy(state.version())) {
         return new Result(start.epoch(), items, replayed, cursors, true, true);
       }
+      Item item = replay(start, filter, ref).orElse(null);
+      if (item != null && state.of(ref.origin()).pruning().isUnverified(item.entry())) {
+        return new Result(start.epoch(), items, replayed, cursors, true, true);
+      }
       replayed.add(ref);
-      if (index
-          .headers(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1)
-          .isEmpty()) {
-        // Restamping has moved it, and the group gets the copy like a new entry.
+      if (item == null) {
+        // It was cut; or restamping has moved it, and the group gets the copy like a new entry.
         continue;
       }
-      Item item = replay(start, filter, ref);
       items.add(item);
       bytes -= item.entry().weight();
       if (items.size() == max || bytes <= 0) {
@@ -238,20 +239,41 @@ public final class PollService {
     return new Result(start.epoch(), items, replayed, page.cursors(), page.more(), page.behind());
   }
 
-  private Item replay(Start start, EntryFilter filter, EntryRef ref) {
-    return index.entries(filter, ref.origin(), ref.version() - 1, ref.version(), 1, 1).stream()
-        .map(
-            entry ->
-                new Item(
-                    entry,
-                    Partitions.of(entry, start.definition().partitions()),
-                    PartitionFeed.hasConflict(index, writer.state(), filter, entry),
-                    true))
-        .filter(item -> start.cursors().containsKey(item.partition()))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new InvalidInputException(
-                    "replay: got " + ref + ", want an entry of a partition in cursors"));
+  /**
+   * Whether a poll has skipped cut entries. Ask after its read, because a cut may race with that.
+   */
+  boolean isOverrun(Group group, Start start) {
+    VersionVector cuts = store.visible(writer.state()).cuts();
+    return start.replay().stream().anyMatch(ref -> ref.isCoveredBy(cuts))
+        || new Overruns(store)
+            .any(
+                group,
+                start.cursors().values().stream()
+                    .filter(cursor -> !cursor.covers(cuts))
+                    .distinct()
+                    .toList());
+  }
+
+  /** Empty if the entry is no longer in the log. */
+  private Optional<Item> replay(Start start, EntryFilter filter, EntryRef ref) {
+    Optional<Item> found =
+        index.entries(filter, ref.origin(), ref.version() - 1, ref.version(), 1, 1).stream()
+            .map(
+                entry ->
+                    new Item(
+                        entry,
+                        Partitions.of(entry, start.definition().partitions()),
+                        PartitionFeed.hasConflict(index, writer.state(), filter, entry),
+                        true))
+            .filter(item -> start.cursors().containsKey(item.partition()))
+            .findFirst();
+    if (found.isEmpty()
+        && !index
+            .headers(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1)
+            .isEmpty()) {
+      throw new InvalidInputException(
+          "replay: got " + ref + ", want an entry of a partition in cursors");
+    }
+    return found;
   }
 }

@@ -9,11 +9,15 @@ import io.parley.replica.LogIndex;
 import io.parley.replica.LostWrites;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
+import io.parley.retention.CutCursors;
 import java.util.Comparator;
 import java.util.Optional;
 
 /** The log for consumers; see {@link Feed}. Thread-safe. */
 public final class FeedService {
+  /** How often a read without a cursor starts, if cuts keep overtaking it. */
+  private static final int MAX_TRIES = 3;
+
   private final Writes writer;
   private final Store store;
   private final LogIndex index;
@@ -29,10 +33,48 @@ public final class FeedService {
    * The selected entries after a cursor, with each identity once.
    *
    * @param max the maximum number of entries, from 1
+   * @throws CursorExpiredException if a cut has removed some of them
    */
   public Feed read(VersionVector after, EntryFilter filter, int max) {
-    return Feed.read(
-        store, index, writer.state(), after, filter, writer.lostWrites(), max, EventLog.PAGE_BYTES);
+    for (int tries = 1; ; tries++) {
+      VersionVector from = after.size() == 0 ? cuts() : after;
+      Feed page =
+          Feed.read(
+              store,
+              index,
+              writer.state(),
+              from,
+              filter,
+              writer.lostWrites(),
+              max,
+              EventLog.PAGE_BYTES);
+      // Checked afterwards, because a cut during the read can leave a hole in the page.
+      if (after.size() > 0) {
+        requireUncut(after, filter);
+        return page;
+      }
+      if (from.covers(cuts())) {
+        return page;
+      }
+      if (tries == MAX_TRIES) {
+        requireUncut(from, filter);
+        return page;
+      }
+    }
+  }
+
+  /** Throws a {@link CursorExpiredException} if selected entries after the cursor were cut. */
+  public void requireUncut(VersionVector after, EntryFilter filter) {
+    Optional<VersionVector> first =
+        CutCursors.firstPosition(store, store.visible(writer.state()), after, filter);
+    if (first.isPresent()) {
+      throw new CursorExpiredException(first.get());
+    }
+  }
+
+  /** The first position that exists. */
+  public VersionVector cuts() {
+    return store.visible(writer.state()).cuts();
   }
 
   /**
@@ -46,12 +88,13 @@ public final class FeedService {
     if (!page.entries().isEmpty() || !page.more()) {
       return page.entries().stream().findFirst();
     }
-    return page.next().above(after).keySet().stream()
-        .flatMap(
-            origin ->
-                index
-                    .entries(filter, origin, after.get(origin), state.version(origin), 1, 1)
-                    .stream())
-        .min(Comparator.comparingLong(Entry::timestamp));
+    return (page.behind() ? state.version() : page.next())
+        .above(after).keySet().stream()
+            .flatMap(
+                origin ->
+                    index
+                        .entries(filter, origin, after.get(origin), state.version(origin), 1, 1)
+                        .stream())
+            .min(Comparator.comparingLong(Entry::timestamp));
   }
 }

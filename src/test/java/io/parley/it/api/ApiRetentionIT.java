@@ -1,17 +1,18 @@
 package io.parley.it.api;
 
+import static io.parley.it.support.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.parley.it.Tier;
+import io.parley.it.api.ApiClient.Answer;
 import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static io.parley.it.support.Eventually.eventually;
-import io.parley.it.api.ApiClient.Answer;
 
 /** Policies and erasures on streams of this test, which is too little for a cut. */
 @Tag(Tier.DEFAULT)
@@ -21,12 +22,16 @@ class ApiRetentionIT extends ApiTest {
   private final String key = "person-" + UUID.randomUUID();
 
   private Answer send(String method, String path, String json) {
-    return api.call(method, path, bytes(json.replace('\'', '"')), "Content-Type", JSON, "Parley-Nodes", "1");
+    return api.call(
+        method, path, bytes(json.replace('\'', '"')), "Content-Type", JSON, "Parley-Nodes", "1");
   }
 
   /** Returns the entry's path. */
   private String append(String id, int status) {
-    JsonObject entry = api.post(stream + "/entries", "text/plain", "secret", "Parley-Key", key, "Parley-Id", id).is(status).json();
+    JsonObject entry =
+        api.post(stream + "/entries", "text/plain", "secret", "Parley-Key", key, "Parley-Id", id)
+            .is(status)
+            .json();
     return "/log/entries/" + entry.getString("origin") + "/" + entry.getInt("sequence");
   }
 
@@ -38,7 +43,9 @@ class ApiRetentionIT extends ApiTest {
     assertEquals("no-store", before.header("Cache-Control"));
 
     assertNull(fault(send("DELETE", entry + "/payload", ""), 400, "invalid-request"));
-    assertEquals(1, send("DELETE", entry + "/payload?reason=by+mistake", "").is(200).json().getInt("entries"));
+    assertEquals(
+        1,
+        send("DELETE", entry + "/payload?reason=by+mistake", "").is(200).json().getInt("entries"));
     Answer byKey = send("POST", "/log/erasures", "{'key':'" + key + "','reason':'asked'}").is(200);
     assertEquals(1, byKey.json().getInt("entries"));
     assertFalse(byKey.header("Parley-Cursor").isEmpty());
@@ -52,7 +59,11 @@ class ApiRetentionIT extends ApiTest {
       assertFalse(page.contains("secret") || page.contains(key), page);
     }
     assertTrue(api.get("/log/erasures").is(200).text().contains("by mistake"));
-    String audit = eventually("the audit", () -> api.get("/audit").text(), text -> text.contains(entry + "/payload") && text.contains("/log/erasures"));
+    String audit =
+        eventually(
+            "the audit",
+            () -> api.get("/audit").text(),
+            text -> text.contains(entry + "/payload") && text.contains("/log/erasures"));
     assertFalse(audit.contains(key));
   }
 

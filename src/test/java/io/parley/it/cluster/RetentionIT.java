@@ -1,10 +1,16 @@
 package io.parley.it.cluster;
 
+import static io.parley.it.support.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.parley.it.ClusterOperationSuite;
 import io.parley.it.Tier;
 import io.parley.it.server.Server;
 import io.parley.it.server.ServerSetup;
 import io.parley.it.support.NodeClient;
+import io.parley.it.support.NodeClient.Answer;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.util.List;
@@ -16,11 +22,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static io.parley.it.support.Eventually.eventually;
-import io.parley.it.support.NodeClient.Answer;
 
 /** Needs fresh nodes, because the entries of other tests would block the cut. */
 @ExtendWith(ArquillianExtension.class)
@@ -35,17 +36,24 @@ class RetentionIT {
 
   @Test
   void logsAreCutAndBodiesErasedOnNodesThatStayReturnOrStartEmpty() throws Exception {
-    cluster = Cluster.started(List.of(
-        new Server("n1", ServerSetup.of("wildfly"), containers),
-        new Server("n2", ServerSetup.of("payara"), containers),
-        new Server("n3", ServerSetup.of("wildfly"), containers)));
+    cluster =
+        Cluster.started(
+            List.of(
+                new Server("n1", ServerSetup.of("wildfly"), containers),
+                new Server("n2", ServerSetup.of("payara"), containers),
+                new Server("n3", ServerSetup.of("wildfly"), containers)));
     writer = cluster.client(0);
     origin = writer.origin();
     Server third = cluster.server(2);
     cutBehindAGroup();
 
-    String personal = third.client().call("POST", "/streams/people/entries", "text/plain", "Ann", "Parley-Key", "ann")
-        .expect(201).json().getString("origin");
+    String personal =
+        third
+            .client()
+            .call("POST", "/streams/people/entries", "text/plain", "Ann", "Parley-Key", "ann")
+            .expect(201)
+            .json()
+            .getString("origin");
     cluster.awaitEqual();
     third.stop();
     send("POST", "/log/erasures", "{'key':'ann','reason':'asked'}").expect(200);
@@ -64,7 +72,8 @@ class RetentionIT {
     append(600);
     String early = writer.feed(null, 1).getString("next");
     String policy = "{'retention':{'entries':50}}";
-    assertEquals(550, send("PATCH", "/streams/clicks", policy).expect(409).json().getInt("entries"));
+    assertEquals(
+        550, send("PATCH", "/streams/clicks", policy).expect(409).json().getInt("entries"));
     send("PATCH", "/streams/clicks?confirm=true", policy).expect(200);
     awaitHold("group", "slow");
     assertEquals(600, read(writer, "/streams/clicks").getInt("entries"));
@@ -114,19 +123,29 @@ class RetentionIT {
     for (Server server : cluster.servers()) {
       NodeClient node = server.client();
       awaitCut(node, 1792);
-      JsonObject entry = get(node, "/log/entries/" + personal + "/0").expect(410).json().getJsonObject("entry");
+      JsonObject entry =
+          get(node, "/log/entries/" + personal + "/0").expect(410).json().getJsonObject("entry");
       assertEquals("asked", entry.getJsonObject("erased").getString("reason"));
-      eventually("the feed of " + server, () -> assertEquals(59, node.feed(null, 100).getJsonArray("items").size()));
+      eventually(
+          "the feed of " + server,
+          () -> assertEquals(59, node.feed(null, 100).getJsonArray("items").size()));
       get(node, "/log/entries/" + origin + "/1849/receipt?wait=20s").expect(200);
       assertEquals(JsonValue.EMPTY_JSON_ARRAY, node.verify().get("mismatches"));
     }
   }
 
   private void awaitCut(NodeClient node, int first) {
-    eventually("the cut at " + first, () -> {
-      assertEquals(first, get(node, "/log/entries/" + origin + "/0").expect(410).json().getInt("firstSequence", 0));
-      assertEquals(50, read(node, "/streams/clicks").getInt("entries"));
-    });
+    eventually(
+        "the cut at " + first,
+        () -> {
+          assertEquals(
+              first,
+              get(node, "/log/entries/" + origin + "/0")
+                  .expect(410)
+                  .json()
+                  .getInt("firstSequence", 0));
+          assertEquals(50, read(node, "/streams/clicks").getInt("entries"));
+        });
   }
 
   private void awaitHold(String kind, String name) {
@@ -134,7 +153,9 @@ class RetentionIT {
     for (String path : List.of("/retention", "/streams/clicks")) {
       eventually(hold, () -> get(writer, path).body(), body -> body.contains(hold));
     }
-    String series = "parley_retention_hold_seconds{kind=\"%s\",name=\"%s\",stream=\"clicks\"}".formatted(kind, name);
+    String series =
+        "parley_retention_hold_seconds{kind=\"%s\",name=\"%s\",stream=\"clicks\"}"
+            .formatted(kind, name);
     assertTrue(get(writer, "/metrics").body().contains(series), series);
   }
 
@@ -143,12 +164,18 @@ class RetentionIT {
     String member = "/groups/slow/members/m";
     send("PUT", member, "{}").expect(200);
     JsonObject page = send("POST", member + "/poll?limit=1000", "{}").expect(200).json();
-    send("POST", member + "/acks", "{'epoch':%s,'cursors':%s}".formatted(page.get("epoch"), page.get("cursors"))).expect(204);
+    send(
+            "POST",
+            member + "/acks",
+            "{'epoch':%s,'cursors':%s}".formatted(page.get("epoch"), page.get("cursors")))
+        .expect(204);
     return page;
   }
 
   private void append(int count) {
-    writer.call("POST", "/streams/clicks/entries", "application/x-ndjson", "{}\n".repeat(count)).expect(201);
+    writer
+        .call("POST", "/streams/clicks/entries", "application/x-ndjson", "{}\n".repeat(count))
+        .expect(201);
   }
 
   private Answer send(String method, String path, String json) {

@@ -84,16 +84,19 @@ class ReleasedNodesIT {
     useStreams();
     useClusterUser();
     useGroup();
-eraseFirst(cluster.client(0)).expect(200);
-cluster.awaitEqual();
-String erased = "/log/entries/" + cluster.client(0).origin() + "/0";
-cluster.servers().forEach(server -> server.client().call("GET", erased, null, null).expect(410));
-}
+    eraseFirst(cluster.client(0)).expect(200);
+    cluster.awaitEqual();
+    String erased = "/log/entries/" + cluster.client(0).origin() + "/0";
+    cluster
+        .servers()
+        .forEach(server -> server.client().call("GET", erased, null, null).expect(410));
+  }
 
-/** The released WAR wrote this entry. */
-private static NodeClient.Answer eraseFirst(NodeClient node) {
-return node.call("DELETE", "/log/entries/" + node.origin() + "/0/payload?reason=asked", null, null);
-}
+  /** The released WAR wrote this entry. */
+  private static NodeClient.Answer eraseFirst(NodeClient node) {
+    return node.call(
+        "DELETE", "/log/entries/" + node.origin() + "/0/payload?reason=asked", null, null);
+  }
 
   /** A node with a users file would ignore the cluster's users. */
   private static ServerSetup withAccounts(String product) {
@@ -121,13 +124,15 @@ return node.call("DELETE", "/log/entries/" + node.origin() + "/0/payload?reason=
     for (NodeClient.Answer response :
         List.of(
             putGroup(node),
-node.call("PATCH", "/streams/default", NodeClient.JSON, "{\"retention\":{\"entries\":1}}"),
-node.call("PATCH", "/streams/default", NodeClient.JSON, "{\"erasable\":false}"),
-node.call("POST", "/log/erasures", NodeClient.JSON, "{\"key\":\"k\",\"reason\":\"asked\"}"),
-eraseFirst(node),
-node.call("DELETE", "/counters/upgraded", null, null),
-node.call("DELETE", "/maxima/" + upgraded, null, null),
-node.call("PUT", "/registers/session", NodeClient.JSON, "{}", "Parley-Expires", "PT1H"),
+            node.call(
+                "PATCH", "/streams/default", NodeClient.JSON, "{\"retention\":{\"entries\":1}}"),
+            node.call("PATCH", "/streams/default", NodeClient.JSON, "{\"erasable\":false}"),
+            node.call(
+                "POST", "/log/erasures", NodeClient.JSON, "{\"key\":\"k\",\"reason\":\"asked\"}"),
+            eraseFirst(node),
+            node.call("DELETE", "/counters/upgraded", null, null),
+            node.call("DELETE", "/maxima/" + upgraded, null, null),
+            node.call("PUT", "/registers/session", NodeClient.JSON, "{}", "Parley-Expires", "PT1H"),
             append(node, "orders"),
             append(node, "default", "Parley-Key", "customer-42"),
             append(node, "default", "Parley-Id", "order-1"),

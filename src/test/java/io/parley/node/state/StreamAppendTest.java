@@ -12,8 +12,10 @@ import io.parley.access.Rights;
 import io.parley.api.log.StreamJson;
 import io.parley.api.problem.RequestException;
 import io.parley.merkle.Hash;
+import io.parley.node.DataServices;
 import io.parley.node.checkpoint.CheckpointNodes;
 import io.parley.node.config.Limit;
+import io.parley.node.config.Settings;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
@@ -22,12 +24,14 @@ import io.parley.replica.Identity;
 import io.parley.replica.LogIndex;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
+import io.parley.retention.CleanerStatus;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -210,10 +214,21 @@ class StreamAppendTest {
     assertEquals("1", StreamJson.source(streams, rights, "own").build().getString("highWater"));
     assertEquals("0", StreamJson.source(streams, rights, "new").build().getString("highWater"));
     assertThrows(RequestException.class, () -> StreamJson.source(streams, rights, "other"));
-    assertThrows(ForbiddenException.class, () -> StreamJson.one(streams, rights, "a"));
+    DataServices data =
+        DataServices.of(
+            Settings.read(name -> Optional.empty(), "n1"),
+            node.writer,
+            node.store,
+            node.store.index(),
+            node.store.answers(),
+            () -> 0);
+    assertThrows(
+        ForbiddenException.class, () -> StreamJson.one(data, CleanerStatus.IDLE, rights, "a"));
     assertEquals(
         "{\"items\":[]}",
-        StreamJson.list(streams, rights, List.of(), null, null).build().toString());
+        StreamJson.list(data, CleanerStatus.IDLE, rights, List.of(), null, null)
+            .build()
+            .toString());
   }
 
   @Test

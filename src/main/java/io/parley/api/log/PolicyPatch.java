@@ -1,0 +1,93 @@
+package io.parley.api.log;
+
+import io.parley.api.http.JsonFields;
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Quoted;
+import io.parley.replica.RetentionLimits;
+import io.parley.retention.StreamPolicy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+
+/** A JSON merge patch of a stream's policy. Each map has the limits that change; 0 removes one. */
+@NullMarked
+record PolicyPatch(
+    SortedMap<String, Long> retention,
+    SortedMap<String, Long> hardLimit,
+    Optional<Boolean> erasable) {
+  private static final List<String> LIMITS = List.of("age", "entries", "bytes");
+  private static final Duration MAX_AGE = Duration.ofDays(365_000);
+
+  /** Every JSON reader holds such a number exactly. */
+  private static final long MAX_AMOUNT = (1L << 53) - 1;
+
+  static PolicyPatch of(JsonFields fields) {
+    return new PolicyPatch(
+        limits(fields, "retention"),
+        limits(fields, "hardLimit"),
+        fields.isNull("erasable") ? Optional.of(true) : fields.flag("erasable"));
+  }
+
+  private static SortedMap<String, Long> limits(JsonFields fields, String name) {
+    SortedMap<String, Long> changed = new TreeMap<>();
+    if (fields.isNull(name)) {
+      LIMITS.forEach(limit -> changed.put(limit, 0L));
+    } else if (fields.has(name)) {
+      JsonFields object = fields.object(name, LIMITS).orElseThrow();
+      try {
+        LIMITS.stream()
+            .filter(object::has)
+            .forEach(limit -> changed.put(limit, value(object, limit)));
+      } catch (RequestException e) {
+        throw RequestException.invalid(name + "." + e.getMessage() + ", or null for no limit");
+      }
+    }
+    return changed;
+  }
+
+  private static long value(JsonFields object, String limit) {
+    if (object.isNull(limit)) {
+      return 0;
+    }
+    if (!limit.equals("age")) {
+      return object.whole(limit, 1, MAX_AMOUNT).orElseThrow();
+    }
+    if (object.raw(limit).strip().matches("(?i)P[0-9]+[YMW].*|[0-9]+ *(w|y|mo).*")) {
+      throw RequestException.invalid(
+          "age: got %s, want weeks, months and years in days, such as P365D"
+              .formatted(Quoted.of(object.raw(limit))));
+    }
+    Duration age = object.duration(limit).orElseThrow();
+    if (age.isNegative() || age.isZero() || age.compareTo(MAX_AGE) > 0) {
+      throw RequestException.invalid(
+          "age: got %s, want more than zero and at most P%dD"
+              .formatted(Quoted.of(object.raw(limit)), MAX_AGE.toDays()));
+    }
+    return TimeUnit.MICROSECONDS.convert(age);
+  }
+
+  StreamPolicy applyTo(StreamPolicy policy) {
+    return new StreamPolicy(
+        policy.stream(),
+        apply(retention, policy.retention()),
+        apply(hardLimit, policy.hardLimit()),
+        erasable.orElse(policy.erasable()));
+  }
+
+  private static RetentionLimits apply(Map<String, Long> changed, RetentionLimits limits) {
+    return new RetentionLimits(
+        changed.getOrDefault("age", limits.age()),
+        changed.getOrDefault("entries", limits.entries()),
+        changed.getOrDefault("bytes", limits.bytes()));
+  }
+
+  /** Identifies the request under an idempotency key. */
+  String text() {
+    return retention + " " + hardLimit + " " + erasable.map(String::valueOf).orElse("");
+  }
+}

@@ -1,0 +1,152 @@
+package io.parley.api.log;
+
+import io.parley.access.Rights;
+import io.parley.api.http.Cursor;
+import io.parley.api.http.Paging;
+import io.parley.api.text.Json;
+import io.parley.api.text.Times;
+import io.parley.node.DataServices;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.OriginState;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.RetentionLimits;
+import io.parley.retention.CleanerStatus;
+import io.parley.retention.Erasures;
+import io.parley.retention.Hold;
+import io.parley.retention.StreamPolicy;
+import jakarta.json.JsonObjectBuilder;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Policies, holds and erasures as a caller may see them. */
+@NullMarked
+public final class RetentionJson {
+  private static final char ERASURES = 'x';
+  private static final long DAY_MICROS = TimeUnit.DAYS.toMicros(1);
+
+  private RetentionJson() {}
+
+  static JsonObjectBuilder policy(StreamPolicy policy) {
+    JsonObjectBuilder json = Json.object();
+    limits(policy.retention()).ifPresent(limits -> json.add("retention", limits));
+    limits(policy.hardLimit()).ifPresent(limits -> json.add("hardLimit", limits));
+    return json.add("erasable", policy.erasable());
+  }
+
+  private static Optional<JsonObjectBuilder> limits(RetentionLimits limits) {
+    JsonObjectBuilder json = Json.object();
+    long age = limits.age();
+    if (age > 0) {
+      json.add("age", age % DAY_MICROS == 0 ? "P" + age / DAY_MICROS + "D" : Times.duration(age));
+    }
+    if (limits.entries() > 0) {
+      json.add("entries", limits.entries());
+    }
+    if (limits.bytes() > 0) {
+      json.add("bytes", limits.bytes());
+    }
+    return limits.equals(RetentionLimits.NONE) ? Optional.empty() : Optional.of(json);
+  }
+
+  /** The holds on the streams that the caller may read, the oldest first. */
+  public static List<Hold> holds(CleanerStatus cleaner, Rights rights) {
+    return cleaner.holds().stream()
+        .filter(hold -> rights.mayReadStream(hold.stream()))
+        .sorted(Comparator.comparingLong(Hold::since))
+        .toList();
+  }
+
+  /** Empty if the caller's rights hide it. */
+  public static Optional<String> holder(Hold hold, Rights rights) {
+    boolean visible =
+        switch (hold.kind()) {
+          case PEER -> true;
+          case GROUP, STATE, PARKED -> rights.mayReadName(hold.name());
+          case STREAM, IDENTITY -> rights.mayReadStream(hold.name());
+        };
+    return visible ? Optional.of(hold.name()) : Optional.empty();
+  }
+
+  static JsonObjectBuilder hold(Hold hold, Rights rights) {
+    JsonObjectBuilder json = Json.object().add("kind", Json.label(hold.kind()));
+    holder(hold, rights).ifPresent(name -> json.add("name", name));
+    return json.add("since", Times.rfc3339(hold.since()));
+  }
+
+  public static JsonObjectBuilder status(
+      ReplicaState state, CleanerStatus cleaner, boolean wipePending, Rights rights) {
+    List<OriginState> logs =
+        state.origins().values().stream().filter(origin -> origin.log().size() > 0).toList();
+    return Json.object()
+        .add(
+            "heldBy",
+            Json.array(
+                holds(cleaner, rights),
+                hold -> Json.object().add("stream", hold.stream()).addAll(hold(hold, rights))))
+        .add(
+            "logs",
+            Json.array(
+                logs,
+                log ->
+                    Json.object()
+                        .add("origin", log.origin().toString())
+                        .add("firstSequence", log.pruning().firstSequence())))
+        .add("pendingErasures", cleaner.pendingErasures())
+        .add("missingBodies", cleaner.missingBodies())
+        .add("reconciling", cleaner.reconciling())
+        .add("wipePending", wipePending);
+  }
+
+  static JsonObjectBuilder result(Erasures.Result result) {
+    return EntryJson.absence(result.absence())
+        .add("entries", result.entries())
+        .add("more", result.more())
+        .add("skippedStreams", Json.strings(result.skippedStreams()));
+  }
+
+  /** A page of the records, the newest first. */
+  public static JsonObjectBuilder erasures(
+      DataServices data, @Nullable String limit, @Nullable String after) {
+    int max = Paging.limit(limit);
+    NavigableMap<String, ErasureCell> all = new TreeMap<>(Comparator.reverseOrder());
+    data.retention().erasures().forEach(cell -> all.put(position(cell), cell));
+    Map<String, ErasureCell> rest =
+        after == null ? all : all.tailMap(Cursor.decode(ERASURES, after), false);
+    return Paging.first(
+        max,
+        List.copyOf(rest.values()),
+        cell -> erasure(data, cell),
+        cell -> Cursor.encode(ERASURES, position(cell)));
+  }
+
+  /** Sorts as text. */
+  private static String position(ErasureCell cell) {
+    return HexFormat.of().toHexDigits(cell.timestamp()) + cell.origin();
+  }
+
+  private static JsonObjectBuilder erasure(DataServices data, ErasureCell cell) {
+    JsonObjectBuilder json = EntryJson.absence(cell.absence()).add("node", cell.origin().node());
+    Optional.ofNullable(cell.by()).ifPresent(by -> json.add("by", by));
+    Optional.ofNullable(cell.stream()).ifPresent(stream -> json.add("stream", stream));
+    EntryRef ref = cell.entry();
+    if (ref == null) {
+      return json.add("keyHash", cell.target().hex());
+    }
+    // After the cut, only the ref names the entry.
+    json.add("ref", ref.toString()).add("origin", ref.origin().toString());
+    data.groups()
+        .entry(ref)
+        .filter(cell::coversHeader)
+        .ifPresent(entry -> json.add("sequence", entry.sequence()).add("stream", entry.stream()));
+    return json;
+  }
+}

@@ -1,0 +1,77 @@
+package io.parley.node.group;
+
+import io.parley.crdt.VersionVector;
+import io.parley.group.Group;
+import io.parley.group.Partition;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.LogStart;
+import io.parley.replica.RetentionCell;
+import io.parley.replica.RetentionLimits;
+import io.parley.replica.Store;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds the partitions whose stored cursors a hard limit has overtaken. Thread-safe. */
+public final class Overruns {
+  private final Store store;
+
+  public Overruns(Store store) {
+    this.store = store;
+  }
+
+  /** The overrun partitions of each group, in the same order. */
+  public List<Set<Integer>> of(List<Group> groups) {
+    List<ExpiryCell> forced = groups.isEmpty() ? List.of() : forced();
+    return groups.stream()
+        .map(
+            group ->
+                group.partitions().stream()
+                    .filter(partition -> missed(forced, group, partition.latest().cursor()))
+                    .map(Partition::number)
+                    .collect(Collectors.toSet()))
+        .toList();
+  }
+
+  /** Whether one of these cursors of the group is behind such an expiry. */
+  boolean any(Group group, List<VersionVector> cursors) {
+    List<ExpiryCell> forced = cursors.isEmpty() ? List.of() : forced();
+    return cursors.stream().anyMatch(cursor -> missed(forced, group, cursor));
+  }
+
+  /** Other expiries wait for the groups, and pass a cursor only among other partitions' entries. */
+  private List<ExpiryCell> forced() {
+    Set<String> streams =
+        store.all(RetentionCell.KIND).stream()
+            .filter(policy -> !policy.hardLimit().equals(RetentionLimits.NONE))
+            .map(RetentionCell::name)
+            .collect(Collectors.toSet());
+    return streams.isEmpty()
+        ? List.of()
+        : store.all(ExpiryCell.KIND).stream()
+            .filter(expiry -> streams.contains(expiry.name()))
+            .toList();
+  }
+
+  private boolean missed(List<ExpiryCell> expiries, Group group, VersionVector cursor) {
+    EntryFilter filter = group.definition().filter();
+    return expiries.stream()
+        .anyMatch(
+            expiry ->
+                !expiry.upTo().isCoveredBy(cursor)
+                    && expiry.timestamp() > group.cell().began()
+                    && filter.matchesStream(expiry.name())
+                    && (filter.from() == 0 || timestamp(expiry.upTo()) >= filter.from()));
+  }
+
+  /** An entry's timestamp, or that of the cut which removed it. */
+  private long timestamp(EntryRef ref) {
+    return store.summaries(ref.origin(), null, ref.version() - 1, ref.version(), 1).stream()
+        .findFirst()
+        .map(entry -> entry.stamp().timestamp())
+        .or(() -> store.start(ref.origin()).map(LogStart::timestamp))
+        .orElse(0L);
+  }
+}
