@@ -18,7 +18,7 @@ public final class AtomicBatch {
     ENTRY,
     COUNTER,
     MAXIMUM,
-    REGISTER
+REGISTER, COUNTER_RESET, MAXIMUM_RESET
   }
 
   /**
@@ -43,6 +43,7 @@ public final class AtomicBatch {
 
   private final List<Part> writes = new ArrayList<>();
   private Nodes nodes;
+private boolean needsRetention;
 
   AtomicBatch(Nodes nodes) {
     this.nodes = nodes;
@@ -92,25 +93,42 @@ public final class AtomicBatch {
     return with(Kind.MAXIMUM, maximum.name(), maximum.raising(value));
   }
 
+/** As {@link Counter#reset}. The result has no value for it, unless a later write sets one. */
+public AtomicBatch reset(Counter counter) {
+needsRetention = true;
+return with(Kind.COUNTER_RESET, counter.name(), counter.resetting());
+}
+
+/** As {@link #reset(Counter)}, for a maximum. */
+public AtomicBatch reset(Maximum maximum) {
+needsRetention = true;
+return with(Kind.MAXIMUM_RESET, maximum.name(), maximum.resetting());
+}
+
   /** As {@link Register#put}. */
   public <T> AtomicBatch put(Register<T> register, T value) {
-    return with(Kind.REGISTER, register.name(), register.putting(value));
+    return withValue(register, register.putting(value));
   }
 
   /** As {@link Register#create}. If the register is set, the whole batch is refused. */
   public <T> AtomicBatch create(Register<T> register, T value) {
-    return with(Kind.REGISTER, register.name(), register.creating(value));
+    return withValue(register, register.creating(value));
   }
 
   /** As {@link Register#replace}. If the stamp differs, the whole batch is refused. */
   public <T> AtomicBatch replace(Register<T> register, String stamp, T value) {
-    return with(Kind.REGISTER, register.name(), register.replacing(stamp, value));
+    return withValue(register, register.replacing(stamp, value));
   }
 
   /** As {@link Register#delete}. */
   public AtomicBatch delete(Register<?> register) {
     return with(Kind.REGISTER, register.name(), register.deleting());
   }
+
+private AtomicBatch withValue(Register<?> register, String line) {
+needsRetention |= register.isExpiring();
+return with(Kind.REGISTER, register.name(), line);
+}
 
   private AtomicBatch with(Kind kind, String name, String line) {
     writes.add(new Part(kind, name, line, null));
@@ -135,13 +153,13 @@ public final class AtomicBatch {
     return nodes.write(write(sent)).thenApply(items -> result(sent, Json.items(items)));
   }
 
-  private static Write write(List<Part> parts) {
+  private Write write(List<Part> parts) {
     boolean needsStreams = parts.stream().anyMatch(Part::needsStreams);
     String lines =
         parts.stream().map(part -> part.json(needsStreams)).collect(Collectors.joining("\n"));
     if (parts.stream().anyMatch(part -> part.kind() != Kind.ENTRY)) {
       // Another node would skip the appends, but repeat the other writes.
-      return Write.forOneNode(lines, Line.Repetition.ATOMIC, needsStreams);
+      return Write.atomicUpdate(lines, needsStreams, needsRetention);
     }
     return needsStreams
         ? Write.identified(lines, Line.Repetition.ATOMIC)
@@ -167,6 +185,8 @@ public final class AtomicBatch {
                 .find("value")
                 .ifPresent(value -> maxima.put(write.name(), Long.parseLong(value)));
         case REGISTER -> stamps.put(write.name(), Register.stamp(body));
+case COUNTER_RESET -> counters.remove(write.name());
+case MAXIMUM_RESET -> maxima.remove(write.name());
       }
     }
     return new BatchResult(entries, counters, maxima, stamps);

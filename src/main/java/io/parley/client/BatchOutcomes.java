@@ -111,8 +111,7 @@ record BatchOutcomes(Lane lane, Health health) {
 
   /** Such a refusal does not mark the node as down, because it takes all other writes. */
   private static boolean hasOlderPeer(Route.Target target, Line line, RefusedException refusal) {
-    return !target.hasStreams()
-        && line.needsStreams()
+    return line.needsUpgradeOf(target)
         && !line.isPinned()
         && refusal.status() == UNAVAILABLE
         && !Calls.isDoubtful(refusal);

@@ -32,6 +32,7 @@ final class Calls {
 
   static final int FORBIDDEN = 403;
   static final int CONFLICT = 409;
+  static final int GONE = 410;
   static final int LIMIT_REACHED = 507;
 
   private static final String WRONG_NODE = "urn:parley:problem:wrong-node";
@@ -310,7 +311,7 @@ final class Calls {
         members.has("type") ? members.text("type") : "about:blank",
         members.has(why) ? members.text(why) : "status " + status,
         Addresses.node(response.uri()),
-        Route.servedBy(response).map(Route::nodeOf).orElse(""));
+        Route.servedBy(response).map(Route::nodeOf).orElse("")).typed(members);
   }
 
   /** Whether an answer that is not Parley's says that Parley was not reached. */

@@ -35,7 +35,7 @@ public final class Counter {
     if (change == 0) {
       return valueAsync();
     }
-    return nodes.write(adding(change), Line.Repetition.UPDATE).thenApply(Counter::value);
+    return nodes.write(Write.update(adding(change), false)).thenApply(Counter::value);
   }
 
   String adding(long change) {
@@ -45,6 +45,24 @@ public final class Counter {
             Json.quoted(name),
             BigInteger.valueOf(change).abs());
   }
+
+
+  /** Removes what the responding node has counted, and with it the name. Changes that it has not received survive, and concurrent resets remove nothing twice. Retries go only to that node, which resets once.
+ *
+ * @return the removed value; concurrent resets may each report the same changes
+ */
+  public BigInteger reset() {
+return     Outcome.of(resetAsync());
+  }
+
+  /** As {@link #reset}, without waiting. */
+  public CompletableFuture<BigInteger> resetAsync() {
+    return nodes.write(Write.update(resetting(), true)).thenApply(response -> new BigInteger(Json.members(response).result("removed")));
+  }
+
+String resetting() {
+return "{\"op\":\"resetCounter\",\"name\":" + Json.quoted(name) + "}";
+}
 
   /** The value at the node that answers; 0 if nobody has counted yet. */
   public BigInteger value() {
@@ -77,6 +95,6 @@ public final class Counter {
   }
 
   static BigInteger value(String counter) {
-    return new BigInteger(Json.members(counter).value());
+    return new BigInteger(Json.members(counter).result("value"));
   }
 }

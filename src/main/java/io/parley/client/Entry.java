@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param identity the application's, or the one that the client gave it
  * @param conflict whether another entry has this identity with other content; only the feed tells
  * @param copyOf names the original, if this entry was written again after a fork or restamping
+ * @param absence why it has no payload; its bytes, key, writer and identity are then empty
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record Entry(
@@ -29,7 +30,12 @@ public record Entry(
     Optional<String> writer,
     Optional<EntryIdentity> identity,
     boolean conflict,
-    Optional<String> copyOf) {
+    Optional<String> copyOf, Optional<Absence> absence) {
+  /** An entry that has its payload. */
+  public Entry(Appended id, String mediaType, byte[] bytes, String stream, Optional<String> key, Optional<String> writer, Optional<EntryIdentity> identity, boolean conflict, Optional<String> copyOf) {
+    this(id, mediaType, bytes, stream, key, writer, identity, conflict, copyOf, Optional.empty());
+  }
+
   /** An entry that is not a copy. */
   public Entry(
       Appended id,
@@ -61,16 +67,17 @@ public record Entry(
   }
 
   static Entry from(JsonObject entry) {
+Optional<Absence> absence = Absence.of(entry);
     return new Entry(
         Appended.of(entry, false),
         entry.text("mediaType"),
-        entry.payload(),
+        absence.isPresent() ? new byte[0] : entry.payload(),
         entry.find("stream").orElse(Append.DEFAULT_STREAM),
         entry.find("key"),
         entry.find("writer"),
         EntryIdentity.of(entry.find("id"), entry.find("source"), entry.find("sourceSequence")),
         entry.isTrue("conflict"),
-        entry.find("copyOf"));
+        entry.find("copyOf"), absence);
   }
 
   static Entry of(String origin, long sequence, HttpResponse<byte[]> response) {
@@ -99,8 +106,20 @@ public record Entry(
         .map(value -> URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8));
   }
 
-  /** Its value. */
+  /** False if it was erased, has expired or is lost; see {@link #absence}. */
+  public boolean hasPayload() {
+    return absence.isEmpty();
+  }
+
+  /**
+   * Its value.
+   *
+   * @throws IllegalStateException unless it {@linkplain #hasPayload has a payload}
+   */
   public <T> T as(Codec<T> codec) {
+if (absence.isPresent()) {
+throw new IllegalStateException("Entry %s/%s has no payload (%s)".formatted(id.origin(), id.sequence(), absence.get()));
+}
     return codec.decode(bytes);
   }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param members those whose lease runs
  * @param checkpoints those with changed states, since the last rewind
  * @param meanCheckpoint their mean duration
+ * @param overrun whether a stored cursor is behind entries that have expired
  */
 public record GroupStatus(
     String name,
@@ -23,7 +24,12 @@ public record GroupStatus(
     long checkpoints,
     Duration meanCheckpoint,
     long stateBytes,
-    long parked) {
+long parked, boolean overrun) {
+/** A group that retention has not overtaken. */
+public GroupStatus(String name, List<String> streams, Lag lag, List<String> members, List<Assignment> partitions, long moves, long checkpoints, Duration meanCheckpoint, long stateBytes, long parked) {
+this(name, streams, lag, members, partitions, moves, checkpoints, meanCheckpoint, stateBytes, parked, false);
+}
+
   /**
    * One partition.
    *
@@ -49,7 +55,7 @@ public record GroupStatus(
         statistics.number("checkpoints"),
         duration(statistics.json("meanCheckpointMillis"), 1e6),
         statistics.number("stateBytes"),
-        statistics.number("parked"));
+        statistics.number("parked"), json.isTrue("overrun"));
   }
 
   private static Assignment assignment(JsonObject json) {

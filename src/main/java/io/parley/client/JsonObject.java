@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import java.util.OptionalLong;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -59,6 +60,10 @@ final class JsonObject {
     return Long.parseLong(json(name).replace("\"", ""));
   }
 
+OptionalLong findNumber(String name) {
+return has(name) ? OptionalLong.of(number(name)) : OptionalLong.empty();
+}
+
   /** A nested object; an empty one if the member is absent. */
   JsonObject object(String name) {
     return Json.members(values.getOrDefault(name, "{}"));
@@ -78,14 +83,14 @@ final class JsonObject {
     return "true".equals(values.get(name));
   }
 
-  /** The value of a counter or maximum. A node hides it from a user who may only write. */
-  String value() {
-    if (!has("value") && has("name")) {
+  /** A value of a counter or maximum. A node hides it from a user who may only write. */
+  String result(String member) {
+ if (!has(member) && has("name")) {
       throw new IllegalStateException(
           "The write to %s took effect, but this user may not read the result. Use a batch, which omits it"
               .formatted(text("name")));
     }
-    return text("value");
+    return text(member);
   }
 
   /**

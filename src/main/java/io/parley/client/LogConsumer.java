@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gives an application the entries of a {@link LogView}. Each entry comes after all entries that
  * its writer had seen. If a node is down or behind the cursor, the consumer continues at another.
- * Only one thread may call {@link #run}.
+ * It skips entries without a payload. Only one thread may call {@link #run}.
  */
 public final class LogConsumer implements Runnable, AutoCloseable {
   private static final System.Logger LOG = System.getLogger(LogConsumer.class.getName());
@@ -31,8 +31,11 @@ public final class LogConsumer implements Runnable, AutoCloseable {
   private final CursorStore cursors;
   private final Handler handler;
   private final CountDownLatch closed = new CountDownLatch(1);
+private final AbsentEntries absent = new AbsentEntries(warning -> LOG.log(System.Logger.Level.WARNING, "A consumer of the log " + warning));
   private volatile @Nullable String reached;
   private volatile String start = "";
+private volatile boolean includesAbsent;
+private volatile boolean continuesAtCut;
 
   LogConsumer(LogView log, CursorStore cursors, Handler handler) {
     this.log = log;
@@ -50,6 +53,18 @@ public final class LogConsumer implements Runnable, AutoCloseable {
     start = log.end();
     return this;
   }
+
+/** Makes the handler also get entries that have an {@link Entry#absence}, and returns this consumer. */
+public LogConsumer includeAbsent() {
+includesAbsent = true;
+return this;
+}
+
+/** Makes this consumer log a warning and go on if unread entries were cut from the log, and returns it. By default, {@link #run} throws {@link CursorExpiredException}. */
+public LogConsumer continueAtCut() {
+continuesAtCut = true;
+return this;
+}
 
   /**
    * Consumes until it or its {@link Parley} is closed, or its thread is interrupted. It also ends
@@ -90,7 +105,7 @@ public final class LogConsumer implements Runnable, AutoCloseable {
       reached = cursor;
       EventLog.Page page;
       try {
-        page = log.read(cursor, PAGE);
+        page = read(cursor);
       } catch (UnavailableException e) {
         // No node answered within the timeout. Retry without limit.
         LOG.log(System.Logger.Level.WARNING, "A consumer of the log waits: {0}", e.getMessage());
@@ -120,10 +135,23 @@ public final class LogConsumer implements Runnable, AutoCloseable {
     }
   }
 
-  private void handle(List<Entry> entries) {
-    if (!entries.isEmpty()) {
-      handler.handle(entries);
-    }
+private EventLog.Page read(String cursor) {
+try {
+return log.read(cursor, PAGE);
+} catch (CursorExpiredException e) {
+if (!continuesAtCut) {
+throw e;
+}
+LOG.log(System.Logger.Level.WARNING, "A consumer of the log continues at the cut: {0}", e.getMessage());
+return new EventLog.Page(List.of(), e.first(), true);
+}
+}
+
+private void handle(List<Entry> entries) {
+List<Entry> wanted = entries.stream().filter(entry -> includesAbsent || !absent.skips(entry)).toList();
+if (!wanted.isEmpty()) {
+handler.handle(wanted);
+}
   }
 
   /**
@@ -135,7 +163,14 @@ public final class LogConsumer implements Runnable, AutoCloseable {
     if (cursor == null) {
       cursor = cursors.load();
     }
+try {
     return log.lag(cursor.isEmpty() ? start : cursor);
+} catch (CursorExpiredException e) {
+if (!continuesAtCut) {
+throw e;
+}
+return log.lag(e.first());
+}
   }
 
   private boolean goesOn() {

@@ -85,6 +85,7 @@ public class LogView {
    *
    * @param cursor {@link Page#next} of the page before, from any node; empty: the beginning
    * @param max entries, 1 to 1,000
+   * @throws CursorExpiredException if entries after the cursor were cut from the log
    */
   public Page read(String cursor, int max) {
     return Outcome.of(readAsync(cursor, max));

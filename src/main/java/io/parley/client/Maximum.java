@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** A number that only rises. Its value is the greatest that any node was given. */
+/** A number that only rises, until it is reset. Its value is the greatest that any node was given. */
 public final class Maximum {
   private final Nodes nodes;
   private final String name;
@@ -32,14 +32,32 @@ public final class Maximum {
 
   /** As {@link #raise}, without waiting. */
   public CompletableFuture<Long> raiseAsync(long value) {
-    return nodes.write(raising(value), Line.Repetition.UPDATE).thenApply(Maximum::parse);
+    return nodes.write(Write.update(raising(value), false)).thenApply(Maximum::parse);
   }
 
   String raising(long value) {
     return "{\"op\":\"raise\",\"name\":" + Json.quoted(name) + ",\"value\":\"" + value + "\"}";
   }
 
-  /** The value at the responding node; empty if it was never raised. */
+
+  /** Removes the value, and with it the name. A raise that the responding node has not received survives. Retries go only to that node, which resets once.
+ *
+ * @return the removed value; empty if there was none, or the user may not read it
+ */
+  public OptionalLong reset() {
+return     Outcome.of(resetAsync());
+  }
+
+  /** As {@link #reset}, without waiting. */
+  public CompletableFuture<OptionalLong> resetAsync() {
+    return nodes.write(Write.update(resetting(), true)).thenApply(response -> Json.members(response).findNumber("removed"));
+  }
+
+String resetting() {
+return "{\"op\":\"resetMaximum\",\"name\":" + Json.quoted(name) + "}";
+}
+
+  /** The value at the responding node; empty if it was never raised, or was reset. */
   public OptionalLong value() {
     return Outcome.of(valueAsync());
   }
@@ -65,6 +83,6 @@ public final class Maximum {
   }
 
   static long parse(String maximum) {
-    return Long.parseLong(Json.members(maximum).value());
+    return Long.parseLong(Json.members(maximum).result("value"));
   }
 }

@@ -139,10 +139,6 @@ final class Nodes {
   }
 
   /** Writes a line; fails at once if the queue is full. */
-  CompletableFuture<String> write(String json, Line.Repetition repetition) {
-    return write(Write.forOneNode(json, repetition, false));
-  }
-
   CompletableFuture<String> write(Write write) {
     return write(write, timeout);
   }

@@ -77,6 +77,16 @@ public final class Parley implements AutoCloseable {
         .thenApply(byName -> List.copyOf(byName.values()));
   }
 
+/** How much a stream keeps, and whether it allows erasure. */
+public StreamRetention retention(String stream) {
+return new StreamRetention(nodes, stream, false);
+}
+
+/** Erases the payloads of entries. */
+public Erasures erasures() {
+return new Erasures(nodes);
+}
+
   /** Where a producer that uses {@link AppendOptions#withSource} can resume. */
   public SourceStatus source(String source) {
     return Outcome.of(sourceAsync(source));

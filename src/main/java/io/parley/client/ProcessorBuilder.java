@@ -32,6 +32,7 @@ public final class ProcessorBuilder {
   private Duration checkpointInterval = Duration.ofSeconds(10);
   private Duration backoff = Duration.ofMillis(100);
   private boolean rebuild;
+private boolean includesAbsent;
   private Processor.Listener listener = new Processor.Listener() {};
   private Executor executor;
 
@@ -136,6 +137,12 @@ public final class ProcessorBuilder {
     return this;
   }
 
+/** Makes the handler also get entries that have an {@link Entry#absence}. By default they count as handled. */
+public ProcessorBuilder includeAbsent() {
+includesAbsent = true;
+return this;
+}
+
   /** Sets who is told of restores, parked entries and errors. */
   public ProcessorBuilder listener(Processor.Listener listener) {
     this.listener = Objects.requireNonNull(listener, "listener");
@@ -200,6 +207,7 @@ public final class ProcessorBuilder {
             checkpointInterval,
             backoff,
             rebuild,
+includesAbsent,
             Objects.requireNonNull(handler, "handler"),
             listener));
   }

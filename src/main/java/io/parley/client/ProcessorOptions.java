@@ -17,6 +17,6 @@ record ProcessorOptions(
     Set<String> dropped,
     Duration checkpointInterval,
     Duration backoff,
-    boolean rebuild,
+    boolean rebuild, boolean includesAbsent,
     Processor.Handler handler,
     Processor.Listener listener) {}

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A node has refused the call, and nothing has changed; the message says what would be right. */
-public final class RefusedException extends ParleyException {
+public class RefusedException extends ParleyException {
   private static final long serialVersionUID = 1;
 
   private final int status;
@@ -35,9 +35,23 @@ public final class RefusedException extends ParleyException {
     this.nodeId = nodeId;
   }
 
+RefusedException(RefusedException other) {
+this(other.status, other.type, other.detail, other.node, other.nodeId);
+}
+
+/** As the subclass for its type, if there is one. */
+RefusedException typed(JsonObject problem) {
+return switch (type) {
+case CursorExpiredException.TYPE -> new CursorExpiredException(this, problem.text("first"));
+case ConfirmationRequiredException.TYPE -> new ConfirmationRequiredException(this, problem.number("entries"), problem.number("bytes"));
+case EntryGoneException.ERASED, EntryGoneException.EXPIRED, EntryGoneException.LOST -> new EntryGoneException(this, problem);
+default -> this;
+};
+}
+
   /** Each caller needs its own exception, because the caller's stack trace is added to it. */
   RefusedException copy() {
-    return new RefusedException(status, type, detail, node, nodeId);
+    return new RefusedException(this);
   }
 
   /** The node's explanation: the message without the node's name. */

@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import java.time.Duration;
 import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.Base64;
@@ -19,23 +20,48 @@ public final class Register<T> {
   private final String name;
   private final Codec<T> codec;
 
+/** A duration or a time; empty for never. */
+private final String expires;
+
   Register(Nodes nodes, String name, Codec<T> codec) {
+this(nodes, name, codec, "");
+}
+
+private Register(Nodes nodes, String name, Codec<T> codec, String expires) {
     this.nodes = nodes;
     this.name = name;
     this.codec = codec;
+this.expires = expires;
   }
 
   /** The same register, with another replication level for writes. */
   public Register<T> withLevel(ReplicationLevel level) {
-    return new Register<>(nodes.withLevel(level), name, codec);
-  }
+    return new Register<>(nodes.withLevel(level), name, codec, expires);
+}
+
+/** The same register, but each value that it writes disappears after this time, by the node's clock. That holds in batches too. A later write replaces the expiry. */
+public Register<T> expiringAfter(Duration time) {
+if (time.isNegative() || time.isZero()) {
+throw new IllegalArgumentException("time: got " + time + ", want more than 0");
+}
+return new Register<>(nodes, name, codec, time.toString());
+}
+
+/** As {@link #expiringAfter}, at a fixed time. */
+public Register<T> expiringAt(Instant time) {
+return new Register<>(nodes, name, codec, time.toString());
+}
+
+boolean isExpiring() {
+return !expires.isEmpty();
+}
 
   /** Its name. */
   public String name() {
     return name;
   }
 
-  /** The value at the node that answers; empty if it was never written or was deleted. */
+  /** The value at the node that answers; empty if it was never written, was deleted or has expired. */
   public Optional<Stored<T>> get() {
     return Outcome.of(getAsync());
   }
@@ -52,7 +78,7 @@ public final class Register<T> {
     return new Stored<>(
         codec.decode(answer.body()),
         tag.substring(1, tag.length() - 1),
-        Instant.parse(answer.headers().firstValue("Parley-Timestamp").orElseThrow()));
+        Instant.parse(answer.headers().firstValue("Parley-Timestamp").orElseThrow()), answer.headers().firstValue("Parley-Expires").map(Instant::parse));
   }
 
   /** Writes a value unconditionally. Returns the stamp of the write. */
@@ -111,11 +137,11 @@ public final class Register<T> {
             Json.quoted(name),
             Base64.getEncoder().encodeToString(codec.encode(value)),
             Json.quoted(codec.mediaType()),
-            condition);
+condition + (isExpiring() ? ",\"expires\":" + Json.quoted(expires) : ""));
   }
 
   private CompletableFuture<String> write(String line) {
-    return nodes.write(line, Line.Repetition.UPDATE).thenApply(Register::stamp);
+    return nodes.write(Write.update(line, isExpiring())).thenApply(Register::stamp);
   }
 
   /** Deletes the register. Succeeds even if it does not exist. */
@@ -128,7 +154,7 @@ public final class Register<T> {
     return write(deleting());
   }
 
-  /** As {@link Counter#watch}; empty if it is not set, was deleted, or its writes were lost. */
+  /** As {@link Counter#watch}; empty if it is not set, was deleted, has expired, or its writes were lost. */
   public Watch watch(Consumer<Optional<Stored<T>>> listener) {
     return nodes
         .watches()
@@ -139,7 +165,7 @@ public final class Register<T> {
 
   Stored<T> shown(JsonObject event) {
     return new Stored<>(
-        codec.decode(event.payload()), event.text("stamp"), Instant.parse(event.text("timestamp")));
+        codec.decode(event.payload()), event.text("stamp"), Instant.parse(event.text("timestamp")), event.find("expires").map(Instant::parse));
   }
 
   static String stamp(String written) {

@@ -30,8 +30,14 @@ final class Route {
    * @param hasKeys whether the node takes idempotency keys for counters and registers
    * @param hasStreams whether it takes streams, entry keys and identities, which needs all its
    *     peers upgraded
+   * @param hasRetention the same for resets and expiry
    */
-  record Target(URI address, String name, boolean hasKeys, boolean hasStreams) {}
+  record Target(URI address, String name, boolean hasKeys, boolean hasStreams, boolean hasRetention) {
+/** Without the features that need upgraded peers. */
+Target(URI address, String name, boolean hasKeys) {
+this(address, name, hasKeys, false, false);
+}
+}
 
   private final Calls calls;
   private final Directory directory;
@@ -157,7 +163,7 @@ final class Route {
             ? Json.items(status.json("features")).stream().map(Json::text).toList()
             : List.of();
     String name = features.contains("target") ? status.text("origin") : found;
-    target = new Target(address, name, features.contains("keys"), features.contains("streams"));
+    target = new Target(address, name, features.contains("keys"), features.contains("streams"), features.contains("retention"));
     misses = 0;
     return true;
   }
@@ -176,7 +182,7 @@ final class Route {
     String origin = servedBy(response).orElse(tried.name());
     directory.found(nodeOf(origin), tried.address());
     if (nodeOf(origin).equals(node)) {
-      target = new Target(tried.address(), origin, tried.hasKeys(), tried.hasStreams());
+      target = new Target(tried.address(), origin, tried.hasKeys(), tried.hasStreams(), tried.hasRetention());
     } else if (!hasMissed) {
       // The address is shared, and the node may have one of its own.
       hasMissed = true;
@@ -187,12 +193,12 @@ final class Route {
 
   /** Sends keys only with appends until the next probe, because an older node has responded. */
   synchronized void withoutKeys(Target tried) {
-    target = new Target(tried.address(), tried.name(), false, false);
+    target = new Target(tried.address(), tried.name(), false);
   }
 
   /** Adds no ids to appends until the next probe, because an older node has responded. */
   synchronized void withoutStreams(Target tried) {
-    target = new Target(tried.address(), tried.name(), tried.hasKeys(), false);
+    target = new Target(tried.address(), tried.name(), tried.hasKeys());
   }
 
   /** Whether the node is known to refuse streams, entry keys and identities. */

@@ -30,7 +30,7 @@ record SingleCall(Calls calls, Request request, String key, Lanes nodes, long en
     Lane lane = lanes.get(0);
     Route.Target target =
         Objects.requireNonNullElse(
-            lane.route().target(), new Route.Target(lane.node(), "", false, false));
+            lane.route().target(), new Route.Target(lane.node(), "", false));
     return send(lane, target)
         .thenCompose(
             read -> {
@@ -78,7 +78,7 @@ record SingleCall(Calls calls, Request request, String key, Lanes nodes, long en
     }
     return calls
         .after(Nodes.PAUSE)
-        .thenCompose(later -> send(lane, new Route.Target(lane.node(), target.name(), true, false)))
+        .thenCompose(later -> send(lane, new Route.Target(lane.node(), target.name(), true)))
         .thenCompose(read -> read.isSuccess() ? outcome(read) : retry(lane, target, read));
   }
 

@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import java.util.Optional;
 import java.time.Instant;
 
 /**
@@ -8,5 +9,11 @@ import java.time.Instant;
  * @param value what was written last
  * @param stamp uniquely identifies the write
  * @param timestamp when it was written
+ * @param expires when it disappears; empty for never
  */
-public record Stored<T>(T value, String stamp, Instant timestamp) {}
+public record Stored<T>(T value, String stamp, Instant timestamp, Optional<Instant> expires) {
+/** A value that does not expire. */
+public Stored(T value, String stamp, Instant timestamp) {
+this(value, stamp, timestamp, Optional.empty());
+}
+}

@@ -1,25 +1,26 @@
 package io.parley.client;
 
+import org.jspecify.annotations.Nullable;
 import java.time.Instant;
 
 /**
  * A stream, as the responding node has it.
  *
  * @param name its name
- * @param entries how many are stored, including copies of duplicates
+ * @param entries how many have a payload, including copies of duplicates
  * @param bytes the size of their payloads
- * @param firstWrite the earliest timestamp
- * @param lastWrite the latest timestamp
+ * @param firstWrite the earliest timestamp; null if it has no entries
+ * @param lastWrite the latest timestamp; null if it has no entries
  */
 public record StreamSummary(
-    String name, long entries, long bytes, Instant firstWrite, Instant lastWrite) {
+    String name, long entries, long bytes, @Nullable Instant firstWrite, @Nullable Instant lastWrite) {
   static StreamSummary of(String json) {
     JsonObject stream = Json.members(json);
     return new StreamSummary(
         stream.text("name"),
         stream.number("entries"),
         stream.number("bytes"),
-        Instant.parse(stream.text("firstWrite")),
-        Instant.parse(stream.text("lastWrite")));
+        stream.find("firstWrite").map(Instant::parse).orElse(null),
+        stream.find("lastWrite").map(Instant::parse).orElse(null));
   }
 }

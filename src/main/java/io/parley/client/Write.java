@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param json one line of a batch, or all lines of an atomic one, each with its line break
  * @param needsStreams whether a cluster with older nodes refuses it
+ * @param needsRetention whether it has a reset or an expiry, which need protocol 13
  * @param hasIdentity whether it consists of appends that each have an identity
  * @param optionalId identifies plain appends if their node takes ids
  */
@@ -16,19 +17,30 @@ record Write(
     byte[] json,
     Line.Repetition repetition,
     boolean needsStreams,
+boolean needsRetention,
     boolean hasIdentity,
     @Nullable String optionalId) {
   /** A write whose retry only the same node recognizes. */
   static Write forOneNode(String json, Line.Repetition repetition, boolean needsStreams) {
-    return new Write(encode(json), repetition, needsStreams, false, null);
-  }
+    return new Write(encode(json), repetition, needsStreams, false, false, null);
+}
+
+/** A write to a counter, maximum or register. */
+static Write update(String json, boolean needsRetention) {
+return new Write(encode(json), Line.Repetition.UPDATE, false, needsRetention, false, null);
+}
+
+/** An atomic batch that has such a write. */
+static Write atomicUpdate(String json, boolean needsStreams, boolean needsRetention) {
+return new Write(encode(json), Line.Repetition.ATOMIC, needsStreams, needsRetention, false, null);
+}
 
   static Write identified(String json, Line.Repetition repetition) {
-    return new Write(encode(json), repetition, true, true, null);
+    return new Write(encode(json), repetition, true, false, true, null);
   }
 
   static Write plainAppends(String json, Line.Repetition repetition) {
-    return new Write(encode(json), repetition, false, false, Append.newId());
+    return new Write(encode(json), repetition, false, false, false, Append.newId());
   }
 
   private static byte[] encode(String json) {

@@ -1,5 +1,8 @@
 package io.parley.client;
 
+import java.time.Instant;
+import java.util.Optional;
+import java.math.BigInteger;
 import static io.parley.client.AppendOptions.DEFAULT;
 import static io.parley.client.ParleyTest.connect;
 import static io.parley.client.testing.ClientContract.TEXT;
@@ -197,4 +200,43 @@ class FailoverTest {
           401, assertThrows(RefusedException.class, () -> client.counter("x").add(1)).status());
     }
   }
+
+@Test
+void aResetInDoubtIsRetriedOnlyWhereItsKeyIsKnown() {
+first.failNext(Fault.LOST_AFTER);
+parley.counter("c").reset();
+assertEquals(List.of("c"), first.entries());
+assertEquals(List.of(), second.entries());
+}
+
+@ParameterizedTest
+@ValueSource(booleans = {false, true})
+void aResetWhoseKeyIsLostEndsUnconfirmed(boolean atomic) {
+Maximum maximum = parley.maximum("m");
+first.failNext(Fault.WIPED_AFTER);
+assertThrows(UnconfirmedException.class, atomic ? parley.batch().reset(maximum)::commit : maximum::reset);
+assertEquals(List.of("m"), first.entries());
+assertEquals(List.of(), second.entries());
+}
+
+@Test
+void aResetThatWaitsForAnUpgradeDivertsNoOtherWrite() {
+first.withStreams(false);
+second.withStreams(false);
+CompletableFuture<BigInteger> reset = parley.counter("waits").resetAsync();
+parley.counter("a").add(1);
+parley.counter("b").add(1);
+assertEquals(List.of("a", "b"), first.entries());
+first.withStreams(true);
+assertEquals(BigInteger.valueOf(7), reset.join());
+}
+
+@Test
+void anEntryThatNoNodeHasIsLost() {
+first.feed("""
+    {"items":[{"origin":"n1~0000000000000001","sequence":0,"timestamp":"1970-01-01T00:00:00Z",
+    "mediaType":"text/plain","lost":{"time":"1970-01-01T00:00:00Z"}}],"next":"c","more":false}
+    """);
+assertEquals(Optional.of(new Absence(Absence.Cause.LOST, Instant.EPOCH, Optional.empty())), parley.log().read("", 1).entries().get(0).absence());
+}
 }

@@ -419,7 +419,7 @@ public final class UnreliableNode implements AutoCloseable {
         continue;
       }
       JsonObject write = Json.members(line);
-      if (!streams && needsStreams(line)) {
+      if (!streams && (needsStreams(line) || write.text("op").startsWith("reset"))) {
         items.add("{\"status\":503,\"body\":" + problem("replication", "n9 is older") + "}");
         continue;
       }
@@ -446,7 +446,7 @@ public final class UnreliableNode implements AutoCloseable {
       items.add(
           """
           {"status":201,"body":{"origin":"n1~0000000000000001","sequence":%d,"duplicate":%b,\
-          "timestamp":"2026-01-01T00:00:00.000000Z","name":"x","stamp":"s","value":"7"}}\
+          "timestamp":"2026-01-01T00:00:00.000000Z","name":"x","stamp":"s","value":"7","removed":"7"}}\
           """
               .formatted(sequence, sequence < before));
     }

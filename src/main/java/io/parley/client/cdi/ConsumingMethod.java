@@ -1,5 +1,7 @@
 package io.parley.client.cdi;
 
+import io.parley.client.CursorExpiredException;
+import io.parley.client.CursorStore;
 import io.parley.client.DatabaseCursors;
 import io.parley.client.Entry;
 import io.parley.client.LogConsumer;
@@ -28,13 +30,27 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
   /**
    * @throws NamingException if the server offers no transactions
    */
-  @SuppressWarnings("BanJNDI") // The names are the server's, and the application's own.
-  ConsumingMethod(BeanCalls bean, Method method, Parley parley) throws NamingException {
+ConsumingMethod(BeanCalls bean, Method method, Parley parley) throws NamingException {
+this(bean, method, parley, cursors(method));
+}
+
+ConsumingMethod(BeanCalls bean, Method method, Parley parley, CursorStore cursors) {
     this.bean = bean;
     this.method = method;
     method.setAccessible(true); // Its class may be the application's own.
-    Consumes how = method.getAnnotation(Consumes.class);
     needsEnd = method.isAnnotationPresent(FromNow.class);
+consumer = parley.streams(method.getAnnotation(Consumes.class).streams()).consumer(cursors, this::handle);
+if (method.isAnnotationPresent(IncludeAbsent.class)) {
+consumer.includeAbsent();
+}
+if (method.isAnnotationPresent(ContinueAtCut.class)) {
+consumer.continueAtCut();
+}
+}
+
+  @SuppressWarnings("BanJNDI") // The names are the server's, and the application's own.
+private static CursorStore cursors(Method method) throws NamingException {
+    Consumes how = method.getAnnotation(Consumes.class);
     DataSource database;
     try {
       database = InitialContext.doLookup(how.dataSource());
@@ -45,11 +61,8 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
           e);
     }
     UserTransaction transaction = InitialContext.doLookup("java:comp/UserTransaction");
-    consumer =
-        parley
-            .streams(how.streams())
-            .consumer(new DatabaseCursors(how.group(), database, transaction), this::handle);
-  }
+return new DatabaseCursors(how.group(), database, transaction);
+}
 
   private void handle(List<Entry> entries) {
     try {
@@ -96,6 +109,9 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
     try {
       consumer.run();
       return true;
+} catch (CursorExpiredException e) {
+LOG.log(System.Logger.Level.ERROR, "{0} has stopped, because retention has cut entries that it had not read. Add @ContinueAtCut to go on without them", method);
+return true;
     } catch (RuntimeException e) {
       return false;
     }

@@ -1,5 +1,6 @@
 package io.parley.client.cdi;
 
+import io.parley.client.Absence;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -70,6 +71,16 @@ class ProcessingMethodTest {
     static final State<String> UNNAMED = State.of("", Codec.text());
   }
 
+static class Reasons {
+private static final State<Long> REASONS = State.of("reasons", Codec.longs());
+
+@IncludeAbsent
+@Processes(group = "reasons")
+public void count(Entry entry, Partition partition) {
+partition.state(REASONS).merge(entry.absence().flatMap(Absence::reason).orElseThrow(), 1L, Long::sum);
+}
+}
+
   static class Wrong {
     @Processes(group = "g")
     public void noPartition(Entry entry) {}
@@ -105,6 +116,15 @@ class ProcessingMethodTest {
     }
     assertEquals(Map.of("tea", 1L), parley.group("words").read(Words.WORDS));
   }
+
+@Test
+void itGetsErasedEntriesIfItAsksForThem() {
+parley.erasures().erase(parley.log().append("x", Codec.text()), "asked");
+try (Processor processor = prepare(Reasons.class, "count").get()) {
+processor.awaitCaughtUp(Eventually.DEADLINE);
+}
+assertEquals(Map.of("asked", 1L), parley.group("reasons").read(Reasons.REASONS));
+}
 
   @ParameterizedTest
   @CsvSource({

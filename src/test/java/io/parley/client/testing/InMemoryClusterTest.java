@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The contract without any waiting, and what only the cluster in memory promises. */
-class InMemoryClusterTest implements StreamsContract, ProcessorsContract, ReceiptsContract {
+class InMemoryClusterTest implements StreamsContract, ProcessorsContract, ReceiptsContract, RetentionContract {
   private final InMemoryCluster cluster = InMemoryCluster.start(3);
 
   @AfterEach
@@ -66,6 +66,11 @@ class InMemoryClusterTest implements StreamsContract, ProcessorsContract, Receip
   public void split() {
     cluster.split();
   }
+
+@Override
+public void advance(Duration time) {
+cluster.advance(time);
+}
 
   @Override
   public void heal() {

@@ -33,7 +33,7 @@ class TestJarDependenciesTest {
       thread.setContextClassLoader(loader);
       assertThrows(ClassNotFoundException.class, () -> loader.loadClass("jakarta.inject.Inject"));
       Class<?> type = loader.loadClass(InMemoryClusterTest.class.getName());
-      for (Method method : ClientContract.class.getMethods()) {
+      for (Method method : RetentionContract.class.getMethods()) {
         if (method.isAnnotationPresent(Test.class)) {
           Object test = ReflectionSupport.newInstance(type);
           try {

@@ -1,5 +1,7 @@
 package io.parley.it.client;
 
+import java.time.Duration;
+import io.parley.client.testing.RetentionContract;
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 /** Real nodes pass the same tests as the in-memory cluster. */
 @Tag(Tier.DEFAULT)
 class ClientContractIT extends ClusterTest
-    implements StreamsContract, ProcessorsContract, ReceiptsContract {
+    implements StreamsContract, ProcessorsContract, ReceiptsContract, RetentionContract {
   private final String prefix = "contract-" + UUID.randomUUID() + ".";
   private final Map<String, Parley> clients = new HashMap<>();
 
@@ -67,6 +69,11 @@ class ClientContractIT extends ClusterTest
       }
     }
   }
+
+@Override
+public void advance(Duration time) {
+// Real clocks move by themselves.
+}
 
   @Override
   public void heal() {

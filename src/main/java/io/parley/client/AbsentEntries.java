@@ -1,0 +1,26 @@
+package io.parley.client;
+
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** Keeps entries without a payload from a handler, which would fail on them for ever. For one thread. */
+final class AbsentEntries {
+  private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
+
+  private final Consumer<String> warn;
+  private long nextWarning = System.nanoTime();
+
+  AbsentEntries(Consumer<String> warn) {
+    this.warn = warn;
+  }
+
+  /** Warns unless the entry was erased, because only then was it meant not to be read. */
+  boolean skips(Entry entry) {
+    Absence absence = entry.absence().orElse(null);
+    if (absence != null && absence.cause() != Absence.Cause.ERASED && System.nanoTime() - nextWarning >= 0) {
+      nextWarning = System.nanoTime() + WARNING_INTERVAL.toNanos();
+      warn.accept("skips entries without a payload, such as %s/%s of stream %s (%s)".formatted(entry.id().origin(), entry.id().sequence(), entry.stream(), absence));
+    }
+    return absence != null;
+  }
+}

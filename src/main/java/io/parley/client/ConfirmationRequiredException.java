@@ -1,0 +1,35 @@
+package io.parley.client;
+
+/**
+ * A policy would drop data at once, and was not stored.
+ *
+ * @see StreamRetention#confirmed
+ */
+public final class ConfirmationRequiredException extends RefusedException {
+  static final String TYPE = "urn:parley:problem:confirmation-required";
+  private static final long serialVersionUID = 1;
+
+  private final long entries;
+  private final long bytes;
+
+  /** Takes a node's explanation, and what the policy would drop. */
+  public ConfirmationRequiredException(String detail, long entries, long bytes) {
+    this(new RefusedException(Calls.CONFLICT, TYPE, detail), entries, bytes);
+  }
+
+  ConfirmationRequiredException(RefusedException refusal, long entries, long bytes) {
+    super(refusal);
+    this.entries = entries;
+    this.bytes = bytes;
+  }
+
+  /** How many entries would expire. */
+  public long entries() {
+    return entries;
+  }
+
+  /** The size of their payloads. */
+  public long bytes() {
+    return bytes;
+  }
+}

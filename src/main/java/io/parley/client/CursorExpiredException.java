@@ -1,0 +1,28 @@
+package io.parley.client;
+
+/**
+ * Retention has cut entries from the log that a cursor had not reached.
+ *
+ * @see LogConsumer#continueAtCut
+ */
+public final class CursorExpiredException extends RefusedException {
+  static final String TYPE = "urn:parley:problem:cursor-expired";
+  private static final long serialVersionUID = 1;
+
+  private final String first;
+
+  /** Takes a node's explanation, and the cursor to continue with. */
+  public CursorExpiredException(String detail, String first) {
+    this(new RefusedException(Calls.GONE, TYPE, detail), first);
+  }
+
+  CursorExpiredException(RefusedException refusal, String first) {
+    super(refusal);
+    this.first = first;
+  }
+
+  /** The cursor before the first unread entry that still exists. */
+  public String first() {
+    return first;
+  }
+}

@@ -1,0 +1,73 @@
+package io.parley.client;
+
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+/**
+ * Reads and changes a stream's policy, also before its first entry. Changes need the role {@code parley-admin}, and return the new policy. One that would drop data at once throws {@link ConfirmationRequiredException}. Immutable.
+ */
+public final class StreamRetention {
+  private final Nodes nodes;
+  private final String stream;
+  private final boolean confirmed;
+
+  StreamRetention(Nodes nodes, String stream, boolean confirmed) {
+    this.nodes = nodes;
+    this.stream = Arguments.stream(stream);
+    this.confirmed = confirmed;
+  }
+
+  /** The same, with another replication level for changes. */
+  public StreamRetention withLevel(ReplicationLevel level) {
+    return new StreamRetention(nodes.withLevel(level), stream, confirmed);
+  }
+
+  /** The same, but its changes may drop data at once. */
+  public StreamRetention confirmed() {
+    return new StreamRetention(nodes, stream, true);
+  }
+
+  /** The policy and its holds. An unknown stream has the default, without limits. */
+  public StreamPolicy policy() {
+    return Outcome.of(policyAsync());
+  }
+
+  /** As {@link #policy}, without waiting. */
+  public CompletableFuture<StreamPolicy> policyAsync() {
+    return nodes.find("streams/" + stream).thenApply(found -> found.map(Calls::object).map(StreamPolicy::of).orElse(StreamPolicy.DEFAULT));
+  }
+
+  /** Replaces the retention. It waits for peers and consumer groups, but not for a {@link LogConsumer}, whose cursor no node knows. */
+  public StreamPolicy keep(RetentionLimits limits) {
+    return Outcome.of(keepAsync(limits));
+  }
+
+  /** As {@link #keep}, without waiting. */
+  public CompletableFuture<StreamPolicy> keepAsync(RetentionLimits limits) {
+    return patch("retention", limits.patch());
+  }
+
+  /** Replaces the hard limit, which also drops entries that a peer or a group still needs. */
+  public StreamPolicy hardLimit(RetentionLimits limits) {
+    return Outcome.of(hardLimitAsync(limits));
+  }
+
+  /** As {@link #hardLimit}, without waiting. */
+  public CompletableFuture<StreamPolicy> hardLimitAsync(RetentionLimits limits) {
+    return patch("hardLimit", limits.patch());
+  }
+
+  /** Forbids erasure in this stream. This cannot be undone. */
+  public StreamPolicy forbidErasure() {
+    return Outcome.of(forbidErasureAsync());
+  }
+
+  /** As {@link #forbidErasure}, without waiting. */
+  public CompletableFuture<StreamPolicy> forbidErasureAsync() {
+    return patch("erasable", "false");
+  }
+
+  private CompletableFuture<StreamPolicy> patch(String field, String json) {
+    String path = "streams/" + stream + (confirmed ? "?confirm=true" : "");
+    return nodes.call(MemberCalls.request("PATCH", path, Json.object(Map.of(field, json)))).thenApply(Calls::object).thenApply(StreamPolicy::of);
+  }
+}

@@ -1,0 +1,34 @@
+package io.parley.client;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** Runs the page of recipes as it is printed. */
+class RecipesTest {
+  @Test
+  void eachRecipePasses(@TempDir Path folder) throws Exception {
+    URL[] classes = {Manual.compile(Manual.sources("src/docs/recipes.md"), folder).toUri().toURL()};
+    try (URLClassLoader loader = new URLClassLoader(classes, getClass().getClassLoader())) {
+      Class<?> page = loader.loadClass("ShopTest");
+      List<Method> recipes = Stream.of(page.getDeclaredMethods()).filter(method -> method.isAnnotationPresent(Test.class)).toList();
+      assertEquals(5, recipes.size());
+      for (Method recipe : recipes) {
+        Object test = ReflectionSupport.newInstance(page);
+        try {
+          assertDoesNotThrow(() -> ReflectionSupport.invokeMethod(recipe, test), recipe.getName());
+        } finally {
+          ReflectionSupport.invokeMethod(page.getDeclaredMethod("close"), test);
+        }
+      }
+    }
+  }
+}
