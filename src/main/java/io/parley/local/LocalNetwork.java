@@ -1,5 +1,8 @@
 package io.parley.local;
 
+import org.jspecify.annotations.Nullable;
+import io.parley.replica.LogIndex;
+import io.parley.crdt.VersionVector;
 import io.parley.crdt.Origin;
 import io.parley.gossip.ClockReading;
 import io.parley.gossip.Message;
@@ -59,11 +62,20 @@ public final class LocalNetwork {
    *
    * @param id see {@link Origin#requireNodeId}; an existing node with this id is replaced, as in a
    *     restart
-   * @param store the node's store; must not be shared
+   * @param store the node's store; must not be shared. Unless it is a {@link MemoryStore}, retention needs {@link #join(String, Store, LogIndex)}
    */
   public LocalNode join(String id, Store store) {
+return join(id, store, store instanceof MemoryStore memory ? memory.index() : null);
+}
+
+/**
+ * As {@link #join(String, Store)}.
+ *
+ * @param index of the store's log; without one, the node runs no cleaner
+ */
+public LocalNode join(String id, Store store, @Nullable LogIndex index) {
     nodes.remove(Origin.requireNodeId(id));
-    LocalNode joining = new LocalNode(id, store, this, new Random(random.nextLong()));
+    LocalNode joining = new LocalNode(id, store, index, this, new Random(random.nextLong()));
     for (LocalNode other : nodes.values()) {
       other.meets(id);
       joining.meets(other.id());
@@ -158,12 +170,38 @@ public final class LocalNetwork {
     elapsed = Math.max(elapsed, time - start);
   }
 
-  /** Half a second passes, every node gossips, and all resulting messages arrive. */
+  /** Half a second passes, every node gossips and runs a step of its cleaner, and all resulting messages arrive. */
   public void round() {
     elapsed += ROUND_MICROS;
     nodes.values().forEach(LocalNode::gossip);
-    deliver();
-  }
+nodes.values().forEach(LocalNode::clean);
+deliver();
+}
+
+/** As {@link #settle}, and finishes the retention, erasure and expiry that are due. */
+public void clean() {
+List<VersionVector> before;
+do {
+settle();
+before = versions();
+// A round finds what is stable from the peers' reports.
+nodes.values().forEach(LocalNode::pollPeers);
+deliver();
+nodes.values().forEach(LocalNode::gossipNow);
+deliver();
+for (LocalNode node : nodes.values()) {
+boolean more = true;
+while (more) {
+more = node.clean();
+deliver();
+}
+}
+} while (!versions().equals(before));
+}
+
+private List<VersionVector> versions() {
+return nodes.values().stream().map(node -> node.state().version()).toList();
+}
 
   /**
    * Lets the nodes that {@linkplain LocalNode#signWith have keys} sign and exchange heads, until

@@ -1,5 +1,8 @@
 package io.parley.local;
 
+import io.parley.retention.Cleaner;
+import io.parley.retention.CleanerStatus;
+import io.parley.replica.LogIndex;
 import io.parley.crdt.PnCounter;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.Committer;
@@ -43,11 +46,12 @@ public final class LocalNode {
   private final LocalNetwork network;
   private final Gossip gossip;
   private final Committer committer;
+private final @Nullable Cleaner cleaner;
   private final Random random;
   private final Queue<Consumer<Heads>> headTasks = new ArrayDeque<>();
   private @Nullable Heads heads;
 
-  LocalNode(String id, Store store, LocalNetwork network, Random random) {
+  LocalNode(String id, Store store, @Nullable LogIndex index, LocalNetwork network, Random random) {
     this.id = id;
     this.store = store;
     this.network = network;
@@ -55,6 +59,7 @@ public final class LocalNode {
     Replica replica = Replica.open(id, store, random.nextLong(), MAX_AHEAD, random);
     this.gossip = new Gossip(replica, new Sending(), random, GossipSettings.DEFAULT);
     this.committer = new Committer(replica, gossip);
+this.cleaner = index == null ? null : new Cleaner(replica, gossip, index, key -> Optional.empty(), Cleaner.Options.DEFAULT);
   }
 
   private final class Sending implements Transport {
@@ -104,15 +109,20 @@ public final class LocalNode {
     return Counters.of(name, store.named(CounterCell.KIND, name), state());
   }
 
-  /** A register's value; empty if there is none, or it was deleted. */
+  /** A register's value; empty if there is none, it was deleted, or it has expired. */
   public Optional<RegisterCell> register(String name) {
-    return store.only(RegisterCell.KIND, name).filter(cell -> !cell.deleted());
+    return store.only(RegisterCell.KIND, name).filter(cell -> !cell.deleted() && !cell.isExpired(network.time()));
   }
 
   /** What it knows of its peers. */
   public GossipStatus status() {
     return gossip.status();
   }
+
+/** Who holds retention up, as of the last round or {@link LocalNetwork#clean}. */
+public CleanerStatus cleanerStatus() {
+return cleaner == null ? CleanerStatus.IDLE : cleaner.status();
+}
 
   /** The writes that no peer has any more, for {@link Feed}. */
   public LostWrites lostWrites() {
@@ -169,6 +179,16 @@ public final class LocalNode {
   void loses(String other) {
     gossip.peerDown(other);
   }
+
+/** Runs one step of the cleaner, and returns whether it has more to do. */
+boolean clean() {
+Cleaner running = cleaner;
+return running != null && turn(batch -> running.step(batch, network.time()));
+}
+
+void pollPeers() {
+gossip.pollPeers(network.clock());
+}
 
   void gossipNow() {
     gossip.roundNow(network.clock());
