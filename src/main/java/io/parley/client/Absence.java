@@ -1,8 +1,9 @@
 package io.parley.client;
 
 import java.time.Instant;
-import java.util.Optional;
 import java.util.Locale;
+import java.util.Optional;
+
 /**
  * Why an {@link Entry} has no payload.
  *
@@ -27,7 +28,8 @@ public record Absence(Cause cause, Instant time, Optional<String> reason) {
     for (Cause cause : Cause.values()) {
       if (entry.has(cause.word)) {
         JsonObject absence = entry.object(cause.word);
-        return Optional.of(new Absence(cause, Instant.parse(absence.text("time")), absence.find("reason")));
+        return Optional.of(
+            new Absence(cause, Instant.parse(absence.text("time")), absence.find("reason")));
       }
     }
     return Optional.empty();

@@ -3,7 +3,10 @@ package io.parley.client;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Keeps entries without a payload from a handler, which would fail on them for ever. For one thread. */
+/**
+ * Keeps entries without a payload from a handler, which would fail on them for ever. For one
+ * thread.
+ */
 final class AbsentEntries {
   private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
@@ -17,9 +20,13 @@ final class AbsentEntries {
   /** Warns unless the entry was erased, because only then was it meant not to be read. */
   boolean skips(Entry entry) {
     Absence absence = entry.absence().orElse(null);
-    if (absence != null && absence.cause() != Absence.Cause.ERASED && System.nanoTime() - nextWarning >= 0) {
+    if (absence != null
+        && absence.cause() != Absence.Cause.ERASED
+        && System.nanoTime() - nextWarning >= 0) {
       nextWarning = System.nanoTime() + WARNING_INTERVAL.toNanos();
-      warn.accept("skips entries without a payload, such as %s/%s of stream %s (%s)".formatted(entry.id().origin(), entry.id().sequence(), entry.stream(), absence));
+      warn.accept(
+          "skips entries without a payload, such as %s/%s of stream %s (%s)"
+              .formatted(entry.id().origin(), entry.id().sequence(), entry.stream(), absence));
     }
     return absence != null;
   }

@@ -18,7 +18,9 @@ public final class AtomicBatch {
     ENTRY,
     COUNTER,
     MAXIMUM,
-REGISTER, COUNTER_RESET, MAXIMUM_RESET
+    REGISTER,
+    COUNTER_RESET,
+    MAXIMUM_RESET
   }
 
   /**
@@ -43,7 +45,7 @@ REGISTER, COUNTER_RESET, MAXIMUM_RESET
 
   private final List<Part> writes = new ArrayList<>();
   private Nodes nodes;
-private boolean needsRetention;
+  private boolean needsRetention;
 
   AtomicBatch(Nodes nodes) {
     this.nodes = nodes;
@@ -93,17 +95,17 @@ private boolean needsRetention;
     return with(Kind.MAXIMUM, maximum.name(), maximum.raising(value));
   }
 
-/** As {@link Counter#reset}. The result has no value for it, unless a later write sets one. */
-public AtomicBatch reset(Counter counter) {
-needsRetention = true;
-return with(Kind.COUNTER_RESET, counter.name(), counter.resetting());
-}
+  /** As {@link Counter#reset}. The result has no value for it, unless a later write sets one. */
+  public AtomicBatch reset(Counter counter) {
+    needsRetention = true;
+    return with(Kind.COUNTER_RESET, counter.name(), counter.resetting());
+  }
 
-/** As {@link #reset(Counter)}, for a maximum. */
-public AtomicBatch reset(Maximum maximum) {
-needsRetention = true;
-return with(Kind.MAXIMUM_RESET, maximum.name(), maximum.resetting());
-}
+  /** As {@link #reset(Counter)}, for a maximum. */
+  public AtomicBatch reset(Maximum maximum) {
+    needsRetention = true;
+    return with(Kind.MAXIMUM_RESET, maximum.name(), maximum.resetting());
+  }
 
   /** As {@link Register#put}. */
   public <T> AtomicBatch put(Register<T> register, T value) {
@@ -125,10 +127,10 @@ return with(Kind.MAXIMUM_RESET, maximum.name(), maximum.resetting());
     return with(Kind.REGISTER, register.name(), register.deleting());
   }
 
-private AtomicBatch withValue(Register<?> register, String line) {
-needsRetention |= register.isExpiring();
-return with(Kind.REGISTER, register.name(), line);
-}
+  private AtomicBatch withValue(Register<?> register, String line) {
+    needsRetention |= register.isExpiring();
+    return with(Kind.REGISTER, register.name(), line);
+  }
 
   private AtomicBatch with(Kind kind, String name, String line) {
     writes.add(new Part(kind, name, line, null));
@@ -185,8 +187,8 @@ return with(Kind.REGISTER, register.name(), line);
                 .find("value")
                 .ifPresent(value -> maxima.put(write.name(), Long.parseLong(value)));
         case REGISTER -> stamps.put(write.name(), Register.stamp(body));
-case COUNTER_RESET -> counters.remove(write.name());
-case MAXIMUM_RESET -> maxima.remove(write.name());
+        case COUNTER_RESET -> counters.remove(write.name());
+        case MAXIMUM_RESET -> maxima.remove(write.name());
       }
     }
     return new BatchResult(entries, counters, maxima, stamps);

@@ -306,12 +306,13 @@ final class Calls {
     JsonObject members = Json.members(problem);
     String why = members.has("detail") ? "detail" : "title";
     return new RefusedException(
-        status,
-        // RFC 9457, section 3.1: each may be left out.
-        members.has("type") ? members.text("type") : "about:blank",
-        members.has(why) ? members.text(why) : "status " + status,
-        Addresses.node(response.uri()),
-        Route.servedBy(response).map(Route::nodeOf).orElse("")).typed(members);
+            status,
+            // RFC 9457, section 3.1: each may be left out.
+            members.has("type") ? members.text("type") : "about:blank",
+            members.has(why) ? members.text(why) : "status " + status,
+            Addresses.node(response.uri()),
+            Route.servedBy(response).map(Route::nodeOf).orElse(""))
+        .typed(members);
   }
 
   /** Whether an answer that is not Parley's says that Parley was not reached. */

@@ -23,7 +23,7 @@ public final class ConfirmationRequiredException extends RefusedException {
     this.bytes = bytes;
   }
 
-  /** How many entries would expire. */
+  /** How many entries would expire; a lower limit if there are very many. */
   public long entries() {
     return entries;
   }

@@ -46,23 +46,27 @@ public final class Counter {
             BigInteger.valueOf(change).abs());
   }
 
-
-  /** Removes what the responding node has counted, and with it the name. Changes that it has not received survive, and concurrent resets remove nothing twice. Retries go only to that node, which resets once.
- *
- * @return the removed value; concurrent resets may each report the same changes
- */
+  /**
+   * Removes what the responding node has counted, and with it the name. Changes that it has not
+   * received survive, and concurrent resets remove nothing twice. Retries go only to that node,
+   * which resets once.
+   *
+   * @return the removed value; concurrent resets may each report the same changes
+   */
   public BigInteger reset() {
-return     Outcome.of(resetAsync());
+    return Outcome.of(resetAsync());
   }
 
   /** As {@link #reset}, without waiting. */
   public CompletableFuture<BigInteger> resetAsync() {
-    return nodes.write(Write.update(resetting(), true)).thenApply(response -> new BigInteger(Json.members(response).result("removed")));
+    return nodes
+        .write(Write.update(resetting(), true))
+        .thenApply(response -> new BigInteger(Json.members(response).result("removed")));
   }
 
-String resetting() {
-return "{\"op\":\"resetCounter\",\"name\":" + Json.quoted(name) + "}";
-}
+  String resetting() {
+    return "{\"op\":\"resetCounter\",\"name\":" + Json.quoted(name) + "}";
+  }
 
   /** The value at the node that answers; 0 if nobody has counted yet. */
   public BigInteger value() {

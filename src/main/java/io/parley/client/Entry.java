@@ -30,9 +30,19 @@ public record Entry(
     Optional<String> writer,
     Optional<EntryIdentity> identity,
     boolean conflict,
-    Optional<String> copyOf, Optional<Absence> absence) {
+    Optional<String> copyOf,
+    Optional<Absence> absence) {
   /** An entry that has its payload. */
-  public Entry(Appended id, String mediaType, byte[] bytes, String stream, Optional<String> key, Optional<String> writer, Optional<EntryIdentity> identity, boolean conflict, Optional<String> copyOf) {
+  public Entry(
+      Appended id,
+      String mediaType,
+      byte[] bytes,
+      String stream,
+      Optional<String> key,
+      Optional<String> writer,
+      Optional<EntryIdentity> identity,
+      boolean conflict,
+      Optional<String> copyOf) {
     this(id, mediaType, bytes, stream, key, writer, identity, conflict, copyOf, Optional.empty());
   }
 
@@ -67,7 +77,7 @@ public record Entry(
   }
 
   static Entry from(JsonObject entry) {
-Optional<Absence> absence = Absence.of(entry);
+    Optional<Absence> absence = Absence.of(entry);
     return new Entry(
         Appended.of(entry, false),
         entry.text("mediaType"),
@@ -77,7 +87,8 @@ Optional<Absence> absence = Absence.of(entry);
         entry.find("writer"),
         EntryIdentity.of(entry.find("id"), entry.find("source"), entry.find("sourceSequence")),
         entry.isTrue("conflict"),
-        entry.find("copyOf"), absence);
+        entry.find("copyOf"),
+        absence);
   }
 
   static Entry of(String origin, long sequence, HttpResponse<byte[]> response) {
@@ -117,9 +128,10 @@ Optional<Absence> absence = Absence.of(entry);
    * @throws IllegalStateException unless it {@linkplain #hasPayload has a payload}
    */
   public <T> T as(Codec<T> codec) {
-if (absence.isPresent()) {
-throw new IllegalStateException("Entry %s/%s has no payload (%s)".formatted(id.origin(), id.sequence(), absence.get()));
-}
+    if (absence.isPresent()) {
+      throw new IllegalStateException(
+          "Entry %s/%s has no payload (%s)".formatted(id.origin(), id.sequence(), absence.get()));
+    }
     return codec.decode(bytes);
   }
 }

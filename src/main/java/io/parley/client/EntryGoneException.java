@@ -2,6 +2,7 @@ package io.parley.client;
 
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+
 /** The refusal to read an entry that has no payload, or was cut from the log. */
 final class EntryGoneException extends RefusedException {
   static final String ERASED = "urn:parley:problem:erased";

@@ -2,8 +2,10 @@ package io.parley.client;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+
 /**
- * Erases payloads on all nodes, which needs the role {@code parley-admin}. The entries stay provable. Readers see the reason, so keep personal data out of it. Immutable.
+ * Erases payloads on all nodes, which needs the role {@code parley-admin}. The entries stay
+ * provable. Readers see the reason, so keep personal data out of it. Immutable.
  */
 public final class Erasures {
   private final Nodes nodes;
@@ -17,10 +19,11 @@ public final class Erasures {
     return new Erasures(nodes.withLevel(level));
   }
 
-  /** Erases one entry; a second time changes nothing.
- *
- * @throws RefusedException if its stream forbids erasure, or the node does not have it
- */
+  /**
+   * Erases one entry; a second time changes nothing.
+   *
+   * @throws RefusedException if its stream forbids erasure, or the node does not have it
+   */
   public Erasure erase(Appended id, String reason) {
     return Outcome.of(eraseAsync(id, reason));
   }
@@ -38,10 +41,13 @@ public final class Erasures {
   /** As {@link #erase(String, long, String)}, without waiting. */
   public CompletableFuture<Erasure> eraseAsync(String origin, long sequence, String reason) {
     String path = "log/entries/" + Nodes.segment(origin) + "/" + sequence + "/payload";
-return call("DELETE", Nodes.withParameter(path, "reason", reason), "");
+    return call("DELETE", Nodes.withParameter(path, "reason", reason), "");
   }
 
-  /** Erases all earlier entries with this key, also those that have not reached the node yet. Check {@link Erasure#skippedStreams}. */
+  /**
+   * Erases all earlier entries with this key, also those that have not reached the node yet. Check
+   * {@link Erasure#skippedStreams}.
+   */
   public Erasure eraseKey(String key, String reason) {
     return Outcome.of(eraseKeyAsync(key, reason));
   }
@@ -51,17 +57,25 @@ return call("DELETE", Nodes.withParameter(path, "reason", reason), "");
     return post(Map.of("key", Json.quoted(key), "reason", Json.quoted(reason)));
   }
 
-  /** As {@link #eraseKey}, in one stream.
- *
- * @throws RefusedException if it forbids erasure
- */
+  /**
+   * As {@link #eraseKey}, in one stream.
+   *
+   * @throws RefusedException if it forbids erasure
+   */
   public Erasure eraseKeyIn(String stream, String key, String reason) {
     return Outcome.of(eraseKeyInAsync(stream, key, reason));
   }
 
   /** As {@link #eraseKeyIn}, without waiting. */
   public CompletableFuture<Erasure> eraseKeyInAsync(String stream, String key, String reason) {
-    return post(Map.of("stream", Json.quoted(Arguments.stream(stream)), "key", Json.quoted(key), "reason", Json.quoted(reason)));
+    return post(
+        Map.of(
+            "stream",
+            Json.quoted(Arguments.stream(stream)),
+            "key",
+            Json.quoted(key),
+            "reason",
+            Json.quoted(reason)));
   }
 
   private CompletableFuture<Erasure> post(Map<String, String> body) {
@@ -69,6 +83,9 @@ return call("DELETE", Nodes.withParameter(path, "reason", reason), "");
   }
 
   private CompletableFuture<Erasure> call(String method, String path, String json) {
-    return nodes.call(MemberCalls.request(method, path, json)).thenApply(Calls::object).thenApply(Erasure::of);
+    return nodes
+        .call(MemberCalls.request(method, path, json))
+        .thenApply(Calls::object)
+        .thenApply(Erasure::of);
   }
 }

@@ -1,14 +1,15 @@
 package io.parley.client;
 
-import java.util.concurrent.CompletionException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import javax.sql.DataSource;
 
 /**
  * The log that all nodes share, or one of its streams. Entries are appended at any node, and never
- * changed, but their payloads can expire or be erased. The whole log reads all streams, and appends to {@code default}.
+ * changed, but their payloads can expire or be erased. The whole log reads all streams, and appends
+ * to {@code default}.
  */
 public final class EventLog extends LogView {
   private final String stream;
@@ -78,7 +79,10 @@ public final class EventLog extends LogView {
         .thenApply(response -> Appended.of(Json.members(response), options.identity().isPresent()));
   }
 
-  /** One entry, of any stream; empty if the responding node does not have it, or has cut it. It may have an {@link Entry#absence}. */
+  /**
+   * One entry, of any stream; empty if the responding node does not have it, or has cut it. It may
+   * have an {@link Entry#absence}.
+   */
   public Optional<Entry> entry(Appended id) {
     return Outcome.of(entryAsync(id));
   }
@@ -95,14 +99,16 @@ public final class EventLog extends LogView {
 
   /** As {@link #entry(String, long)}, without waiting. */
   public CompletableFuture<Optional<Entry>> entryAsync(String origin, long sequence) {
-return nodes.find("log/entries/" + Nodes.segment(origin) + "/" + sequence)
-.thenApply(found -> found.map(response -> Entry.of(origin, sequence, response)))
-.exceptionally(failure -> {
-if (Calls.cause(failure) instanceof EntryGoneException gone) {
-return gone.entry();
-}
-throw new CompletionException(Calls.cause(failure));
-});
+    return nodes
+        .find("log/entries/" + Nodes.segment(origin) + "/" + sequence)
+        .thenApply(found -> found.map(response -> Entry.of(origin, sequence, response)))
+        .exceptionally(
+            failure -> {
+              if (Calls.cause(failure) instanceof EntryGoneException gone) {
+                return gone.entry();
+              }
+              throw new CompletionException(Calls.cause(failure));
+            });
   }
 
   /**

@@ -24,11 +24,33 @@ public record GroupStatus(
     long checkpoints,
     Duration meanCheckpoint,
     long stateBytes,
-long parked, boolean overrun) {
-/** A group that retention has not overtaken. */
-public GroupStatus(String name, List<String> streams, Lag lag, List<String> members, List<Assignment> partitions, long moves, long checkpoints, Duration meanCheckpoint, long stateBytes, long parked) {
-this(name, streams, lag, members, partitions, moves, checkpoints, meanCheckpoint, stateBytes, parked, false);
-}
+    long parked,
+    boolean overrun) {
+  /** A group that retention has not overtaken. */
+  public GroupStatus(
+      String name,
+      List<String> streams,
+      Lag lag,
+      List<String> members,
+      List<Assignment> partitions,
+      long moves,
+      long checkpoints,
+      Duration meanCheckpoint,
+      long stateBytes,
+      long parked) {
+    this(
+        name,
+        streams,
+        lag,
+        members,
+        partitions,
+        moves,
+        checkpoints,
+        meanCheckpoint,
+        stateBytes,
+        parked,
+        false);
+  }
 
   /**
    * One partition.
@@ -55,7 +77,8 @@ this(name, streams, lag, members, partitions, moves, checkpoints, meanCheckpoint
         statistics.number("checkpoints"),
         duration(statistics.json("meanCheckpointMillis"), 1e6),
         statistics.number("stateBytes"),
-        statistics.number("parked"), json.isTrue("overrun"));
+        statistics.number("parked"),
+        json.isTrue("overrun"));
   }
 
   private static Assignment assignment(JsonObject json) {

@@ -1,6 +1,5 @@
 package io.parley.client;
 
-import java.util.OptionalLong;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -60,9 +60,9 @@ final class JsonObject {
     return Long.parseLong(json(name).replace("\"", ""));
   }
 
-OptionalLong findNumber(String name) {
-return has(name) ? OptionalLong.of(number(name)) : OptionalLong.empty();
-}
+  OptionalLong findNumber(String name) {
+    return has(name) ? OptionalLong.of(number(name)) : OptionalLong.empty();
+  }
 
   /** A nested object; an empty one if the member is absent. */
   JsonObject object(String name) {
@@ -85,7 +85,7 @@ return has(name) ? OptionalLong.of(number(name)) : OptionalLong.empty();
 
   /** A value of a counter or maximum. A node hides it from a user who may only write. */
   String result(String member) {
- if (!has(member) && has("name")) {
+    if (!has(member) && has("name")) {
       throw new IllegalStateException(
           "The write to %s took effect, but this user may not read the result. Use a batch, which omits it"
               .formatted(text("name")));

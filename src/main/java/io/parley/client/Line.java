@@ -74,10 +74,11 @@ final class Line {
     return write.needsStreams() || (identified && doubtful);
   }
 
-/** Whether this node or one of its peers is known to be too old for it. */
-boolean needsUpgradeOf(Route.Target target) {
-return (needsStreams() && !target.hasStreams()) || (write.needsRetention() && !target.hasRetention());
-}
+  /** Whether this node or one of its peers is known to be too old for it. */
+  boolean needsUpgradeOf(Route.Target target) {
+    return (needsStreams() && !target.hasStreams())
+        || (write.needsRetention() && !target.hasRetention());
+  }
 
   /**
    * Whether it goes to this node with an identity. A retry has the form of the attempt in doubt.

@@ -31,11 +31,13 @@ public final class LogConsumer implements Runnable, AutoCloseable {
   private final CursorStore cursors;
   private final Handler handler;
   private final CountDownLatch closed = new CountDownLatch(1);
-private final AbsentEntries absent = new AbsentEntries(warning -> LOG.log(System.Logger.Level.WARNING, "A consumer of the log " + warning));
+  private final AbsentEntries absent =
+      new AbsentEntries(
+          warning -> LOG.log(System.Logger.Level.WARNING, "A consumer of the log " + warning));
   private volatile @Nullable String reached;
   private volatile String start = "";
-private volatile boolean includesAbsent;
-private volatile boolean continuesAtCut;
+  private volatile boolean includesAbsent;
+  private volatile boolean continuesAtCut;
 
   LogConsumer(LogView log, CursorStore cursors, Handler handler) {
     this.log = log;
@@ -54,17 +56,23 @@ private volatile boolean continuesAtCut;
     return this;
   }
 
-/** Makes the handler also get entries that have an {@link Entry#absence}, and returns this consumer. */
-public LogConsumer includeAbsent() {
-includesAbsent = true;
-return this;
-}
+  /**
+   * Makes the handler also get entries that have an {@link Entry#absence}, and returns this
+   * consumer.
+   */
+  public LogConsumer includeAbsent() {
+    includesAbsent = true;
+    return this;
+  }
 
-/** Makes this consumer log a warning and go on if unread entries were cut from the log, and returns it. By default, {@link #run} throws {@link CursorExpiredException}. */
-public LogConsumer continueAtCut() {
-continuesAtCut = true;
-return this;
-}
+  /**
+   * Makes this consumer log a warning and go on if unread entries were cut from the log, and
+   * returns it. By default, {@link #run} throws {@link CursorExpiredException}.
+   */
+  public LogConsumer continueAtCut() {
+    continuesAtCut = true;
+    return this;
+  }
 
   /**
    * Consumes until it or its {@link Parley} is closed, or its thread is interrupted. It also ends
@@ -135,23 +143,27 @@ return this;
     }
   }
 
-private EventLog.Page read(String cursor) {
-try {
-return log.read(cursor, PAGE);
-} catch (CursorExpiredException e) {
-if (!continuesAtCut) {
-throw e;
-}
-LOG.log(System.Logger.Level.WARNING, "A consumer of the log continues at the cut: {0}", e.getMessage());
-return new EventLog.Page(List.of(), e.first(), true);
-}
-}
+  private EventLog.Page read(String cursor) {
+    try {
+      return log.read(cursor, PAGE);
+    } catch (CursorExpiredException e) {
+      if (!continuesAtCut) {
+        throw e;
+      }
+      LOG.log(
+          System.Logger.Level.WARNING,
+          "A consumer of the log continues at the cut: {0}",
+          e.getMessage());
+      return new EventLog.Page(List.of(), e.first(), true);
+    }
+  }
 
-private void handle(List<Entry> entries) {
-List<Entry> wanted = entries.stream().filter(entry -> includesAbsent || !absent.skips(entry)).toList();
-if (!wanted.isEmpty()) {
-handler.handle(wanted);
-}
+  private void handle(List<Entry> entries) {
+    List<Entry> wanted =
+        entries.stream().filter(entry -> includesAbsent || !absent.skips(entry)).toList();
+    if (!wanted.isEmpty()) {
+      handler.handle(wanted);
+    }
   }
 
   /**
@@ -163,14 +175,14 @@ handler.handle(wanted);
     if (cursor == null) {
       cursor = cursors.load();
     }
-try {
-    return log.lag(cursor.isEmpty() ? start : cursor);
-} catch (CursorExpiredException e) {
-if (!continuesAtCut) {
-throw e;
-}
-return log.lag(e.first());
-}
+    try {
+      return log.lag(cursor.isEmpty() ? start : cursor);
+    } catch (CursorExpiredException e) {
+      if (!continuesAtCut) {
+        throw e;
+      }
+      return log.lag(e.first());
+    }
   }
 
   private boolean goesOn() {

@@ -5,7 +5,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** A number that only rises, until it is reset. Its value is the greatest that any node was given. */
+/**
+ * A number that only rises, until it is reset. Its value is the greatest that any node was given.
+ */
 public final class Maximum {
   private final Nodes nodes;
   private final String name;
@@ -39,23 +41,26 @@ public final class Maximum {
     return "{\"op\":\"raise\",\"name\":" + Json.quoted(name) + ",\"value\":\"" + value + "\"}";
   }
 
-
-  /** Removes the value, and with it the name. A raise that the responding node has not received survives. Retries go only to that node, which resets once.
- *
- * @return the removed value; empty if there was none, or the user may not read it
- */
+  /**
+   * Removes the value, and with it the name. A raise that the responding node has not received
+   * survives. Retries go only to that node, which resets once.
+   *
+   * @return the removed value; empty if there was none, or the user may not read it
+   */
   public OptionalLong reset() {
-return     Outcome.of(resetAsync());
+    return Outcome.of(resetAsync());
   }
 
   /** As {@link #reset}, without waiting. */
   public CompletableFuture<OptionalLong> resetAsync() {
-    return nodes.write(Write.update(resetting(), true)).thenApply(response -> Json.members(response).findNumber("removed"));
+    return nodes
+        .write(Write.update(resetting(), true))
+        .thenApply(response -> Json.members(response).findNumber("removed"));
   }
 
-String resetting() {
-return "{\"op\":\"resetMaximum\",\"name\":" + Json.quoted(name) + "}";
-}
+  String resetting() {
+    return "{\"op\":\"resetMaximum\",\"name\":" + Json.quoted(name) + "}";
+  }
 
   /** The value at the responding node; empty if it was never raised, or was reset. */
   public OptionalLong value() {

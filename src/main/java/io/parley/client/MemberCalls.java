@@ -43,13 +43,18 @@ final class MemberCalls {
    * @param overrun whether it skips entries that were cut from the log
    */
   record Page(
-      Map<Integer, List<Item>> items, JsonObject cursors, Set<String> replayed, boolean more, boolean overrun) {
+      Map<Integer, List<Item>> items,
+      JsonObject cursors,
+      Set<String> replayed,
+      boolean more,
+      boolean overrun) {
     static Page of(JsonObject json) {
       return new Page(
           json.objects("items", Item::of).stream().collect(Collectors.groupingBy(Item::partition)),
           json.object("cursors"),
           json.items("replayed").stream().map(Json::text).collect(Collectors.toSet()),
-          json.isTrue("more"), json.isTrue("overrun"));
+          json.isTrue("more"),
+          json.isTrue("overrun"));
     }
   }
 

@@ -77,15 +77,15 @@ public final class Parley implements AutoCloseable {
         .thenApply(byName -> List.copyOf(byName.values()));
   }
 
-/** How much a stream keeps, and whether it allows erasure. */
-public StreamRetention retention(String stream) {
-return new StreamRetention(nodes, stream, false);
-}
+  /** How much a stream keeps, and whether it allows erasure. */
+  public StreamRetention retention(String stream) {
+    return new StreamRetention(nodes, stream, false);
+  }
 
-/** Erases the payloads of entries. */
-public Erasures erasures() {
-return new Erasures(nodes);
-}
+  /** Erases the payloads of entries. */
+  public Erasures erasures() {
+    return new Erasures(nodes);
+  }
 
   /** Where a producer that uses {@link AppendOptions#withSource} can resume. */
   public SourceStatus source(String source) {

@@ -183,7 +183,8 @@ final class PartitionUnit {
     if (item.replay() && !toReplay(lease).contains(item.ref())) {
       return;
     }
-    Throwable failure = events.skips(item.entry()) ? null : states.handle(options.handler(), item.entry());
+    Throwable failure =
+        events.skips(item.entry()) ? null : states.handle(options.handler(), item.entry());
     if (failure != null) {
       rethrowUnlessOfEntry(failure);
       if (stopping.getAsBoolean()) {

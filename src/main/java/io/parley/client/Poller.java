@@ -106,9 +106,9 @@ final class Poller {
     try {
       MemberCalls.Page page = MemberCalls.await(poll.response());
       retries.reset();
-if (page.overrun()) {
-context.events().warn("continues at the cut; retention dropped unhandled entries", null);
-}
+      if (page.overrun()) {
+        context.events().warn("continues at the cut; retention dropped unhandled entries", null);
+      }
       empty = page.items().isEmpty() && !page.more() ? poll : null;
       if (empty != null && poll.waits()) {
         // A node also ends the wait when it has news for the member.

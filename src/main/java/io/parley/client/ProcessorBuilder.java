@@ -32,7 +32,7 @@ public final class ProcessorBuilder {
   private Duration checkpointInterval = Duration.ofSeconds(10);
   private Duration backoff = Duration.ofMillis(100);
   private boolean rebuild;
-private boolean includesAbsent;
+  private boolean includesAbsent;
   private Processor.Listener listener = new Processor.Listener() {};
   private Executor executor;
 
@@ -137,11 +137,14 @@ private boolean includesAbsent;
     return this;
   }
 
-/** Makes the handler also get entries that have an {@link Entry#absence}. By default they count as handled. */
-public ProcessorBuilder includeAbsent() {
-includesAbsent = true;
-return this;
-}
+  /**
+   * Makes the handler also get entries that have an {@link Entry#absence}. By default they count as
+   * handled.
+   */
+  public ProcessorBuilder includeAbsent() {
+    includesAbsent = true;
+    return this;
+  }
 
   /** Sets who is told of restores, parked entries and errors. */
   public ProcessorBuilder listener(Processor.Listener listener) {
@@ -207,7 +210,7 @@ return this;
             checkpointInterval,
             backoff,
             rebuild,
-includesAbsent,
+            includesAbsent,
             Objects.requireNonNull(handler, "handler"),
             listener));
   }

@@ -10,7 +10,7 @@ final class ProcessorEvents {
   private static final Duration WARNING_INTERVAL = Duration.ofSeconds(30);
 
   private final ProcessorOptions options;
-private final AbsentEntries absent = new AbsentEntries(warning -> warn(warning, null));
+  private final AbsentEntries absent = new AbsentEntries(warning -> warn(warning, null));
   private long nextWarning = System.nanoTime();
   private @Nullable Throwable lastRetried;
 
@@ -31,10 +31,10 @@ private final AbsentEntries absent = new AbsentEntries(warning -> warn(warning, 
     tell(listener -> listener.parked(item.partition(), item.entry(), cause));
   }
 
-/** Whether the handler is not to get this entry. Only for the handler's thread. */
-boolean skips(Entry entry) {
-return !options.includesAbsent() && absent.skips(entry);
-}
+  /** Whether the handler is not to get this entry. Only for the handler's thread. */
+  boolean skips(Entry entry) {
+    return !options.includesAbsent() && absent.skips(entry);
+  }
 
   void released(int partition) {
     tell(listener -> listener.released(partition));

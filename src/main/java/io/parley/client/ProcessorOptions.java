@@ -17,6 +17,7 @@ record ProcessorOptions(
     Set<String> dropped,
     Duration checkpointInterval,
     Duration backoff,
-    boolean rebuild, boolean includesAbsent,
+    boolean rebuild,
+    boolean includesAbsent,
     Processor.Handler handler,
     Processor.Listener listener) {}

@@ -35,19 +35,22 @@ public class RefusedException extends ParleyException {
     this.nodeId = nodeId;
   }
 
-RefusedException(RefusedException other) {
-this(other.status, other.type, other.detail, other.node, other.nodeId);
-}
+  RefusedException(RefusedException other) {
+    this(other.status, other.type, other.detail, other.node, other.nodeId);
+  }
 
-/** As the subclass for its type, if there is one. */
-RefusedException typed(JsonObject problem) {
-return switch (type) {
-case CursorExpiredException.TYPE -> new CursorExpiredException(this, problem.text("first"));
-case ConfirmationRequiredException.TYPE -> new ConfirmationRequiredException(this, problem.number("entries"), problem.number("bytes"));
-case EntryGoneException.ERASED, EntryGoneException.EXPIRED, EntryGoneException.LOST -> new EntryGoneException(this, problem);
-default -> this;
-};
-}
+  /** As the subclass for its type, if there is one. */
+  RefusedException typed(JsonObject problem) {
+    return switch (type) {
+      case CursorExpiredException.TYPE -> new CursorExpiredException(this, problem.text("first"));
+      case ConfirmationRequiredException.TYPE ->
+          new ConfirmationRequiredException(
+              this, problem.number("entries"), problem.number("bytes"));
+      case EntryGoneException.ERASED, EntryGoneException.EXPIRED, EntryGoneException.LOST ->
+          new EntryGoneException(this, problem);
+      default -> this;
+    };
+  }
 
   /** Each caller needs its own exception, because the caller's stack trace is added to it. */
   RefusedException copy() {

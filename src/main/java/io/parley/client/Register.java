@@ -1,7 +1,7 @@
 package io.parley.client;
 
-import java.time.Duration;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
@@ -20,48 +20,53 @@ public final class Register<T> {
   private final String name;
   private final Codec<T> codec;
 
-/** A duration or a time; empty for never. */
-private final String expires;
+  /** A duration or a time; empty for never. */
+  private final String expires;
 
   Register(Nodes nodes, String name, Codec<T> codec) {
-this(nodes, name, codec, "");
-}
+    this(nodes, name, codec, "");
+  }
 
-private Register(Nodes nodes, String name, Codec<T> codec, String expires) {
+  private Register(Nodes nodes, String name, Codec<T> codec, String expires) {
     this.nodes = nodes;
     this.name = name;
     this.codec = codec;
-this.expires = expires;
+    this.expires = expires;
   }
 
   /** The same register, with another replication level for writes. */
   public Register<T> withLevel(ReplicationLevel level) {
     return new Register<>(nodes.withLevel(level), name, codec, expires);
-}
+  }
 
-/** The same register, but each value that it writes disappears after this time, by the node's clock. That holds in batches too. A later write replaces the expiry. */
-public Register<T> expiringAfter(Duration time) {
-if (time.isNegative() || time.isZero()) {
-throw new IllegalArgumentException("time: got " + time + ", want more than 0");
-}
-return new Register<>(nodes, name, codec, time.toString());
-}
+  /**
+   * The same register, but each value that it writes disappears after this time, by the node's
+   * clock. That holds in batches too. A later write replaces the expiry.
+   */
+  public Register<T> expiringAfter(Duration time) {
+    if (time.isNegative() || time.isZero()) {
+      throw new IllegalArgumentException("time: got " + time + ", want more than 0");
+    }
+    return new Register<>(nodes, name, codec, time.toString());
+  }
 
-/** As {@link #expiringAfter}, at a fixed time. */
-public Register<T> expiringAt(Instant time) {
-return new Register<>(nodes, name, codec, time.toString());
-}
+  /** As {@link #expiringAfter}, at a fixed time. */
+  public Register<T> expiringAt(Instant time) {
+    return new Register<>(nodes, name, codec, time.toString());
+  }
 
-boolean isExpiring() {
-return !expires.isEmpty();
-}
+  boolean isExpiring() {
+    return !expires.isEmpty();
+  }
 
   /** Its name. */
   public String name() {
     return name;
   }
 
-  /** The value at the node that answers; empty if it was never written, was deleted or has expired. */
+  /**
+   * The value at the node that answers; empty if it was never written, was deleted or has expired.
+   */
   public Optional<Stored<T>> get() {
     return Outcome.of(getAsync());
   }
@@ -78,7 +83,8 @@ return !expires.isEmpty();
     return new Stored<>(
         codec.decode(answer.body()),
         tag.substring(1, tag.length() - 1),
-        Instant.parse(answer.headers().firstValue("Parley-Timestamp").orElseThrow()), answer.headers().firstValue("Parley-Expires").map(Instant::parse));
+        Instant.parse(answer.headers().firstValue("Parley-Timestamp").orElseThrow()),
+        answer.headers().firstValue("Parley-Expires").map(Instant::parse));
   }
 
   /** Writes a value unconditionally. Returns the stamp of the write. */
@@ -137,7 +143,7 @@ return !expires.isEmpty();
             Json.quoted(name),
             Base64.getEncoder().encodeToString(codec.encode(value)),
             Json.quoted(codec.mediaType()),
-condition + (isExpiring() ? ",\"expires\":" + Json.quoted(expires) : ""));
+            condition + (isExpiring() ? ",\"expires\":" + Json.quoted(expires) : ""));
   }
 
   private CompletableFuture<String> write(String line) {
@@ -154,7 +160,10 @@ condition + (isExpiring() ? ",\"expires\":" + Json.quoted(expires) : ""));
     return write(deleting());
   }
 
-  /** As {@link Counter#watch}; empty if it is not set, was deleted, has expired, or its writes were lost. */
+  /**
+   * As {@link Counter#watch}; empty if it is not set, was deleted, has expired, or its writes were
+   * lost.
+   */
   public Watch watch(Consumer<Optional<Stored<T>>> listener) {
     return nodes
         .watches()
@@ -165,7 +174,10 @@ condition + (isExpiring() ? ",\"expires\":" + Json.quoted(expires) : ""));
 
   Stored<T> shown(JsonObject event) {
     return new Stored<>(
-        codec.decode(event.payload()), event.text("stamp"), Instant.parse(event.text("timestamp")), event.find("expires").map(Instant::parse));
+        codec.decode(event.payload()),
+        event.text("stamp"),
+        Instant.parse(event.text("timestamp")),
+        event.find("expires").map(Instant::parse));
   }
 
   static String stamp(String written) {

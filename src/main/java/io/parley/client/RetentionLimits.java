@@ -3,6 +3,7 @@ package io.parley.client;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+
 /**
  * How much of a stream to keep. The oldest entries expire when any limit is exceeded.
  *
@@ -12,7 +13,8 @@ import java.util.OptionalLong;
  */
 public record RetentionLimits(Optional<Duration> age, OptionalLong entries, OptionalLong bytes) {
   /** Keeps everything for ever. */
-  public static final RetentionLimits NONE = new RetentionLimits(Optional.empty(), OptionalLong.empty(), OptionalLong.empty());
+  public static final RetentionLimits NONE =
+      new RetentionLimits(Optional.empty(), OptionalLong.empty(), OptionalLong.empty());
 
   /** Limits only the age. */
   public static RetentionLimits ofAge(Duration max) {
@@ -45,13 +47,19 @@ public record RetentionLimits(Optional<Duration> age, OptionalLong entries, Opti
   }
 
   static RetentionLimits of(JsonObject limits) {
-    return new RetentionLimits(limits.find("age").map(Duration::parse), limits.findNumber("entries"), limits.findNumber("bytes"));
+    return new RetentionLimits(
+        limits.find("age").map(Duration::parse),
+        limits.findNumber("entries"),
+        limits.findNumber("bytes"));
   }
-
 
   /** A merge patch that also removes the limits that are not set. */
   String patch() {
-    return "{\"age\":%s,\"entries\":%s,\"bytes\":%s}".formatted(age.map(Duration::toString).map(Json::quoted).orElse("null"), json(entries), json(bytes));
+    return "{\"age\":%s,\"entries\":%s,\"bytes\":%s}"
+        .formatted(
+            age.map(Duration::toString).map(Json::quoted).orElse("null"),
+            json(entries),
+            json(bytes));
   }
 
   private static String json(OptionalLong limit) {

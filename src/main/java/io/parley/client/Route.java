@@ -32,12 +32,13 @@ final class Route {
    *     peers upgraded
    * @param hasRetention the same for resets and expiry
    */
-  record Target(URI address, String name, boolean hasKeys, boolean hasStreams, boolean hasRetention) {
-/** Without the features that need upgraded peers. */
-Target(URI address, String name, boolean hasKeys) {
-this(address, name, hasKeys, false, false);
-}
-}
+  record Target(
+      URI address, String name, boolean hasKeys, boolean hasStreams, boolean hasRetention) {
+    /** Without the features that need upgraded peers. */
+    Target(URI address, String name, boolean hasKeys) {
+      this(address, name, hasKeys, false, false);
+    }
+  }
 
   private final Calls calls;
   private final Directory directory;
@@ -163,7 +164,13 @@ this(address, name, hasKeys, false, false);
             ? Json.items(status.json("features")).stream().map(Json::text).toList()
             : List.of();
     String name = features.contains("target") ? status.text("origin") : found;
-    target = new Target(address, name, features.contains("keys"), features.contains("streams"), features.contains("retention"));
+    target =
+        new Target(
+            address,
+            name,
+            features.contains("keys"),
+            features.contains("streams"),
+            features.contains("retention"));
     misses = 0;
     return true;
   }
@@ -182,7 +189,9 @@ this(address, name, hasKeys, false, false);
     String origin = servedBy(response).orElse(tried.name());
     directory.found(nodeOf(origin), tried.address());
     if (nodeOf(origin).equals(node)) {
-      target = new Target(tried.address(), origin, tried.hasKeys(), tried.hasStreams(), tried.hasRetention());
+      target =
+          new Target(
+              tried.address(), origin, tried.hasKeys(), tried.hasStreams(), tried.hasRetention());
     } else if (!hasMissed) {
       // The address is shared, and the node may have one of its own.
       hasMissed = true;

@@ -29,8 +29,7 @@ record SingleCall(Calls calls, Request request, String key, Lanes nodes, long en
   private CompletableFuture<HttpResponse<byte[]>> to(List<Lane> lanes, boolean behind) {
     Lane lane = lanes.get(0);
     Route.Target target =
-        Objects.requireNonNullElse(
-            lane.route().target(), new Route.Target(lane.node(), "", false));
+        Objects.requireNonNullElse(lane.route().target(), new Route.Target(lane.node(), "", false));
     return send(lane, target)
         .thenCompose(
             read -> {

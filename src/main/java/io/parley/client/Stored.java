@@ -1,7 +1,7 @@
 package io.parley.client;
 
-import java.util.Optional;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * A register's content.
@@ -12,8 +12,8 @@ import java.time.Instant;
  * @param expires when it disappears; empty for never
  */
 public record Stored<T>(T value, String stamp, Instant timestamp, Optional<Instant> expires) {
-/** A value that does not expire. */
-public Stored(T value, String stamp, Instant timestamp) {
-this(value, stamp, timestamp, Optional.empty());
-}
+  /** A value that does not expire. */
+  public Stored(T value, String stamp, Instant timestamp) {
+    this(value, stamp, timestamp, Optional.empty());
+  }
 }

@@ -2,6 +2,7 @@ package io.parley.client;
 
 import java.time.Instant;
 import java.util.List;
+
 /**
  * What a stream keeps, as the responding node has it.
  *
@@ -10,13 +11,16 @@ import java.util.List;
  * @param erasable whether its entries may be erased
  * @param heldBy who keeps entries beyond the retention
  */
-public record StreamPolicy(RetentionLimits retention, RetentionLimits hardLimit, boolean erasable, List<Hold> heldBy) {
-  static final StreamPolicy DEFAULT = new StreamPolicy(RetentionLimits.NONE, RetentionLimits.NONE, true, List.of());
+public record StreamPolicy(
+    RetentionLimits retention, RetentionLimits hardLimit, boolean erasable, List<Hold> heldBy) {
+  static final StreamPolicy DEFAULT =
+      new StreamPolicy(RetentionLimits.NONE, RetentionLimits.NONE, true, List.of());
 
   /**
    * Something that holds retention up.
    *
-   * @param kind {@code peer}, {@code group}, {@code state}, {@code parked}, {@code stream} or {@code identity}
+   * @param kind {@code peer}, {@code group}, {@code state}, {@code parked}, {@code stream} or
+   *     {@code identity}
    * @param name of the peer, group or stream; empty if the user may not see it
    * @param since the time from which it holds entries
    */
@@ -32,6 +36,12 @@ public record StreamPolicy(RetentionLimits retention, RetentionLimits hardLimit,
         RetentionLimits.of(stream.object("retention")),
         RetentionLimits.of(stream.object("hardLimit")),
         !stream.has("erasable") || stream.isTrue("erasable"),
-        stream.objects("heldBy", hold -> new Hold(hold.text("kind"), hold.find("name").orElse(""), Instant.parse(hold.text("since")))));
+        stream.objects(
+            "heldBy",
+            hold ->
+                new Hold(
+                    hold.text("kind"),
+                    hold.find("name").orElse(""),
+                    Instant.parse(hold.text("since")))));
   }
 }

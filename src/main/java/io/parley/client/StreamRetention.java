@@ -2,8 +2,11 @@ package io.parley.client;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+
 /**
- * Reads and changes a stream's policy, also before its first entry. Changes need the role {@code parley-admin}, and return the new policy. One that would drop data at once throws {@link ConfirmationRequiredException}. Immutable.
+ * Reads and changes a stream's policy, also before its first entry. Changes need the role {@code
+ * parley-admin}, and return the new policy. One that would drop data at once throws {@link
+ * ConfirmationRequiredException}. Immutable.
  */
 public final class StreamRetention {
   private final Nodes nodes;
@@ -33,10 +36,16 @@ public final class StreamRetention {
 
   /** As {@link #policy}, without waiting. */
   public CompletableFuture<StreamPolicy> policyAsync() {
-    return nodes.find("streams/" + stream).thenApply(found -> found.map(Calls::object).map(StreamPolicy::of).orElse(StreamPolicy.DEFAULT));
+    return nodes
+        .find("streams/" + stream)
+        .thenApply(
+            found -> found.map(Calls::object).map(StreamPolicy::of).orElse(StreamPolicy.DEFAULT));
   }
 
-  /** Replaces the retention. It waits for peers and consumer groups, but not for a {@link LogConsumer}, whose cursor no node knows. */
+  /**
+   * Replaces the retention. It waits for peers and consumer groups, but not for a {@link
+   * LogConsumer}, whose cursor no node knows.
+   */
   public StreamPolicy keep(RetentionLimits limits) {
     return Outcome.of(keepAsync(limits));
   }
@@ -68,6 +77,9 @@ public final class StreamRetention {
 
   private CompletableFuture<StreamPolicy> patch(String field, String json) {
     String path = "streams/" + stream + (confirmed ? "?confirm=true" : "");
-    return nodes.call(MemberCalls.request("PATCH", path, Json.object(Map.of(field, json)))).thenApply(Calls::object).thenApply(StreamPolicy::of);
+    return nodes
+        .call(MemberCalls.request("PATCH", path, Json.object(Map.of(field, json))))
+        .thenApply(Calls::object)
+        .thenApply(StreamPolicy::of);
   }
 }

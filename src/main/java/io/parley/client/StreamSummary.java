@@ -1,7 +1,7 @@
 package io.parley.client;
 
-import org.jspecify.annotations.Nullable;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A stream, as the responding node has it.
@@ -13,7 +13,11 @@ import java.time.Instant;
  * @param lastWrite the latest timestamp; null if it has no entries
  */
 public record StreamSummary(
-    String name, long entries, long bytes, @Nullable Instant firstWrite, @Nullable Instant lastWrite) {
+    String name,
+    long entries,
+    long bytes,
+    @Nullable Instant firstWrite,
+    @Nullable Instant lastWrite) {
   static StreamSummary of(String json) {
     JsonObject stream = Json.members(json);
     return new StreamSummary(

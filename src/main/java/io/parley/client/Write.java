@@ -17,23 +17,24 @@ record Write(
     byte[] json,
     Line.Repetition repetition,
     boolean needsStreams,
-boolean needsRetention,
+    boolean needsRetention,
     boolean hasIdentity,
     @Nullable String optionalId) {
   /** A write whose retry only the same node recognizes. */
   static Write forOneNode(String json, Line.Repetition repetition, boolean needsStreams) {
     return new Write(encode(json), repetition, needsStreams, false, false, null);
-}
+  }
 
-/** A write to a counter, maximum or register. */
-static Write update(String json, boolean needsRetention) {
-return new Write(encode(json), Line.Repetition.UPDATE, false, needsRetention, false, null);
-}
+  /** A write to a counter, maximum or register. */
+  static Write update(String json, boolean needsRetention) {
+    return new Write(encode(json), Line.Repetition.UPDATE, false, needsRetention, false, null);
+  }
 
-/** An atomic batch that has such a write. */
-static Write atomicUpdate(String json, boolean needsStreams, boolean needsRetention) {
-return new Write(encode(json), Line.Repetition.ATOMIC, needsStreams, needsRetention, false, null);
-}
+  /** An atomic batch that has such a write. */
+  static Write atomicUpdate(String json, boolean needsStreams, boolean needsRetention) {
+    return new Write(
+        encode(json), Line.Repetition.ATOMIC, needsStreams, needsRetention, false, null);
+  }
 
   static Write identified(String json, Line.Repetition repetition) {
     return new Write(encode(json), repetition, true, false, true, null);

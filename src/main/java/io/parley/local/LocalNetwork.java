@@ -1,12 +1,11 @@
 package io.parley.local;
 
-import org.jspecify.annotations.Nullable;
-import io.parley.replica.LogIndex;
-import io.parley.crdt.VersionVector;
 import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
 import io.parley.gossip.ClockReading;
 import io.parley.gossip.Message;
 import io.parley.head.HeadsState;
+import io.parley.replica.LogIndex;
 import io.parley.replica.Store;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -17,6 +16,7 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Nodes in one process that gossip with each other. A message arrives in the next {@link #round} or
@@ -62,18 +62,19 @@ public final class LocalNetwork {
    *
    * @param id see {@link Origin#requireNodeId}; an existing node with this id is replaced, as in a
    *     restart
-   * @param store the node's store; must not be shared. Unless it is a {@link MemoryStore}, retention needs {@link #join(String, Store, LogIndex)}
+   * @param store the node's store; must not be shared. Unless it is a {@link MemoryStore},
+   *     retention needs {@link #join(String, Store, LogIndex)}
    */
   public LocalNode join(String id, Store store) {
-return join(id, store, store instanceof MemoryStore memory ? memory.index() : null);
-}
+    return join(id, store, store instanceof MemoryStore memory ? memory.index() : null);
+  }
 
-/**
- * As {@link #join(String, Store)}.
- *
- * @param index of the store's log; without one, the node runs no cleaner
- */
-public LocalNode join(String id, Store store, @Nullable LogIndex index) {
+  /**
+   * As {@link #join(String, Store)}.
+   *
+   * @param index of the store's log; without one, the node runs no cleaner
+   */
+  public LocalNode join(String id, Store store, @Nullable LogIndex index) {
     nodes.remove(Origin.requireNodeId(id));
     LocalNode joining = new LocalNode(id, store, index, this, new Random(random.nextLong()));
     for (LocalNode other : nodes.values()) {
@@ -170,38 +171,41 @@ public LocalNode join(String id, Store store, @Nullable LogIndex index) {
     elapsed = Math.max(elapsed, time - start);
   }
 
-  /** Half a second passes, every node gossips and runs a step of its cleaner, and all resulting messages arrive. */
+  /**
+   * Half a second passes, every node gossips and runs a step of its cleaner, and all resulting
+   * messages arrive.
+   */
   public void round() {
     elapsed += ROUND_MICROS;
     nodes.values().forEach(LocalNode::gossip);
-nodes.values().forEach(LocalNode::clean);
-deliver();
-}
+    nodes.values().forEach(LocalNode::clean);
+    deliver();
+  }
 
-/** As {@link #settle}, and finishes the retention, erasure and expiry that are due. */
-public void clean() {
-List<VersionVector> before;
-do {
-settle();
-before = versions();
-// A round finds what is stable from the peers' reports.
-nodes.values().forEach(LocalNode::pollPeers);
-deliver();
-nodes.values().forEach(LocalNode::gossipNow);
-deliver();
-for (LocalNode node : nodes.values()) {
-boolean more = true;
-while (more) {
-more = node.clean();
-deliver();
-}
-}
-} while (!versions().equals(before));
-}
+  /** As {@link #settle}, and finishes the retention, erasure and expiry that are due. */
+  public void clean() {
+    List<VersionVector> before;
+    do {
+      settle();
+      before = versions();
+      // A round finds what is stable from the peers' reports.
+      nodes.values().forEach(LocalNode::pollPeers);
+      deliver();
+      nodes.values().forEach(LocalNode::gossipNow);
+      deliver();
+      for (LocalNode node : nodes.values()) {
+        boolean more = true;
+        while (more) {
+          more = node.clean();
+          deliver();
+        }
+      }
+    } while (!versions().equals(before));
+  }
 
-private List<VersionVector> versions() {
-return nodes.values().stream().map(node -> node.state().version()).toList();
-}
+  private List<VersionVector> versions() {
+    return nodes.values().stream().map(node -> node.state().version()).toList();
+  }
 
   /**
    * Lets the nodes that {@linkplain LocalNode#signWith have keys} sign and exchange heads, until

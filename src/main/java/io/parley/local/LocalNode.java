@@ -1,8 +1,5 @@
 package io.parley.local;
 
-import io.parley.retention.Cleaner;
-import io.parley.retention.CleanerStatus;
-import io.parley.replica.LogIndex;
 import io.parley.crdt.PnCounter;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.Committer;
@@ -20,6 +17,7 @@ import io.parley.replica.CounterCell;
 import io.parley.replica.Counters;
 import io.parley.replica.Entry;
 import io.parley.replica.Feed;
+import io.parley.replica.LogIndex;
 import io.parley.replica.LostWrites;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.Replica;
@@ -27,6 +25,8 @@ import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
+import io.parley.retention.Cleaner;
+import io.parley.retention.CleanerStatus;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class LocalNode {
   private final LocalNetwork network;
   private final Gossip gossip;
   private final Committer committer;
-private final @Nullable Cleaner cleaner;
+  private final @Nullable Cleaner cleaner;
   private final Random random;
   private final Queue<Consumer<Heads>> headTasks = new ArrayDeque<>();
   private @Nullable Heads heads;
@@ -59,7 +59,10 @@ private final @Nullable Cleaner cleaner;
     Replica replica = Replica.open(id, store, random.nextLong(), MAX_AHEAD, random);
     this.gossip = new Gossip(replica, new Sending(), random, GossipSettings.DEFAULT);
     this.committer = new Committer(replica, gossip);
-this.cleaner = index == null ? null : new Cleaner(replica, gossip, index, key -> Optional.empty(), Cleaner.Options.DEFAULT);
+    this.cleaner =
+        index == null
+            ? null
+            : new Cleaner(replica, gossip, index, key -> Optional.empty(), Cleaner.Options.DEFAULT);
   }
 
   private final class Sending implements Transport {
@@ -111,7 +114,9 @@ this.cleaner = index == null ? null : new Cleaner(replica, gossip, index, key ->
 
   /** A register's value; empty if there is none, it was deleted, or it has expired. */
   public Optional<RegisterCell> register(String name) {
-    return store.only(RegisterCell.KIND, name).filter(cell -> !cell.deleted() && !cell.isExpired(network.time()));
+    return store
+        .only(RegisterCell.KIND, name)
+        .filter(cell -> !cell.deleted() && !cell.isExpired(network.time()));
   }
 
   /** What it knows of its peers. */
@@ -119,10 +124,10 @@ this.cleaner = index == null ? null : new Cleaner(replica, gossip, index, key ->
     return gossip.status();
   }
 
-/** Who holds retention up, as of the last round or {@link LocalNetwork#clean}. */
-public CleanerStatus cleanerStatus() {
-return cleaner == null ? CleanerStatus.IDLE : cleaner.status();
-}
+  /** Who holds retention up, as of the last round or {@link LocalNetwork#clean}. */
+  public CleanerStatus cleanerStatus() {
+    return cleaner == null ? CleanerStatus.IDLE : cleaner.status();
+  }
 
   /** The writes that no peer has any more, for {@link Feed}. */
   public LostWrites lostWrites() {
@@ -180,15 +185,15 @@ return cleaner == null ? CleanerStatus.IDLE : cleaner.status();
     gossip.peerDown(other);
   }
 
-/** Runs one step of the cleaner, and returns whether it has more to do. */
-boolean clean() {
-Cleaner running = cleaner;
-return running != null && turn(batch -> running.step(batch, network.time()));
-}
+  /** Runs one step of the cleaner, and returns whether it has more to do. */
+  boolean clean() {
+    Cleaner running = cleaner;
+    return running != null && turn(batch -> running.step(batch, network.time()));
+  }
 
-void pollPeers() {
-gossip.pollPeers(network.clock());
-}
+  void pollPeers() {
+    gossip.pollPeers(network.clock());
+  }
 
   void gossipNow() {
     gossip.roundNow(network.clock());

@@ -1,8 +1,5 @@
 package io.parley.client;
 
-import java.time.Instant;
-import java.util.Optional;
-import java.math.BigInteger;
 import static io.parley.client.AppendOptions.DEFAULT;
 import static io.parley.client.ParleyTest.connect;
 import static io.parley.client.testing.ClientContract.TEXT;
@@ -15,7 +12,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.client.UnreliableNode.Fault;
 import java.io.IOException;
+import java.math.BigInteger;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -201,42 +201,47 @@ class FailoverTest {
     }
   }
 
-@Test
-void aResetInDoubtIsRetriedOnlyWhereItsKeyIsKnown() {
-first.failNext(Fault.LOST_AFTER);
-parley.counter("c").reset();
-assertEquals(List.of("c"), first.entries());
-assertEquals(List.of(), second.entries());
-}
+  @Test
+  void aResetInDoubtIsRetriedOnlyWhereItsKeyIsKnown() {
+    first.failNext(Fault.LOST_AFTER);
+    parley.counter("c").reset();
+    assertEquals(List.of("c"), first.entries());
+    assertEquals(List.of(), second.entries());
+  }
 
-@ParameterizedTest
-@ValueSource(booleans = {false, true})
-void aResetWhoseKeyIsLostEndsUnconfirmed(boolean atomic) {
-Maximum maximum = parley.maximum("m");
-first.failNext(Fault.WIPED_AFTER);
-assertThrows(UnconfirmedException.class, atomic ? parley.batch().reset(maximum)::commit : maximum::reset);
-assertEquals(List.of("m"), first.entries());
-assertEquals(List.of(), second.entries());
-}
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aResetWhoseKeyIsLostEndsUnconfirmed(boolean atomic) {
+    Maximum maximum = parley.maximum("m");
+    first.failNext(Fault.WIPED_AFTER);
+    assertThrows(
+        UnconfirmedException.class,
+        atomic ? parley.batch().reset(maximum)::commit : maximum::reset);
+    assertEquals(List.of("m"), first.entries());
+    assertEquals(List.of(), second.entries());
+  }
 
-@Test
-void aResetThatWaitsForAnUpgradeDivertsNoOtherWrite() {
-first.withStreams(false);
-second.withStreams(false);
-CompletableFuture<BigInteger> reset = parley.counter("waits").resetAsync();
-parley.counter("a").add(1);
-parley.counter("b").add(1);
-assertEquals(List.of("a", "b"), first.entries());
-first.withStreams(true);
-assertEquals(BigInteger.valueOf(7), reset.join());
-}
+  @Test
+  void aResetThatWaitsForAnUpgradeDivertsNoOtherWrite() {
+    first.withStreams(false);
+    second.withStreams(false);
+    CompletableFuture<BigInteger> reset = parley.counter("waits").resetAsync();
+    parley.counter("a").add(1);
+    parley.counter("b").add(1);
+    assertEquals(List.of("a", "b"), first.entries());
+    first.withStreams(true);
+    assertEquals(BigInteger.valueOf(7), reset.join());
+  }
 
-@Test
-void anEntryThatNoNodeHasIsLost() {
-first.feed("""
+  @Test
+  void anEntryThatNoNodeHasIsLost() {
+    first.feed(
+        """
     {"items":[{"origin":"n1~0000000000000001","sequence":0,"timestamp":"1970-01-01T00:00:00Z",
     "mediaType":"text/plain","lost":{"time":"1970-01-01T00:00:00Z"}}],"next":"c","more":false}
     """);
-assertEquals(Optional.of(new Absence(Absence.Cause.LOST, Instant.EPOCH, Optional.empty())), parley.log().read("", 1).entries().get(0).absence());
-}
+    assertEquals(
+        Optional.of(new Absence(Absence.Cause.LOST, Instant.EPOCH, Optional.empty())),
+        parley.log().read("", 1).entries().get(0).absence());
+  }
 }

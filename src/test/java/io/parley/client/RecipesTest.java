@@ -1,14 +1,15 @@
 package io.parley.client;
 
-import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -19,7 +20,10 @@ class RecipesTest {
     URL[] classes = {Manual.compile(Manual.sources("src/docs/recipes.md"), folder).toUri().toURL()};
     try (URLClassLoader loader = new URLClassLoader(classes, getClass().getClassLoader())) {
       Class<?> page = loader.loadClass("ShopTest");
-      List<Method> recipes = Stream.of(page.getDeclaredMethods()).filter(method -> method.isAnnotationPresent(Test.class)).toList();
+      List<Method> recipes =
+          Stream.of(page.getDeclaredMethods())
+              .filter(method -> method.isAnnotationPresent(Test.class))
+              .toList();
       assertEquals(5, recipes.size());
       for (Method recipe : recipes) {
         Object test = ReflectionSupport.newInstance(page);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.example.ThreeReplicas;
+import io.parley.replica.RegisterCell;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -63,5 +64,22 @@ class LocalNetworkTest {
     assertEquals(0, a.counter("visits").value().signum());
     a.write(batch -> batch.increment("visits", 1));
     assertEquals(1, a.counter("visits").value().intValue());
+  }
+
+  @Test
+  void anExpiredRegisterIsHiddenAtOnceAndRoundsRemoveItsCell() {
+    MemoryStore store = new MemoryStore();
+    LocalNode node = network.join("a", store);
+    network.join("b");
+    long expires = network.time() + 1_000_000;
+    node.write(batch -> batch.put("r", "text/plain", new byte[1], expires));
+    assertTrue(node.register("r").isPresent());
+    network.advanceTo(expires);
+    assertTrue(node.register("r").isEmpty());
+    // A tombstone stays for a minute.
+    for (int i = 0; i < 130; i++) {
+      network.round();
+    }
+    assertEquals(List.of(), store.named(RegisterCell.KIND, "r"));
   }
 }

@@ -30,26 +30,29 @@ final class ConsumingMethod implements Runnable, AutoCloseable {
   /**
    * @throws NamingException if the server offers no transactions
    */
-ConsumingMethod(BeanCalls bean, Method method, Parley parley) throws NamingException {
-this(bean, method, parley, cursors(method));
-}
+  ConsumingMethod(BeanCalls bean, Method method, Parley parley) throws NamingException {
+    this(bean, method, parley, cursors(method));
+  }
 
-ConsumingMethod(BeanCalls bean, Method method, Parley parley, CursorStore cursors) {
+  ConsumingMethod(BeanCalls bean, Method method, Parley parley, CursorStore cursors) {
     this.bean = bean;
     this.method = method;
     method.setAccessible(true); // Its class may be the application's own.
     needsEnd = method.isAnnotationPresent(FromNow.class);
-consumer = parley.streams(method.getAnnotation(Consumes.class).streams()).consumer(cursors, this::handle);
-if (method.isAnnotationPresent(IncludeAbsent.class)) {
-consumer.includeAbsent();
-}
-if (method.isAnnotationPresent(ContinueAtCut.class)) {
-consumer.continueAtCut();
-}
-}
+    consumer =
+        parley
+            .streams(method.getAnnotation(Consumes.class).streams())
+            .consumer(cursors, this::handle);
+    if (method.isAnnotationPresent(IncludeAbsent.class)) {
+      consumer.includeAbsent();
+    }
+    if (method.isAnnotationPresent(ContinueAtCut.class)) {
+      consumer.continueAtCut();
+    }
+  }
 
   @SuppressWarnings("BanJNDI") // The names are the server's, and the application's own.
-private static CursorStore cursors(Method method) throws NamingException {
+  private static CursorStore cursors(Method method) throws NamingException {
     Consumes how = method.getAnnotation(Consumes.class);
     DataSource database;
     try {
@@ -61,8 +64,8 @@ private static CursorStore cursors(Method method) throws NamingException {
           e);
     }
     UserTransaction transaction = InitialContext.doLookup("java:comp/UserTransaction");
-return new DatabaseCursors(how.group(), database, transaction);
-}
+    return new DatabaseCursors(how.group(), database, transaction);
+  }
 
   private void handle(List<Entry> entries) {
     try {
@@ -109,9 +112,12 @@ return new DatabaseCursors(how.group(), database, transaction);
     try {
       consumer.run();
       return true;
-} catch (CursorExpiredException e) {
-LOG.log(System.Logger.Level.ERROR, "{0} has stopped, because retention has cut entries that it had not read. Add @ContinueAtCut to go on without them", method);
-return true;
+    } catch (CursorExpiredException e) {
+      LOG.log(
+          System.Logger.Level.ERROR,
+          "{0} has stopped, because retention has cut entries that it had not read. Add @ContinueAtCut to go on without them",
+          method);
+      return true;
     } catch (RuntimeException e) {
       return false;
     }

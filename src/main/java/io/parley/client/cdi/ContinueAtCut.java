@@ -5,7 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Makes a {@link Consumes} method go on if retention has cut entries that it had not read. By default it stops, and logs an error. */
+/**
+ * Makes a {@link Consumes} method go on if retention has cut entries that it had not read. By
+ * default it stops, and logs an error.
+ */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface ContinueAtCut {}

@@ -5,7 +5,10 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Makes a {@link Consumes} or {@link Processes} method also get the entries that have an {@link io.parley.client.Entry#absence}. By default they are skipped. */
+/**
+ * Makes a {@link Consumes} or {@link Processes} method also get the entries that have an {@link
+ * io.parley.client.Entry#absence}. By default they are skipped.
+ */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface IncludeAbsent {}

@@ -102,9 +102,9 @@ record ProcessingMethod(Class<?> beanClass, Method method, Processes options) {
       if (method.isAnnotationPresent(FromNow.class)) {
         builder.fromNow();
       }
-if (method.isAnnotationPresent(IncludeAbsent.class)) {
-builder.includeAbsent();
-}
+      if (method.isAnnotationPresent(IncludeAbsent.class)) {
+        builder.includeAbsent();
+      }
       if (Processes.Configurer.class.isAssignableFrom(beanClass)) {
         bean.call(
             Processes.Configurer.class.getMethod("configure", ProcessorBuilder.class), builder);

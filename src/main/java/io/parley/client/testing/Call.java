@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.api.http.Queries;
 import io.parley.api.problem.RequestException;
+import io.parley.api.session.IdempotencyKey;
 import io.parley.node.config.Setting;
 import io.parley.node.config.Settings;
 import java.net.URLDecoder;
@@ -54,6 +55,11 @@ record Call(HttpRequest request, byte[] body) {
 
   @Nullable String header(String name) {
     return request.headers().firstValue(name).orElse(null);
+  }
+
+  @Nullable String idempotencyKey() {
+    String key = header("Idempotency-Key");
+    return key == null ? null : IdempotencyKey.require(key);
   }
 
   Map<String, List<String>> query() {

@@ -95,7 +95,10 @@ public final class InMemoryCluster implements AutoCloseable {
     nodes.split(List.of());
   }
 
-  /** Moves the clocks of all nodes forward, for example past a checkpoint's deadline. */
+  /**
+   * Moves the clocks of all nodes forward. When it returns, the registers, entries and checkpoints
+   * that are due have expired.
+   */
   public void advance(Duration time) {
     if (time.isNegative() || time.compareTo(Duration.ofDays(365)) > 0) {
       throw new IllegalArgumentException("time: got " + time + ", want 0 to 365 days");
@@ -134,5 +137,6 @@ public final class InMemoryCluster implements AutoCloseable {
   public synchronized void close() {
     closed = true;
     clients.values().forEach(Parley::close);
+    nodes.close();
   }
 }

@@ -3,8 +3,8 @@ package io.parley.client.testing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.parley.access.Rights;
-import io.parley.api.data.NamedList;
 import io.parley.api.http.Paging;
+import io.parley.api.log.EntryAccess;
 import io.parley.api.log.EntryJson;
 import io.parley.api.log.FeedPages;
 import io.parley.api.log.PayloadHeaders;
@@ -18,7 +18,6 @@ import io.parley.persistence.query.LogPosition;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.Feed;
-import io.parley.retention.CleanerStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +37,7 @@ final class LogRoutes {
   static Reply lag(MemoryNode node, Call call) {
     VersionVector cursor = cursor(call);
     EntryFilter filter = filter(call);
+    FeedPages.requireUncut(node.data().feed(), cursor, filter);
     return Reply.json(
         FeedPages.lag(
             node.data().feed().oldest(cursor, filter),
@@ -71,22 +71,18 @@ final class LogRoutes {
 
   static Reply entry(MemoryNode node, Call call) {
     Origin origin = Origin.parse(call.segment(2));
-    long sequence = Call.unsigned(call.segment(3));
-    return node
-        .store()
-        .entries(origin, 0, Long.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE)
-        .stream()
-        .skip(sequence)
+    long sequence = EntryAccess.sequence(call.segment(3));
+    return node.entries(origin, sequence, sequence + 1).stream()
         .findFirst()
-        .map(LogRoutes::payload)
-        .orElseThrow(() -> NamedList.unknown("entry", origin + "/" + sequence));
+        .map(entry -> payload(EntryAccess.withBody(node.state(), entry)))
+        .orElseThrow(() -> EntryAccess.unknown(node.state(), origin, sequence));
   }
 
   static Reply streams(MemoryNode node, Call call) {
     return Reply.json(
         StreamJson.list(
             node.data(),
-            CleanerStatus.IDLE,
+            node.local().cleanerStatus(),
             Rights.ALL,
             FilterQuery.of(call.query()).streams(),
             call.parameter("limit"),
@@ -94,7 +90,8 @@ final class LogRoutes {
   }
 
   static Reply stream(MemoryNode node, Call call) {
-    return Reply.json(StreamJson.one(node.data(), CleanerStatus.IDLE, Rights.ALL, call.segment(1)));
+    return Reply.json(
+        StreamJson.one(node.data(), node.local().cleanerStatus(), Rights.ALL, call.segment(1)));
   }
 
   static Reply source(MemoryNode node, Call call) {

@@ -98,9 +98,7 @@ final class MemoryHeads {
 
     @Override
     public List<Entry> headers(Origin origin, long from, long to) {
-      List<Entry> all =
-          node.store().entries(origin, 0, Long.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE);
-      return to > all.size() ? List.of() : all.subList((int) from, (int) to);
+      return node.entries(origin, from, to);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.parley.client.testing;
 
+import io.parley.crdt.Origin;
 import io.parley.local.LocalNetwork;
 import io.parley.local.LocalNode;
 import io.parley.local.MemoryStore;
@@ -12,7 +13,13 @@ import io.parley.node.config.Settings;
 import io.parley.node.state.EventLog;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.Writes;
+import io.parley.replica.Entry;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.NamedCell;
+import io.parley.replica.RegisterCell;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.RetentionCell;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -30,6 +37,7 @@ final class MemoryNode implements NodeStatus {
   private final LocalNode local;
   private final Writes writer;
   private final DataServices data;
+  private boolean needsCleaner;
 
   MemoryNode(String id, LocalNetwork network) {
     this.network = network;
@@ -37,10 +45,31 @@ final class MemoryNode implements NodeStatus {
         changes -> {
           keys.committed(changes);
           keptStates.committed(changes);
+          needsCleaner |= changes.put().stream().anyMatch(MemoryNode::causesCleaning);
         });
     this.local = network.join(id, store);
     this.writer = new DirectWrites(local, network);
     this.data = DataServices.of(DEFAULTS, writer, store, store.index(), keys, network::time);
+  }
+
+  private static boolean causesCleaning(NamedCell cell) {
+    return cell instanceof RetentionCell
+        || cell instanceof ErasureCell
+        || (cell instanceof RegisterCell register && register.expires() != 0);
+  }
+
+  /** Whether it has ever stored a policy, an erasure or an expiring value. */
+  boolean needsCleaner() {
+    return needsCleaner;
+  }
+
+  /** The entries from one sequence up to before another; none unless it has them all. */
+  List<Entry> entries(Origin origin, long from, long to) {
+    List<Entry> found =
+        store.entries(origin, 0, Long.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE).stream()
+            .filter(entry -> entry.sequence() >= from && entry.sequence() < to)
+            .toList();
+    return found.size() == to - from ? found : List.of();
   }
 
   LocalNode local() {

@@ -5,6 +5,7 @@ import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
 import io.parley.api.session.ReplicationLevel;
 import io.parley.api.session.Target;
+import io.parley.crdt.VersionVector;
 import io.parley.local.LocalNetwork;
 import io.parley.node.group.Poll;
 import io.parley.node.writer.NodeClock;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -32,6 +34,9 @@ final class MemoryNodes {
   /** How soon a waiting poll notices its timeout, or that a lease has ended. */
   private static final long POLL_TICK_MILLIS = 20;
 
+  /** How soon the nodes notice that something has expired in real time. */
+  private static final long CLEANER_TICK_MILLIS = 100;
+
   private final NodeClock system = NodeClock.system();
   private final LocalNetwork network;
   private final Map<String, MemoryNode> byHost = new LinkedHashMap<>();
@@ -41,6 +46,10 @@ final class MemoryNodes {
   private final List<OpenStream> streams = new ArrayList<>();
   private long advanced;
   private boolean connected = true;
+  private List<VersionVector> cleanedVersions = List.of();
+  private long nextCleaning;
+  private boolean tickScheduled;
+  private boolean closed;
 
   MemoryNodes(List<String> ids) {
     // Each cluster has its own origins, so a cursor left by another test skips no entries.
@@ -59,8 +68,11 @@ final class MemoryNodes {
 
   synchronized void split(List<Set<String>> sides) {
     heads.settle();
+    // What all nodes have must be stable before they lose contact.
+    clean();
     network.split(sides);
     connected = sides.isEmpty() || byHost.size() == 1;
+    clean();
     replicate();
     forgetOldIds();
   }
@@ -69,7 +81,8 @@ final class MemoryNodes {
     long micros = TimeUnit.MICROSECONDS.convert(time);
     advanced += micros;
     network.advanceTo(network.time() + micros);
-    states.settle();
+    clean();
+    replicate();
     forgetOldIds();
   }
 
@@ -89,6 +102,7 @@ final class MemoryNodes {
       throw new ConnectException(call.request().uri() + " is not in this in-memory cluster");
     }
     network.advanceTo(system.time() + advanced);
+    cleanIfDue();
     node.forgetOldKeys();
     Reply reply;
     try {
@@ -156,13 +170,57 @@ final class MemoryNodes {
   synchronized void open(OpenStream stream) {
     streams.add(stream);
     stream.send();
+    scheduleTick();
   }
 
   private synchronized void replicate() {
     network.settle();
+    cleanIfDue();
     states.settle();
     streams.removeIf(OpenStream::isClosed);
     streams.forEach(OpenStream::send);
     notifyAll();
+    scheduleTick();
+  }
+
+  /** It takes messages between all pairs of nodes, so requests skip it where no test could tell. */
+  private void cleanIfDue() {
+    if (needsCleaner() && (network.time() >= nextCleaning || !versions().equals(cleanedVersions))) {
+      clean();
+    }
+  }
+
+  private void clean() {
+    network.clean();
+    cleanedVersions = versions();
+    nextCleaning = network.time() + TimeUnit.MILLISECONDS.toMicros(CLEANER_TICK_MILLIS);
+  }
+
+  private boolean needsCleaner() {
+    return byHost.values().stream().anyMatch(MemoryNode::needsCleaner);
+  }
+
+  private List<VersionVector> versions() {
+    return byHost.values().stream().map(node -> node.state().version()).toList();
+  }
+
+  /** Only a watch can notice an expiry without a request. */
+  private void scheduleTick() {
+    if (!tickScheduled && !closed && !streams.isEmpty() && needsCleaner()) {
+      tickScheduled = true;
+      CompletableFuture.delayedExecutor(CLEANER_TICK_MILLIS, TimeUnit.MILLISECONDS)
+          .execute(this::tick);
+    }
+  }
+
+  private synchronized void tick() {
+    tickScheduled = false;
+    network.advanceTo(system.time() + advanced);
+    replicate();
+  }
+
+  /** Ends the background work. */
+  synchronized void close() {
+    closed = true;
   }
 }

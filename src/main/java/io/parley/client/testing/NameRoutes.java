@@ -6,6 +6,7 @@ import io.parley.api.data.NamedList;
 import io.parley.api.data.WatchQuery;
 import io.parley.api.stream.CellEvents;
 import io.parley.api.stream.WatchFilter;
+import io.parley.api.text.Times;
 import io.parley.node.DataServices;
 import io.parley.persistence.query.NamedPage;
 import io.parley.replica.RegisterCell;
@@ -25,8 +26,12 @@ final class NameRoutes {
 
   static Reply register(MemoryNode node, Call call) {
     RegisterCell cell = DataTypes.REGISTER.require(node.data(), call.segment(1));
-    return Reply.stored(
-        cell, Objects.requireNonNull(cell.mediaType()), Objects.requireNonNull(cell.value()));
+    Reply reply =
+        Reply.stored(
+            cell, Objects.requireNonNull(cell.mediaType()), Objects.requireNonNull(cell.value()));
+    return cell.expires() == 0
+        ? reply
+        : reply.with("Parley-Expires", Times.rfc3339(cell.expires()));
   }
 
   static Reply list(DataType<?> type, MemoryNode node, Call call) {

@@ -10,7 +10,6 @@ import io.parley.api.data.DataTypes;
 import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
-import io.parley.api.session.IdempotencyKey;
 import io.parley.crdt.Origin;
 import io.parley.node.config.LimitSettings;
 import java.util.LinkedHashMap;
@@ -38,6 +37,9 @@ final class Routes {
     routes.put("GET streams", LogRoutes::streams);
     routes.put("GET streams/*", LogRoutes::stream);
     routes.put("GET sources/*", LogRoutes::source);
+    routes.put("PATCH streams/*", RetentionRoutes::policy);
+    routes.put("DELETE log/entries/*/*/payload", RetentionRoutes::eraseEntry);
+    routes.put("POST log/erasures", RetentionRoutes::eraseKey);
     for (DataType<?> type : DataTypes.ALL) {
       routes.put("GET " + type.plural(), (node, call) -> NameRoutes.list(type, node, call));
       routes.put("GET " + type.plural() + "/*", (node, call) -> NameRoutes.one(type, node, call));
@@ -69,13 +71,12 @@ final class Routes {
   }
 
   private static Reply batch(MemoryNode node, Call call) {
-    String key = call.header("Idempotency-Key");
     return Reply.json(
         BatchResource.write(
                 node.data(),
                 CALLER,
                 call.bodyWithin(node.data().settings(), LimitSettings.MAX_LINES_BYTES),
-                key == null ? null : IdempotencyKey.require(key),
+                call.idempotencyKey(),
                 QueryFlag.of("atomic", call.parameter("atomic")),
                 call.path())
             .toCompletableFuture()

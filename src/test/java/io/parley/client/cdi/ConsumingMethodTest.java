@@ -1,23 +1,24 @@
 package io.parley.client.cdi;
 
+import static io.parley.client.testing.ClientContract.next;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import io.parley.client.AtomicBatch;
+import io.parley.client.Codec;
+import io.parley.client.CursorStore;
+import io.parley.client.Entry;
+import io.parley.client.Parley;
+import io.parley.client.RetentionLimits;
+import io.parley.client.testing.InMemoryCluster;
+import io.parley.it.support.Eventually;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.AfterEach;
-import io.parley.client.Codec;
-import io.parley.client.AtomicBatch;
-import io.parley.client.Entry;
-import io.parley.client.CursorStore;
-import io.parley.client.Parley;
-import io.parley.client.RetentionLimits;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
-import static io.parley.client.testing.ClientContract.next;
-import io.parley.it.support.Eventually;
-import io.parley.client.testing.InMemoryCluster;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,17 +29,20 @@ class ConsumingMethodTest {
   private final CursorStore cursors = CursorStore.inMemory();
   private final BlockingQueue<Entry> got = new LinkedBlockingQueue<>();
 
-   @Consumes(group = "g")
+  @Consumes(group = "g")
   public void strict(List<Entry> entries) {
     got.addAll(entries);
   }
 
-  @ContinueAtCut @Consumes(group = "g")
+  @ContinueAtCut
+  @Consumes(group = "g")
   public void continuing(List<Entry> entries) {
     got.addAll(entries);
   }
 
-  @ContinueAtCut @IncludeAbsent @Consumes(group = "g")
+  @ContinueAtCut
+  @IncludeAbsent
+  @Consumes(group = "g")
   public void all(List<Entry> entries) {
     got.addAll(entries);
   }
@@ -58,7 +62,11 @@ class ConsumingMethodTest {
   }
 
   private ConsumingMethod consuming(String name) throws NoSuchMethodException {
-    return new ConsumingMethod((method, arguments) -> method.invoke(this, arguments), getClass().getMethod(name, List.class), parley, cursors);
+    return new ConsumingMethod(
+        (method, arguments) -> method.invoke(this, arguments),
+        getClass().getMethod(name, List.class),
+        parley,
+        cursors);
   }
 
   @Test

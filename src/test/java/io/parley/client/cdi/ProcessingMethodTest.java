@@ -1,11 +1,11 @@
 package io.parley.client.cdi;
 
-import io.parley.client.Absence;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.client.Absence;
 import io.parley.client.Codec;
 import io.parley.client.Entry;
 import io.parley.client.Parley;
@@ -71,15 +71,17 @@ class ProcessingMethodTest {
     static final State<String> UNNAMED = State.of("", Codec.text());
   }
 
-static class Reasons {
-private static final State<Long> REASONS = State.of("reasons", Codec.longs());
+  static class Reasons {
+    private static final State<Long> REASONS = State.of("reasons", Codec.longs());
 
-@IncludeAbsent
-@Processes(group = "reasons")
-public void count(Entry entry, Partition partition) {
-partition.state(REASONS).merge(entry.absence().flatMap(Absence::reason).orElseThrow(), 1L, Long::sum);
-}
-}
+    @IncludeAbsent
+    @Processes(group = "reasons")
+    public void count(Entry entry, Partition partition) {
+      partition
+          .state(REASONS)
+          .merge(entry.absence().flatMap(Absence::reason).orElseThrow(), 1L, Long::sum);
+    }
+  }
 
   static class Wrong {
     @Processes(group = "g")
@@ -117,14 +119,14 @@ partition.state(REASONS).merge(entry.absence().flatMap(Absence::reason).orElseTh
     assertEquals(Map.of("tea", 1L), parley.group("words").read(Words.WORDS));
   }
 
-@Test
-void itGetsErasedEntriesIfItAsksForThem() {
-parley.erasures().erase(parley.log().append("x", Codec.text()), "asked");
-try (Processor processor = prepare(Reasons.class, "count").get()) {
-processor.awaitCaughtUp(Eventually.DEADLINE);
-}
-assertEquals(Map.of("asked", 1L), parley.group("reasons").read(Reasons.REASONS));
-}
+  @Test
+  void itGetsErasedEntriesIfItAsksForThem() {
+    parley.erasures().erase(parley.log().append("x", Codec.text()), "asked");
+    try (Processor processor = prepare(Reasons.class, "count").get()) {
+      processor.awaitCaughtUp(Eventually.DEADLINE);
+    }
+    assertEquals(Map.of("asked", 1L), parley.group("reasons").read(Reasons.REASONS));
+  }
 
   @ParameterizedTest
   @CsvSource({

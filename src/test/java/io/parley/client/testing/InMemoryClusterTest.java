@@ -34,7 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The contract without any waiting, and what only the cluster in memory promises. */
-class InMemoryClusterTest implements StreamsContract, ProcessorsContract, ReceiptsContract, RetentionContract {
+class InMemoryClusterTest
+    implements StreamsContract, ProcessorsContract, ReceiptsContract, RetentionContract {
   private final InMemoryCluster cluster = InMemoryCluster.start(3);
 
   @AfterEach
@@ -67,10 +68,10 @@ class InMemoryClusterTest implements StreamsContract, ProcessorsContract, Receip
     cluster.split();
   }
 
-@Override
-public void advance(Duration time) {
-cluster.advance(time);
-}
+  @Override
+  public void advance(Duration time) {
+    cluster.advance(time);
+  }
 
   @Override
   public void heal() {

@@ -1,39 +1,40 @@
 package io.parley.client.testing;
 
+import static io.parley.client.testing.ClientContract.TEXT;
+import static io.parley.client.testing.ClientContract.next;
+import static io.parley.client.testing.ClientContract.refused;
+import static io.parley.client.testing.ClientContract.texts;
+import static io.parley.client.testing.ProcessorsContract.TOTALS;
+import static io.parley.client.testing.ProcessorsContract.WAIT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.client.Absence;
+import io.parley.client.AppendOptions;
+import io.parley.client.Appended;
+import io.parley.client.AtomicBatch;
+import io.parley.client.CursorExpiredException;
+import io.parley.client.CursorStore;
+import io.parley.client.Entry;
+import io.parley.client.EventLog;
+import io.parley.client.LogConsumer;
+import io.parley.client.Parley;
+import io.parley.client.Processor;
+import io.parley.client.ProcessorBuilder;
+import io.parley.client.Receipts;
+import io.parley.client.Register;
+import io.parley.client.RetentionLimits;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.math.BigInteger;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.AfterEach;
-import io.parley.client.LogConsumer;
-import io.parley.client.Processor;
-import io.parley.client.AtomicBatch;
-import io.parley.client.CursorExpiredException;
-import io.parley.client.Register;
-import io.parley.client.ProcessorBuilder;
-import io.parley.client.Entry;
-import io.parley.client.EventLog;
-import io.parley.client.Appended;
-import io.parley.client.CursorStore;
-import io.parley.client.Parley;
-import io.parley.client.Receipts;
-import io.parley.client.RetentionLimits;
-import io.parley.client.Absence;
-import io.parley.client.AppendOptions;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static io.parley.client.testing.ClientContract.TEXT;
-import static io.parley.client.testing.ClientContract.next;
-import static io.parley.client.testing.ClientContract.texts;
-import static io.parley.client.testing.ClientContract.refused;
-import static io.parley.client.testing.ProcessorsContract.TOTALS;
-import static io.parley.client.testing.ProcessorsContract.WAIT;
+import org.junit.jupiter.api.Test;
 
 /** What needs a clock that moves, or a log of its own that can be cut. */
 class InMemoryRetentionTest {
@@ -76,7 +77,11 @@ class InMemoryRetentionTest {
     append("n1", 4);
     cluster.advance(TWO_DAYS);
     assertEquals(4, kept("n1"));
-    assertEquals(List.of("peer n3"), parley.retention("s").policy().heldBy().stream().map(hold -> hold.kind() + " " + hold.name()).toList());
+    assertEquals(
+        List.of("peer n3"),
+        parley.retention("s").policy().heldBy().stream()
+            .map(hold -> hold.kind() + " " + hold.name())
+            .toList());
     cluster.heal();
     cluster.nodes().forEach(node -> assertEquals(0, kept(node), node));
     assertEquals(List.of(), parley.retention("s").policy().heldBy());
@@ -136,7 +141,8 @@ class InMemoryRetentionTest {
     cluster.heal();
     for (String node : cluster.nodes()) {
       EventLog log = cluster.client(node).log();
-      assertEquals(List.of("new"), texts(log.read(log.read(log.read("", 1).next(), 1).next(), 1)), node);
+      assertEquals(
+          List.of("new"), texts(log.read(log.read(log.read("", 1).next(), 1).next(), 1)), node);
       assertEquals(parley.replica().stateDigest(), cluster.client(node).replica().stateDigest());
     }
   }
@@ -153,7 +159,17 @@ class InMemoryRetentionTest {
   void aProcessorSkipsErasedEntriesUnlessItAsksForThem() {
     parley.erasures().erase(append("n1", 3).get(1), "asked");
     try (Processor plain = processor("plain").start(ProcessorsContract::count);
-        Processor all = processor("all").includeAbsent().start((entry, partition) -> partition.state(TOTALS).merge(entry.absence().flatMap(Absence::reason).orElse("kept"), 1L, Long::sum))) {
+        Processor all =
+            processor("all")
+                .includeAbsent()
+                .start(
+                    (entry, partition) ->
+                        partition
+                            .state(TOTALS)
+                            .merge(
+                                entry.absence().flatMap(Absence::reason).orElse("kept"),
+                                1L,
+                                Long::sum))) {
       plain.awaitCaughtUp(WAIT);
       all.awaitCaughtUp(WAIT);
     }
@@ -222,6 +238,9 @@ class InMemoryRetentionTest {
     register.watch(value -> present.add(value.isPresent()));
     assertTrue(next(present));
     register.expiringAfter(Duration.ofMillis(100)).put("y");
-    assertFalse(next(present) && next(present));
+    // On a slow machine it expires before it is reported.
+    if (next(present)) {
+      assertFalse(next(present));
+    }
   }
 }

@@ -1,5 +1,34 @@
 package io.parley.client.testing;
 
+import static io.parley.client.testing.ClientContract.next;
+import static io.parley.client.testing.ClientContract.refused;
+import static io.parley.it.support.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.client.Absence;
+import io.parley.client.AppendOptions;
+import io.parley.client.Appended;
+import io.parley.client.BatchResult;
+import io.parley.client.ConfirmationRequiredException;
+import io.parley.client.Counter;
+import io.parley.client.Entry;
+import io.parley.client.Erasure;
+import io.parley.client.Erasures;
+import io.parley.client.EventLog;
+import io.parley.client.Maximum;
+import io.parley.client.Parley;
+import io.parley.client.Receipts;
+import io.parley.client.Register;
+import io.parley.client.ReplicationLevel;
+import io.parley.client.RetentionLimits;
+import io.parley.client.Stored;
+import io.parley.client.StreamPolicy;
+import io.parley.client.StreamRetention;
+import io.parley.client.StreamSummary;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -9,35 +38,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
-import java.math.BigInteger;
 import org.junit.jupiter.api.Test;
-import io.parley.client.Maximum;
-import io.parley.client.Register;
-import io.parley.client.ReplicationLevel;
-import io.parley.client.Erasure;
-import io.parley.client.BatchResult;
-import io.parley.client.Entry;
-import io.parley.client.StreamSummary;
-import io.parley.client.Stored;
-import io.parley.client.ConfirmationRequiredException;
-import io.parley.client.Counter;
-import io.parley.client.StreamRetention;
-import io.parley.client.EventLog;
-import io.parley.client.Appended;
-import io.parley.client.Parley;
-import io.parley.client.StreamPolicy;
-import io.parley.client.Receipts;
-import io.parley.client.RetentionLimits;
-import io.parley.client.Absence;
-import io.parley.client.AppendOptions;
-import io.parley.client.Erasures;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static io.parley.client.testing.ClientContract.next;
-import static io.parley.client.testing.ClientContract.refused;
-import static io.parley.it.support.Eventually.eventually;
 
 /** The part of the contract about retention, erasure, resets and expiry. */
 public interface RetentionContract extends ClientContract {
@@ -51,14 +52,20 @@ public interface RetentionContract extends ClientContract {
   @Test
   default void aPolicyIsSetBeforeTheFirstEntryAndReplacedWhole() {
     StreamRetention retention = client("n1").retention(name("s"));
-    assertEquals(new StreamPolicy(RetentionLimits.NONE, RetentionLimits.NONE, true, List.of()), retention.policy());
-    RetentionLimits all = RetentionLimits.ofAge(Duration.ofDays(30)).withEntries(5).withBytes(1L << 40);
+    assertEquals(
+        new StreamPolicy(RetentionLimits.NONE, RetentionLimits.NONE, true, List.of()),
+        retention.policy());
+    RetentionLimits all =
+        RetentionLimits.ofAge(Duration.ofDays(30)).withEntries(5).withBytes(1L << 40);
     assertEquals(all, retention.keep(all).retention());
     retention.hardLimit(all);
     RetentionLimits age = RetentionLimits.ofAge(Duration.ofMinutes(90));
     retention.withLevel(ReplicationLevel.ALL).keep(age);
-    assertEquals(new StreamPolicy(age, all, true, List.of()), client("n3").retention(name("s")).policy());
-    assertEquals(List.of(new StreamSummary(name("s"), 0, 0, null, null)), client("n3").listStreams(name("s")));
+    assertEquals(
+        new StreamPolicy(age, all, true, List.of()), client("n3").retention(name("s")).policy());
+    assertEquals(
+        List.of(new StreamSummary(name("s"), 0, 0, null, null)),
+        client("n3").listStreams(name("s")));
     refused("invalid-request", () -> retention.keep(RetentionLimits.ofBytes(-1)));
     refused("invalid-request", () -> retention.keep(RetentionLimits.ofAge(Duration.ofDays(-1))));
     assertEquals(RetentionLimits.NONE, retention.hardLimit(RetentionLimits.NONE).hardLimit());
@@ -68,24 +75,41 @@ public interface RetentionContract extends ClientContract {
   @Test
   default void aConfirmedPolicyWaitsForAGroupUntilTheHardLimit() {
     Parley parley = client("n1");
-    parley.processor(name("group")).streams(name("s")).partitions(1).start((entry, partition) -> {}).close();
-    List<Appended> ids = Stream.of("a", "bb", "ccc").map(text -> parley.stream(name("s")).append(text, TEXT)).toList();
+    parley
+        .processor(name("group"))
+        .streams(name("s"))
+        .partitions(1)
+        .start((entry, partition) -> {})
+        .close();
+    List<Appended> ids =
+        Stream.of("a", "bb", "ccc")
+            .map(text -> parley.stream(name("s")).append(text, TEXT))
+            .toList();
     StreamRetention retention = parley.retention(name("s"));
     RetentionLimits one = RetentionLimits.ofEntries(1);
-    ConfirmationRequiredException asked = assertThrows(ConfirmationRequiredException.class, () -> retention.keep(one));
+    ConfirmationRequiredException asked =
+        assertThrows(ConfirmationRequiredException.class, () -> retention.keep(one));
     assertEquals(List.of(2L, 3L), List.of(asked.entries(), asked.bytes()));
     assertEquals(RetentionLimits.NONE, retention.policy().retention());
 
     retention.confirmed().keep(one);
     advance(Duration.ofSeconds(1));
-    eventually("the group holds the stream", () -> assertTrue(retention.policy().heldBy().stream().anyMatch(hold -> hold.kind().equals("group") && hold.name().equals(name("group")))));
+    eventually(
+        "the group holds the stream",
+        () ->
+            assertTrue(
+                retention.policy().heldBy().stream()
+                    .anyMatch(
+                        hold -> hold.kind().equals("group") && hold.name().equals(name("group")))));
     assertEquals("a", entry("n1", ids.get(0)).as(TEXT));
 
     retention.confirmed().hardLimit(one);
     advance(Duration.ofSeconds(1));
     awaitReplication();
     for (String node : NODES) {
-      eventually(node + " drops the payloads", () -> assertEquals(1, client(node).listStreams(name("s")).get(0).entries()));
+      eventually(
+          node + " drops the payloads",
+          () -> assertEquals(1, client(node).listStreams(name("s")).get(0).entries()));
       assertEquals(Absence.Cause.EXPIRED, entry(node, ids.get(1)).absence().orElseThrow().cause());
       assertEquals("ccc", entry(node, ids.get(2)).as(TEXT));
     }
@@ -96,7 +120,8 @@ public interface RetentionContract extends ClientContract {
   @Test
   default void anErasedEntrySaysWhenAndWhyAndStaysProvable() {
     String reason = "Art. 17 & \"Löschung\" +1";
-    Appended id = client("n1").stream(name("s")).append("secret", TEXT, AppendOptions.DEFAULT.withKey("ada"));
+    Appended id =
+        client("n1").stream(name("s")).append("secret", TEXT, AppendOptions.DEFAULT.withKey("ada"));
     Erasures erasures = client("n1").erasures().withLevel(ReplicationLevel.ALL);
     refused("invalid-request", () -> erasures.erase(id, ""));
     refused("unknown-name", () -> erasures.erase(id.origin(), id.sequence() + 1_000_000, reason));
@@ -105,12 +130,22 @@ public interface RetentionContract extends ClientContract {
     assertEquals(0, erasures.erase(id, "again").entries());
 
     EventLog stream = client("n2").stream(name("s"));
-    for (Entry entry : List.of(entry("n2", id), stream.read("", 1).entries().get(0), stream.list("", 1).entries().get(0), stream.latest(1).entries().get(0))) {
+    for (Entry entry :
+        List.of(
+            entry("n2", id),
+            stream.read("", 1).entries().get(0),
+            stream.list("", 1).entries().get(0),
+            stream.latest(1).entries().get(0))) {
       assertEquals(id, entry.id());
       assertEquals(name("s"), entry.stream());
-      assertEquals(Optional.of(new Absence(Absence.Cause.ERASED, erasure.time(), Optional.of(reason))), entry.absence());
+      assertEquals(
+          Optional.of(new Absence(Absence.Cause.ERASED, erasure.time(), Optional.of(reason))),
+          entry.absence());
       assertEquals(Optional.empty(), entry.key());
-      assertTrue(assertThrows(IllegalStateException.class, () -> entry.as(TEXT)).getMessage().contains(reason));
+      assertTrue(
+          assertThrows(IllegalStateException.class, () -> entry.as(TEXT))
+              .getMessage()
+              .contains(reason));
     }
     Receipts receipts = client("n2").receipts().withWitnesses(2);
     assertEquals(Optional.empty(), receipts.fetch(id).verify(receipts.suggestedPolicy()).entry());
@@ -121,16 +156,23 @@ public interface RetentionContract extends ClientContract {
     Parley parley = client("n1");
     AppendOptions keyed = AppendOptions.DEFAULT.withKey(name("ada"));
     assertFalse(parley.retention(name("audit")).forbidErasure().erasable());
-    List<Appended> ids = Stream.of("audit", "a", "b", "b").map(stream -> parley.stream(name(stream)).append("x", TEXT, keyed)).toList();
+    List<Appended> ids =
+        Stream.of("audit", "a", "b", "b")
+            .map(stream -> parley.stream(name(stream)).append("x", TEXT, keyed))
+            .toList();
     refused("erasure-forbidden", () -> parley.erasures().erase(ids.get(0), "asked"));
-    refused("erasure-forbidden", () -> parley.erasures().eraseKeyIn(name("audit"), name("ada"), "asked"));
+    refused(
+        "erasure-forbidden",
+        () -> parley.erasures().eraseKeyIn(name("audit"), name("ada"), "asked"));
     assertEquals(1, parley.erasures().eraseKeyIn(name("a"), name("ada"), "asked").entries());
     Erasure rest = parley.erasures().eraseKey(name("ada"), "asked");
     assertEquals(2, rest.entries());
     assertTrue(rest.skippedStreams().contains(name("audit")));
     Appended later = parley.stream(name("a")).append("x", TEXT, keyed);
     awaitReplication();
-    assertEquals(List.of(true, false, false, false), ids.stream().map(id -> entry("n3", id).hasPayload()).toList());
+    assertEquals(
+        List.of(true, false, false, false),
+        ids.stream().map(id -> entry("n3", id).hasPayload()).toList());
     assertTrue(entry("n3", later).hasPayload());
   }
 
@@ -164,11 +206,21 @@ public interface RetentionContract extends ClientContract {
     Maximum maximum = parley.maximum(name("m"));
     Register<String> closed = parley.register(name("r"), TEXT);
     counter.add(10);
-    BatchResult result = parley.batch().reset(counter).add(counter, 1).raise(maximum, 5).reset(maximum).create(closed, "yes").commit();
+    BatchResult result =
+        parley
+            .batch()
+            .reset(counter)
+            .add(counter, 1)
+            .raise(maximum, 5)
+            .reset(maximum)
+            .create(closed, "yes")
+            .commit();
     assertEquals(Map.of(counter.name(), BigInteger.ONE), result.counters());
     assertEquals(Map.of(), result.maxima());
     assertEquals(OptionalLong.empty(), maximum.value());
-    refused("precondition-failed", () -> parley.batch().reset(counter).create(closed, "again").commit());
+    refused(
+        "precondition-failed",
+        () -> parley.batch().reset(counter).create(closed, "again").commit());
     assertEquals(BigInteger.ONE, counter.value());
   }
 

@@ -1,19 +1,19 @@
 package io.parley.it.client;
 
-import java.time.Duration;
-import io.parley.client.testing.RetentionContract;
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.client.Parley;
 import io.parley.client.testing.ProcessorsContract;
 import io.parley.client.testing.ReceiptsContract;
+import io.parley.client.testing.RetentionContract;
 import io.parley.client.testing.StreamsContract;
 import io.parley.it.Tier;
 import io.parley.it.cluster.ClusterTest;
 import io.parley.it.server.Server;
 import io.parley.it.support.Admin;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -70,10 +70,10 @@ class ClientContractIT extends ClusterTest
     }
   }
 
-@Override
-public void advance(Duration time) {
-// Real clocks move by themselves.
-}
+  @Override
+  public void advance(Duration time) {
+    // Real clocks move by themselves.
+  }
 
   @Override
   public void heal() {
