@@ -66,17 +66,23 @@ public final class Watch implements AutoCloseable {
     }
     if (event.has(selector.kind().member)) {
       String name = event.text(selector.kind().member);
-      String identity = event.text(selector.kind().identity);
       unconfirmed.remove(name);
       if (event.has("deleted")) {
         unset(name);
-      } else if (!identity.equals(held.put(name, identity))) {
-        report(name, Optional.of(event));
+      } else {
+        set(name, event);
       }
     } else if (type.equals("synced")) {
       // All current values have come, so the node has none of these.
       unconfirmed.forEach(this::unset);
       unconfirmed.clear();
+    }
+  }
+
+  private void set(String name, JsonObject event) {
+    String identity = event.text(selector.kind().identity);
+    if (!identity.equals(held.put(name, identity))) {
+      report(name, Optional.of(event));
     }
   }
 

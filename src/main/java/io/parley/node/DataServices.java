@@ -53,7 +53,7 @@ public record DataServices(
         new StreamService(index),
         cells,
         new CounterService(writer, cells),
-        new RegisterService(store, limits),
+        new RegisterService(store, limits, time),
         new BatchService(writer),
         new GroupService(cells, store, index, time),
         new PollService(writer, store, index),

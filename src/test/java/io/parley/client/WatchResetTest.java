@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,21 @@ class WatchResetTest {
       parley.counter("c").watch(value -> told.add(value.intValue()));
       eventually("the last value", () -> told, values -> values.contains(1));
       assertEquals(List.of(0, 5, 6, 0, 1), told.stream().limit(5).toList());
+    }
+  }
+
+  @Test
+  void aMaximumThatWasResetIsEmpty() throws IOException {
+    try (UnreliableNode node = new UnreliableNode(1, 0);
+        Parley parley = connect(node.uri())) {
+      String five = "data: {\"maximum\":\"m\",\"value\":\"5\"}\n\n";
+      node.stream(five + "data: {\"maximum\":\"m\",\"deleted\":true}\n\n" + five);
+      List<OptionalLong> told = new CopyOnWriteArrayList<>();
+      parley.maximum("m").watch(told::add);
+      eventually("three values", () -> told, values -> values.size() >= 3);
+      assertEquals(
+          List.of(OptionalLong.of(5), OptionalLong.empty(), OptionalLong.of(5)),
+          told.stream().limit(3).toList());
     }
   }
 

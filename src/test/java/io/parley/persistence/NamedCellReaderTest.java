@@ -162,7 +162,7 @@ class NamedCellReaderTest {
               .toList());
       assertEquals(
           expected,
-          reader.registers(prefix, "", 100).items().stream().map(RegisterHead::name).toList());
+          reader.registers(0, prefix, "", 100).items().stream().map(RegisterHead::name).toList());
     }
   }
 
@@ -179,7 +179,7 @@ class NamedCellReaderTest {
     store.write(changes(A, List.of(state(A, version)), List.of(), List.of(), registers));
     assertEquals(
         begun,
-        reader.registers("z", "", 100).items().stream()
+        reader.registers(0, "z", "", 100).items().stream()
             .map(RegisterHead::name)
             .collect(Collectors.toSet()));
   }
@@ -194,11 +194,11 @@ class NamedCellReaderTest {
     database.statistics().clear();
     assertEquals(
         new NamedPage<>(
-            List.of(new RegisterHead("a", A, 1, 5, "text/plain", 1_000)), Optional.of("b")),
-        reader.registers("", "", 1));
+            List.of(new RegisterHead("a", A, 1, 5, "text/plain", 1_000, 0)), Optional.of("b")),
+        reader.registers(0, "", "", 1));
     assertEquals(
-        new NamedPage<>(List.of(new RegisterHead("c", A, 3, 7, "x", 0)), Optional.empty()),
-        reader.registers("", "a", 1));
+        new NamedPage<>(List.of(new RegisterHead("c", A, 3, 7, "x", 0, 0)), Optional.empty()),
+        reader.registers(0, "", "a", 1));
     assertEquals(0, database.statistics().getEntityLoadCount());
   }
 
@@ -212,11 +212,11 @@ class NamedCellReaderTest {
     int last = deleted + 1;
     cells.add(new RegisterCell(new Stamp(A, last, last), "kept", "x", new byte[1]));
     store.write(changes(A, List.of(state(A, last)), List.of(), List.of(), cells));
-    var page = reader.registers("", "", 100);
+    var page = reader.registers(0, "", "", 100);
     assertEquals(List.of(), page.items());
     int pages = 1;
     while (page.next().isPresent()) {
-      page = reader.registers("", page.next().get(), 100);
+      page = reader.registers(0, "", page.next().get(), 100);
       pages++;
     }
     assertEquals(List.of("kept"), page.items().stream().map(RegisterHead::name).toList());

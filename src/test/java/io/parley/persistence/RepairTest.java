@@ -124,7 +124,9 @@ class RepairTest {
       damage("r", change);
       assertThrows(DamagedException.class, () -> value("r"), change);
       assertThrows(
-          DamagedException.class, () -> new NamedCellReader(b.store).registers("", "", 9), change);
+          DamagedException.class,
+          () -> new NamedCellReader(b.store).registers(0, "", "", 9),
+          change);
       assertThrows(DamagedException.class, b::cells, change);
       assertEquals("x", value("other"));
       assertRepaired(change);
@@ -134,8 +136,9 @@ class RepairTest {
   @Test
   void readersStartAtTheFirstSequenceAndSeeNoDamageBeforeIt() {
     assertEquals(0, b.store.firstSequence(A));
-    b.database.execute("insert into parley_log_start values (1, 512)");
-    b.database.execute("delete from parley_entry where id < " + OriginKey.of(1, 512));
+    WriteBatch cut = b.replica.begin(0);
+    cut.pruner().cut(b.store.summaries(A, null, 0, Long.MAX_VALUE, 512));
+    b.store.write(cut.changes());
     b.start();
     ReplicaState state = b.replica.state();
     long version = state.of(A).version();

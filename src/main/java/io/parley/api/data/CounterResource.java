@@ -10,6 +10,7 @@ import io.parley.node.Service;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -83,6 +84,19 @@ public class CounterResource {
     Rights rights = RequestContext.of(request).caller().rights();
     writes.respond(
         NameRights.write(rights, name, DataTypes.COUNTER.adding(data.get(), name, -by)), uri);
+  }
+
+  /** Resets a counter, which is then unknown until its next write. */
+  @DELETE
+  @Path("{name}")
+  public void reset(
+      @PathParam("name") String name, @Context UriInfo uri, @Context HttpServletRequest request) {
+    Names.check(name);
+    Rights rights = RequestContext.of(request).caller().rights();
+    writes.respond(
+        NameRights.write(rights, name, DataTypes.COUNTER.resetting(data.get(), name)),
+        uri,
+        Resets::response);
   }
 
   private static long by(InputStream body, HttpHeaders headers) {

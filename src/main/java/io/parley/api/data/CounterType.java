@@ -5,19 +5,21 @@ import io.parley.api.response.DataWrite;
 import io.parley.api.text.Json;
 import io.parley.crdt.PnCounter;
 import io.parley.node.DataServices;
+import io.parley.node.NodeStatus;
 import io.parley.node.writer.Write;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
 import io.parley.replica.CellKind;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Counters;
-import io.parley.replica.ReplicaState;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
 
 /** Numbers that every node can add to. */
 public final class CounterType implements DataType<PnCounter> {
+  private static final String RESET = "resetCounter";
+
   @Override
   public String singular() {
     return "counter";
@@ -35,7 +37,10 @@ public final class CounterType implements DataType<PnCounter> {
 
   @Override
   public List<BatchOp> batchOps() {
-    return List.of(batchOp("increment", 1), batchOp("decrement", -1));
+    return List.of(
+        batchOp("increment", 1),
+        batchOp("decrement", -1),
+        new BatchOp(RESET, List.of(), (data, name, fields) -> () -> resetting(data, name)));
   }
 
   @Override
@@ -45,9 +50,9 @@ public final class CounterType implements DataType<PnCounter> {
 
   @Override
   public NamedPage<Item> list(
-      NamedCellReader reader, ReplicaState state, String prefix, String after, int max) {
+      NamedCellReader reader, NodeStatus node, String prefix, String after, int max) {
     return reader
-        .counters(state, prefix, after, max)
+        .counters(node.state(), prefix, after, max)
         .map(one -> new Item(one.name(), () -> CounterJson.brief(one.name(), one.counter())));
   }
 
@@ -70,6 +75,12 @@ public final class CounterType implements DataType<PnCounter> {
                 Json.bytes(Json.object().add(singular(), name).add("value", value.toString())));
   }
 
+  /** Older clients read only the value. */
+  @Override
+  public JsonObjectBuilder deletedEvent(String name) {
+    return DataType.super.deletedEvent(name).add("value", "0");
+  }
+
   public static long by(JsonFields fields) {
     return fields.whole("by", 1, Long.MAX_VALUE).orElse(1L);
   }
@@ -79,6 +90,11 @@ public final class CounterType implements DataType<PnCounter> {
         write(data, name, change),
         counter -> json(name, counter),
         List.of(change > 0 ? "increment" : "decrement", name, Math.abs(change)));
+  }
+
+  DataWrite<PnCounter> resetting(DataServices data, String name) {
+    return Resets.write(
+        RESET, name, data.counters().resetting(name), before -> Optional.of(before.value()));
   }
 
   /** A line responds with only the name and value, because the rest may be long. */

@@ -68,11 +68,12 @@ public class DataReads {
   public List<WatchFilter> watch(WatchQuery query) {
     return query.filters(
         data.get(),
-        (type, prefix, after, max) -> page(type, prefix, after, max).map(DataType.Item::name));
+        (type, prefix, after, max) -> page(type, prefix, after, max).map(DataType.Item::name),
+        reader.get()::mayBePurged);
   }
 
   private NamedPage<DataType.Item> page(DataType<?> type, String prefix, String after, int max) {
-    return type.list(reader.get(), node.state(), prefix, after, max);
+    return type.list(reader.get(), node, prefix, after, max);
   }
 
   /** How many origins may have a share in one item. */

@@ -8,11 +8,11 @@ import io.parley.api.response.DataWrite;
 import io.parley.api.text.Json;
 import io.parley.api.text.Quoted;
 import io.parley.node.DataServices;
+import io.parley.node.NodeStatus;
 import io.parley.node.error.UnknownNameException;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
 import io.parley.replica.CellKind;
-import io.parley.replica.ReplicaState;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -65,12 +65,12 @@ public interface DataType<V> {
 
   List<BatchOp> batchOps();
 
-  /** The state at this node, which may be a deletion; empty if it was never written. */
+  /** The state at this node, which may be a deletion; empty if it is unknown or was reset. */
   Optional<V> read(DataServices data, String name);
 
   /** The items that have a value and whose names follow {@code after}. */
   NamedPage<Item> list(
-      NamedCellReader reader, ReplicaState state, String prefix, String after, int max);
+      NamedCellReader reader, NodeStatus node, String prefix, String after, int max);
 
   /** The response to a single write. */
   JsonObjectBuilder json(String name, V state);
@@ -85,11 +85,21 @@ public interface DataType<V> {
     return List.of();
   }
 
-  /** The JSON that watchers receive; empty if the item was never written. */
+  /** The JSON that watchers receive; empty if {@link #read} is. */
   default Optional<byte[]> event(DataServices data, String name) {
     return read(data, name)
         .map(state -> json(name, state).remove("name"))
         .map(json -> Json.bytes(Json.object().add(singular(), name).addAll(json)));
+  }
+
+  /** The JSON that watchers receive for an item that was reset, or whose tombstone is purged. */
+  default JsonObjectBuilder deletedEvent(String name) {
+    return Json.object().add(singular(), name).add("deleted", true);
+  }
+
+  /** Whether the item has a value. */
+  default boolean exists(DataServices data, String name) {
+    return read(data, name).filter(state -> deletion(state).isEmpty()).isPresent();
   }
 
   /** Reads an item for a caller; throws {@link UnknownNameException} if it has no value. */

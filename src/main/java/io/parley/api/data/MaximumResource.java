@@ -10,6 +10,7 @@ import io.parley.node.Service;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -24,7 +25,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
 import java.util.List;
 
-/** Named numbers that only rise. */
+/** Named numbers that rise until they are reset. */
 @Path("maxima")
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
@@ -66,5 +67,18 @@ public class MaximumResource {
     Rights rights = RequestContext.of(request).caller().rights();
     writes.respond(
         NameRights.write(rights, name, DataTypes.MAXIMUM.raising(data.get(), name, value)), uri);
+  }
+
+  /** Resets a maximum, which is then unknown until its next write. */
+  @DELETE
+  @Path("{name}")
+  public void reset(
+      @PathParam("name") String name, @Context UriInfo uri, @Context HttpServletRequest request) {
+    Names.check(name);
+    Rights rights = RequestContext.of(request).caller().rights();
+    writes.respond(
+        NameRights.write(rights, name, DataTypes.MAXIMUM.resetting(data.get(), name)),
+        uri,
+        Resets::response);
   }
 }

@@ -5,18 +5,20 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrite;
 import io.parley.api.text.Json;
 import io.parley.node.DataServices;
+import io.parley.node.NodeStatus;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.query.NamedPage;
 import io.parley.replica.CellKind;
 import io.parley.replica.MaxCell;
-import io.parley.replica.ReplicaState;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Numbers that only rise. */
+/** Numbers that rise until they are reset. */
 public final class MaximumType implements DataType<MaxCell> {
+  private static final String RESET = "resetMaximum";
+
   @Override
   public String singular() {
     return "maximum";
@@ -34,19 +36,21 @@ public final class MaximumType implements DataType<MaxCell> {
 
   @Override
   public List<BatchOp> batchOps() {
-    return List.of(new BatchOp("raise", List.of("value"), this::raiseLine));
+    return List.of(
+        new BatchOp("raise", List.of("value"), this::raiseLine),
+        new BatchOp(RESET, List.of(), (data, name, fields) -> () -> resetting(data, name)));
   }
 
   @Override
   public Optional<MaxCell> read(DataServices data, String name) {
-    return data.cells().only(MaxCell.KIND, name);
+    return MaxCell.greatest(data.cells().read(MaxCell.KIND, name));
   }
 
   @Override
   public NamedPage<Item> list(
-      NamedCellReader reader, ReplicaState state, String prefix, String after, int max) {
+      NamedCellReader reader, NodeStatus node, String prefix, String after, int max) {
     return reader
-        .named(MaxCell.KIND, prefix, after, max)
+        .maxima(prefix, after, max)
         .map(cell -> new Item(cell.name(), () -> json(cell.name(), cell)));
   }
 
@@ -66,6 +70,14 @@ public final class MaximumType implements DataType<MaxCell> {
         data.cells().writing(kind(), name, batch -> MaxCell.raise(batch, name, value)),
         cell -> json(name, cell),
         List.of("raise", name, value));
+  }
+
+  DataWrite<Optional<MaxCell>> resetting(DataServices data, String name) {
+    return Resets.write(
+        RESET,
+        name,
+        data.cells().removing(batch -> MaxCell.reset(batch, name)),
+        before -> before.map(MaxCell::value));
   }
 
   private Supplier<DataWrite<?>> raiseLine(DataServices data, String name, JsonFields fields) {

@@ -38,7 +38,7 @@ public record NamedList(char letter, String prefix, int limit, String after) {
   /** The error for an unknown name. */
   public static UnknownNameException unknown(String what, String name) {
     return new UnknownNameException(
-        "%s: got %s, which nobody has written as far as this node knows"
+        "%s: got %s, which nobody has written as far as this node knows, or which was deleted"
             .formatted(what, Quoted.of(name)));
   }
 }

@@ -5,13 +5,17 @@ import io.parley.api.http.EntityTags;
 import io.parley.api.http.MediaTypes;
 import io.parley.api.http.Names;
 import io.parley.api.http.RequestBody;
+import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrites;
 import io.parley.api.response.StoredBytes;
+import io.parley.api.route.ParleyHeader;
 import io.parley.api.route.RequestContext;
 import io.parley.api.text.Json;
+import io.parley.api.text.Times;
 import io.parley.node.DataServices;
 import io.parley.node.Service;
 import io.parley.node.config.LimitSettings;
+import io.parley.node.state.Expiry;
 import io.parley.node.state.Precondition;
 import io.parley.node.state.Value;
 import io.parley.replica.RegisterCell;
@@ -34,11 +38,15 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.io.InputStream;
+import java.util.Collections;
+import java.util.List;
 
 /** Named last-writer-wins values. */
 @Path("registers")
 @ApplicationScoped
 public class RegisterResource {
+
+  private static final String EXPIRES = ParleyHeader.EXPIRES.label();
 
   @Inject private Service<DataServices> data;
 
@@ -66,7 +74,14 @@ public class RegisterResource {
       @Context HttpServletRequest request) {
     RequestContext.of(request).caller().rights().requireReadName(Names.check(name));
     RegisterCell cell = DataTypes.REGISTER.require(data.get(), name);
-    return StoredBytes.of(cell).read(headers, request);
+    Response response = StoredBytes.of(cell).read(headers, request);
+    return cell.expires() == 0
+        ? response
+        : Response.fromResponse(response)
+            .header(EXPIRES, Times.rfc3339(cell.expires()))
+            // Not max-age, which would also hide a deletion or a new value.
+            .header(HttpHeaders.CACHE_CONTROL, "no-cache")
+            .build();
   }
 
   /** Writes a value. */
@@ -83,6 +98,7 @@ public class RegisterResource {
     String mediaType = MediaTypes.ofBody(headers.getHeaderString(HttpHeaders.CONTENT_TYPE));
     Rights rights = RequestContext.of(request).caller().rights();
     Precondition precondition = precondition(rights, name, headers);
+    Expiry expiry = expiry(request);
     byte[] value =
         RequestBody.read(
             body, headers, data.get().settings().get(LimitSettings.MAX_VALUE), "parley.max-value");
@@ -91,7 +107,7 @@ public class RegisterResource {
             rights,
             name,
             DataTypes.REGISTER.putting(
-                data.get(), name, new Value(mediaType, value), precondition)),
+                data.get(), name, new Value(mediaType, value), precondition, expiry)),
         uri,
         RegisterResource::written);
   }
@@ -123,12 +139,22 @@ public class RegisterResource {
     return precondition;
   }
 
+  private static Expiry expiry(HttpServletRequest request) {
+    List<String> given = Collections.list(request.getHeaders(EXPIRES));
+    if (given.size() > 1) {
+      throw RequestException.invalid(
+          "%s: got %d of them, want one".formatted(EXPIRES, given.size()));
+    }
+    return given.isEmpty() ? Expiry.NEVER : ExpiryText.parse(EXPIRES, given.get(0));
+  }
+
   private static Response written(JsonObjectBuilder json) {
     JsonObject body = json.build();
     return Response.ok(Json.bytes(body), MediaType.APPLICATION_JSON_TYPE)
         .tag(new EntityTag(body.getString("stamp")))
         .header("Parley-Origin", body.getString("origin"))
         .header("Parley-Timestamp", body.getString("timestamp"))
+        .header(EXPIRES, body.getString(RegisterType.EXPIRES, null))
         .build();
   }
 }

@@ -6,6 +6,8 @@ import io.parley.api.stream.Payloads;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.node.DataServices;
+import io.parley.node.NodeStatus;
+import io.parley.node.state.Expiry;
 import io.parley.node.state.Precondition;
 import io.parley.node.state.Value;
 import io.parley.persistence.query.NamedCellReader;
@@ -13,9 +15,9 @@ import io.parley.persistence.query.NamedPage;
 import io.parley.persistence.query.RegisterHead;
 import io.parley.replica.CellKind;
 import io.parley.replica.RegisterCell;
-import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
 import jakarta.json.JsonObjectBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +25,7 @@ import java.util.function.Supplier;
 
 /** Last-writer-wins values. */
 public final class RegisterType implements DataType<RegisterCell> {
+  static final String EXPIRES = "expires";
   private static final String IF_MATCH = "ifMatch";
   private static final String IF_NONE_MATCH = "ifNoneMatch";
 
@@ -46,7 +49,7 @@ public final class RegisterType implements DataType<RegisterCell> {
     return List.of(
         new BatchOp(
             "put",
-            List.of("json", "text", "base64", "mediaType", IF_MATCH, IF_NONE_MATCH),
+            List.of("json", "text", "base64", "mediaType", EXPIRES, IF_MATCH, IF_NONE_MATCH),
             this::putLine),
         new BatchOp("delete", List.of(IF_MATCH, IF_NONE_MATCH), this::deleteLine));
   }
@@ -58,27 +61,34 @@ public final class RegisterType implements DataType<RegisterCell> {
 
   @Override
   public NamedPage<Item> list(
-      NamedCellReader reader, ReplicaState state, String prefix, String after, int max) {
+      NamedCellReader reader, NodeStatus node, String prefix, String after, int max) {
     return reader
-        .registers(prefix, after, max)
+        .registers(node.time(), prefix, after, max)
         .map(head -> new Item(head.name(), () -> listed(head)));
   }
 
   private static JsonObjectBuilder listed(RegisterHead head) {
-    return stamped("name", head.name(), new Stamp(head.origin(), head.version(), head.timestamp()))
+    return stamped(
+            "name",
+            head.name(),
+            new Stamp(head.origin(), head.version(), head.timestamp()),
+            head.expires())
         .add("mediaType", head.mediaType())
         .add("size", head.bytes());
   }
 
   @Override
   public JsonObjectBuilder json(String name, RegisterCell cell) {
-    JsonObjectBuilder json = stamped("name", name, cell.stamp());
+    JsonObjectBuilder json = stamped("name", name, cell.stamp(), cell.expires());
     byte[] value = cell.value();
     return value == null ? json : json.add("mediaType", cell.mediaType()).add("size", value.length);
   }
 
   @Override
   public Optional<String> deletion(RegisterCell cell) {
+    if (cell.isExpiry()) {
+      return Optional.of("has expired");
+    }
     return cell.deleted()
         ? Optional.of(cell.origin() + " deleted at " + Times.rfc3339(cell.timestamp()))
         : Optional.empty();
@@ -89,28 +99,45 @@ public final class RegisterType implements DataType<RegisterCell> {
     return read(data, name).map(this::withValue);
   }
 
+  /** Older clients need a stamp, and report an empty one only if they have shown another. */
+  @Override
+  public JsonObjectBuilder deletedEvent(String name) {
+    return DataType.super.deletedEvent(name).add("stamp", "");
+  }
+
   private byte[] withValue(RegisterCell cell) {
-    JsonObjectBuilder head = stamped(singular(), cell.name(), cell.stamp());
+    JsonObjectBuilder head = stamped(singular(), cell.name(), cell.stamp(), cell.expires());
     byte[] value = cell.value();
     String mediaType = cell.mediaType();
+    if (cell.isExpiry()) {
+      head.add("expired", true);
+    }
     return value == null || mediaType == null
         ? Json.bytes(head.add("deleted", true))
         : Payloads.object(head.add("mediaType", mediaType), mediaType, value);
   }
 
-  private static JsonObjectBuilder stamped(String member, String name, Stamp stamp) {
-    return Json.object()
-        .add(member, name)
-        .add("stamp", Precondition.stamp(stamp.origin(), stamp.version()))
-        .add("origin", stamp.origin().toString())
-        .add("timestamp", Times.rfc3339(stamp.timestamp()));
+  private static JsonObjectBuilder stamped(String member, String name, Stamp stamp, long expires) {
+    JsonObjectBuilder json =
+        Json.object()
+            .add(member, name)
+            .add("stamp", Precondition.stamp(stamp.origin(), stamp.version()))
+            .add("origin", stamp.origin().toString())
+            .add("timestamp", Times.rfc3339(stamp.timestamp()));
+    return expires == 0 ? json : json.add(EXPIRES, Times.rfc3339(expires));
   }
 
-  DataWrite<RegisterCell> putting(DataServices data, String name, Value value, Precondition asked) {
+  DataWrite<RegisterCell> putting(
+      DataServices data, String name, Value value, Precondition asked, Expiry expiry) {
+    List<Object> request =
+        new ArrayList<>(List.of("put", name, value.mediaType(), value.bytes(), asked.text()));
+    if (!expiry.equals(Expiry.NEVER)) {
+      request.add(expiry.text());
+    }
     return new DataWrite<>(
-        data.registers().putting(name, value.mediaType(), value.bytes(), asked),
+        data.registers().putting(name, value.mediaType(), value.bytes(), asked, expiry),
         cell -> json(name, cell),
-        List.of("put", name, value.mediaType(), value.bytes(), asked.text()));
+        request);
   }
 
   DataWrite<RegisterCell> deleting(DataServices data, String name, Precondition asked) {
@@ -123,7 +150,12 @@ public final class RegisterType implements DataType<RegisterCell> {
   private Supplier<DataWrite<?>> putLine(DataServices data, String name, JsonFields fields) {
     Value value = ValueFields.read(fields, data.settings());
     Precondition asked = precondition(fields);
-    return () -> putting(data, name, value, asked);
+    Expiry expiry =
+        fields
+            .text(EXPIRES, "a string with " + ExpiryText.FORMS)
+            .map(text -> ExpiryText.parse(EXPIRES, text))
+            .orElse(Expiry.NEVER);
+    return () -> putting(data, name, value, asked, expiry);
   }
 
   private Supplier<DataWrite<?>> deleteLine(DataServices data, String name, JsonFields fields) {

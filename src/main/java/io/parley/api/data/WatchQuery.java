@@ -6,14 +6,17 @@ import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.RequestException;
 import io.parley.api.stream.WatchFilter;
 import io.parley.api.stream.Watchable;
+import io.parley.api.text.Json;
 import io.parley.node.DataServices;
 import io.parley.persistence.query.NamedPage;
 import io.parley.replica.CellKind;
+import io.parley.replica.NamedCell;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -71,12 +74,25 @@ public record WatchQuery(List<Selection> selections, boolean synced) {
 
   /** Binds the query to a node's data. */
   public List<WatchFilter> filters(DataServices data, NameIndex index) {
+    return filters(data, index, (kind, name) -> false);
+  }
+
+  /**
+   * Also reports purged names as deleted. Clients that do not know {@code reset} and {@code synced}
+   * would otherwise keep their values.
+   */
+  public List<WatchFilter> filters(
+      DataServices data, NameIndex index, BiPredicate<CellKind<?>, String> purged) {
     return selections.stream()
-        .map(one -> new WatchFilter(new Watched(one.type, data, index), one.names, one.prefixes))
+        .map(
+            one ->
+                new WatchFilter(
+                    new Watched(one.type, data, index, purged), one.names, one.prefixes))
         .toList();
   }
 
-  private record Watched(DataType<?> type, DataServices data, NameIndex index)
+  private record Watched(
+      DataType<?> type, DataServices data, NameIndex index, BiPredicate<CellKind<?>, String> purged)
       implements Watchable {
     @Override
     public CellKind<?> kind() {
@@ -95,7 +111,16 @@ public record WatchQuery(List<Selection> selections, boolean synced) {
 
     @Override
     public Optional<String> json(String name) {
-      return type.event(data, name).map(json -> new String(json, StandardCharsets.UTF_8));
+      return type.event(data, name)
+          .or(() -> deleted(name))
+          .map(json -> new String(json, StandardCharsets.UTF_8));
+    }
+
+    private Optional<byte[]> deleted(String name) {
+      List<? extends NamedCell> cells = data.cells().read(kind(), name);
+      boolean deleted =
+          cells.isEmpty() ? purged.test(kind(), name) : cells.stream().noneMatch(NamedCell::live);
+      return deleted ? Optional.of(Json.bytes(type.deletedEvent(name))) : Optional.empty();
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.Set;
 /** The request headers that ask for a guarantee. A route refuses those that it cannot honour. */
 public enum ParleyHeader {
   CURSOR("Parley-Cursor", "on any route"),
+  EXPIRES("Parley-Expires", "only on a PUT to /registers/{name}"),
   ID("Parley-Id", ParleyHeader.ON_APPENDS),
   KEY("Parley-Key", ParleyHeader.ON_APPENDS),
   NODES("Parley-Nodes", "only on writes of replicated data"),

@@ -21,6 +21,7 @@ final class RouteRow {
   private final boolean subtree;
   private final Map<String, Role> roles = new HashMap<>();
   private final Set<ParleyHeader> writeHeaders = EnumSet.noneOf(ParleyHeader.class);
+  private final Map<String, List<ParleyHeader>> methodHeaders = new HashMap<>();
   private final Map<Trait, List<String>> spellings = new HashMap<>();
   private boolean cells;
   private boolean readOnly;
@@ -41,6 +42,12 @@ final class RouteRow {
   /** Writes accept these headers, besides those that every request may have. */
   RouteRow accepts(ParleyHeader... headers) {
     writeHeaders.addAll(List.of(headers));
+    return this;
+  }
+
+  /** Only writes with this method accept these headers. */
+  RouteRow accepts(String method, ParleyHeader... headers) {
+    methodHeaders.put(method, List.of(headers));
     return this;
   }
 
@@ -128,6 +135,7 @@ final class RouteRow {
       }
     } else {
       headers.addAll(writeHeaders);
+      headers.addAll(methodHeaders.getOrDefault(method, List.of()));
     }
     if (roles.getOrDefault("GET", Role.ADMIN) == Role.ADMIN) {
       traits.add(Trait.CONFIDENTIAL);

@@ -5,6 +5,7 @@ import static io.parley.access.Role.AUDITOR;
 import static io.parley.access.Role.MONITOR;
 import static io.parley.access.Role.READER;
 import static io.parley.access.Role.WRITER;
+import static io.parley.api.route.ParleyHeader.EXPIRES;
 import static io.parley.api.route.ParleyHeader.ID;
 import static io.parley.api.route.ParleyHeader.KEY;
 import static io.parley.api.route.ParleyHeader.NODES;
@@ -44,6 +45,7 @@ public final class Routes {
           path("log/erasures/**", ADMIN).accepts(NODES).cells().indexed(),
           log("log/**"),
           path("tlog/**", AUDITOR).uncached().indexed(),
+          log("streams/*").cells(),
           log("streams/*/events"),
           // An invalid name may hold slashes. A writer gets the resource's 400 for it, not a 403.
           appends("streams/**").indexed(),
@@ -59,7 +61,9 @@ public final class Routes {
           group("groups/*", "PUT").accepts(NODES),
           group("groups/**").accepts(NODES).indexed(),
           dataType("counters/**", "POST", "DELETE"),
-          dataType("registers/**", "PUT", "DELETE").with(Trait.CONDITIONAL, "v1/registers/*"),
+          dataType("registers/**", "PUT", "DELETE")
+              .accepts("PUT", EXPIRES)
+              .with(Trait.CONDITIONAL, "v1/registers/*"),
           dataType("maxima/**", "POST", "DELETE"),
           path("watch/**", READER).with(Trait.EVENT_STREAM, "v1/watch").indexed(),
           path("batch/**", ADMIN).allow(WRITER, "POST").accepts(NODES).indexed(),

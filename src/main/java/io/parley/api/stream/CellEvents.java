@@ -5,6 +5,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.node.state.CellService;
 import io.parley.persistence.query.NamedPage;
 import io.parley.replica.NamedCell;
+import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If this node lacks a write that the client may have seen, the stream starts over with {@code
  * reset}. It cannot tell a lost write from a late one. {@code synced} follows the current values.
+ *
+ * <p>It also starts over if a deletion may have left no cell to find: its tombstone was purged
+ * before the stream read it, or this node missed the tombstone and removed the value by
+ * reconciliation.
  */
 public final class CellEvents implements EventSource {
   private static final int PAGE = 50;
@@ -58,6 +63,12 @@ public final class CellEvents implements EventSource {
   /** Covers every value that the client has. */
   private VersionVector shown;
 
+  /** Whether the client may have deleted values that this node has yet to remove. */
+  private boolean unreconciled;
+
+  /** The cells that reconciliation had removed when the stream started over; -1 if not counted. */
+  private long removals = -1;
+
   private boolean resetDue;
   private boolean synced;
   private long entries = -1;
@@ -89,6 +100,7 @@ public final class CellEvents implements EventSource {
     this.syncedData = syncedData;
     ReplicaState now = state.get();
     this.shown = now.version();
+    this.unreconciled = !now.isReconciled();
     this.sent = after.flatMap(id -> WatchIds.position(id, now.version())).orElse(null);
     if (sent == null) {
       startOver(now);
@@ -103,6 +115,8 @@ public final class CellEvents implements EventSource {
     shown = position;
     sent = null;
     synced = false;
+    unreconciled = !now.isReconciled();
+    removals = unreconciled ? removals(now) : -1;
     unread = false;
     entries = now.entries();
     changed.clear();
@@ -113,6 +127,21 @@ public final class CellEvents implements EventSource {
     }
   }
 
+  private void reset() {
+    startOver(state.get());
+    resetDue = true;
+  }
+
+  /** Reconciliation lasts while a peer is unreachable, so the stream does not wait for its end. */
+  private boolean reconciledMore() {
+    ReplicaState now = state.get();
+    return unreconciled && (now.isReconciled() || (synced && removals(now) != removals));
+  }
+
+  private static long removals(ReplicaState now) {
+    return now.origins().values().stream().mapToLong(one -> one.pruning().removals()).sum();
+  }
+
   /** Whether the store has lost writes under the running stream. */
   private boolean wentBack() {
     return !state.get().version().covers(shown) && !cells.visibleState().version().covers(shown);
@@ -120,45 +149,53 @@ public final class CellEvents implements EventSource {
 
   @Override
   public EventPage next() {
-    if (wentBack()) {
-      startOver(state.get());
-      resetDue = true;
+    if (wentBack() || reconciledMore()) {
+      reset();
     }
+    List<String> page = values();
     List<Event> events = new ArrayList<>();
     if (resetDue) {
       resetDue = false;
       // A client that resumes from this id gets another reset.
       events.add(Event.ofMarker("reset", VersionVector.EMPTY, true));
     }
-    List<String> page = values();
     shown = shown.merge(page.isEmpty() ? position : cells.visibleState().version());
     boolean complete = changed.isEmpty() && listings.isEmpty();
     for (int i = 0; i < page.size(); i++) {
       String json = page.get(i);
       // The first id does not advance the client, but records what it may see in this page.
       VersionVector reached = complete && i == page.size() - 1 ? position : i == 0 ? sent : null;
-      events.add(new Event(reached == null ? null : WatchIds.of(reached, shown), () -> json));
+      events.add(new Event(reached == null ? null : id(reached), () -> json));
     }
     if (complete) {
       sent = position;
       if (!synced && !unread) {
         synced = true;
-        events.add(Event.ofMarker("synced", WatchIds.of(position, shown), syncedData));
+        events.add(Event.ofMarker("synced", id(position), syncedData));
       }
     }
-    return new EventPage(events, unread || !complete);
+    return new EventPage(events, unread || !complete || reconciledMore());
+  }
+
+  private VersionVector id(VersionVector reached) {
+    return unreconciled ? VersionVector.EMPTY : WatchIds.of(reached, shown);
   }
 
   /** The next page of current values. */
   private List<String> values() {
     if (changed.isEmpty() && listings.isEmpty()) {
-      unread = readChanges();
+      scan();
     } else {
       // The wake-up for changes since the last scan may have been used already.
       later.run();
     }
+    boolean room = changed.size() < PAGE;
     for (int i = 0; i < MAX_READS && !listings.isEmpty() && changed.size() < PAGE; i++) {
       list(listings.remove());
+    }
+    if (room && !listings.isEmpty()) {
+      // A long listing would otherwise fall behind the purges, and start over for ever.
+      scan();
     }
     List<String> page = new ArrayList<>();
     int chars = 0;
@@ -183,9 +220,29 @@ public final class CellEvents implements EventSource {
         .ifPresent(name -> listings.addFirst(new Listing(listing.kind(), listing.prefix(), name)));
   }
 
+  private void scan() {
+    VersionVector from = position;
+    unread = readChanges();
+    Set<Origin> scanned = position.above(from).keySet();
+    if (!scanned.isEmpty()) {
+      // After the scan, because a purge may have overtaken it.
+      ReplicaState now = cells.visibleState();
+      if (scanned.stream().anyMatch(origin -> purgedAfter(now.of(origin), from.get(origin)))) {
+        reset();
+      }
+    }
+  }
+
+  /** A node that is still catching up with a peer's purge resets once, when it has reached it. */
+  private static boolean purgedAfter(OriginState origin, long version) {
+    long purged = origin.pruning().purgedVersion();
+    return version < purged && purged <= origin.version();
+  }
+
   /** Collects changes after the position, and returns whether more remain. */
   private boolean readChanges() {
     ReplicaState now = state.get();
+    unreconciled |= !now.isReconciled();
     if (now.entries() != entries) {
       entries = now.entries();
       watched.forEach(one -> one.kind().ofTheLog().forEach(name -> add(one, name)));

@@ -75,6 +75,11 @@ public final class CellService {
         WEIGHT);
   }
 
+  /** As {@link #writing}, for a change that frees a name and so works at the limits. */
+  public <T> Write<T> removing(Operation<T> change) {
+    return new Write<>(batch -> known(change, batch), WEIGHT);
+  }
+
   /** Writes one cell and blocks until it is committed. Fails like {@link #writing}. */
   public <C extends NamedCell> void writeAndWait(
       CellKind<C> kind, String name, Function<Stamp, C> cell) {
@@ -86,7 +91,7 @@ public final class CellService {
     }
   }
 
-  private static <T> T known(Operation<T> change, WriteBatch batch) {
+  static <T> T known(Operation<T> change, WriteBatch batch) {
     try {
       return change.stage(batch);
     } catch (UnknownKindException e) {

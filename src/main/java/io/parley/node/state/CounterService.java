@@ -26,12 +26,13 @@ public final class CounterService {
   }
 
   /**
-   * The counter at this node; empty if nobody has written it. The log's own counters always exist.
+   * The counter at this node; empty if it is unknown or was reset. The log's own counters always
+   * exist.
    */
   public Optional<PnCounter> read(String name) {
     ReplicaState state = writer.state();
     List<CounterCell> shares = cells.read(CounterCell.KIND, name);
-    return shares.isEmpty() && !Counters.reserved(name)
+    return shares.stream().noneMatch(CounterCell::live) && !Counters.reserved(name)
         ? Optional.empty()
         : Optional.of(Counters.of(name, shares, state));
   }
@@ -61,13 +62,23 @@ public final class CounterService {
     return change(name, batch -> batch.decrement(name, by));
   }
 
-  private Write<PnCounter> change(String name, Function<WriteBatch, PnCounter> change) {
+  /** Removes what this node has counted or received, and returns the counter as it was. */
+  public Write<PnCounter> resetting(String name) {
+    refuseReserved(name);
+    return cells.removing(batch -> Counters.reset(batch, name));
+  }
+
+  private static void refuseReserved(String name) {
     if (Counters.reserved(name)) {
       throw new MergeConflictException(
           "counter: got \""
               + name
               + "\", which the log keeps itself, want another name; append or remove to change it");
     }
+  }
+
+  private Write<PnCounter> change(String name, Function<WriteBatch, PnCounter> change) {
+    refuseReserved(name);
     return cells.writing(
         CounterCell.KIND,
         name,

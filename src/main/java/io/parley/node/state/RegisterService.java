@@ -11,23 +11,31 @@ import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Named last-writer-wins values. Thread-safe. */
 public final class RegisterService {
   private final Store store;
   private final StorageLimits limits;
+  private final LongSupplier time;
 
-  public RegisterService(Store store, StorageLimits limits) {
+  /** Values expire by {@code time}, the node's time in microseconds. */
+  public RegisterService(Store store, StorageLimits limits, LongSupplier time) {
     this.store = store;
     this.limits = limits;
+    this.time = time;
   }
 
   /**
-   * The winning write at this node, which may be a deletion; empty if nobody has written the
-   * register.
+   * The winning write at this node, which may be a deletion; empty if there is none. An expired
+   * value reads as its tombstone, even before that is written.
    */
   public Optional<RegisterCell> read(String name) {
-    return store.only(RegisterCell.KIND, name);
+    return asOf(time.getAsLong(), store.only(RegisterCell.KIND, name));
+  }
+
+  private static Optional<RegisterCell> asOf(long now, Optional<RegisterCell> stored) {
+    return stored.map(cell -> cell.isExpired(now) ? cell.expiry(cell.stamp()) : cell);
   }
 
   /**
@@ -37,13 +45,20 @@ public final class RegisterService {
    */
   public Write<RegisterCell> putting(
       String name, String mediaType, byte[] value, Precondition precondition) {
+    return putting(name, mediaType, value, precondition, Expiry.NEVER);
+  }
+
+  /** Writes a value that expires, which all peers must support. */
+  public Write<RegisterCell> putting(
+      String name, String mediaType, byte[] value, Precondition precondition, Expiry expiry) {
     refuseReserved(name);
     return new Write<>(
         batch -> {
           Optional<RegisterCell> present = present(batch, name, precondition);
-          precondition.check(name, present);
+          precondition.check(name, asOf(batch.now(), present));
           limits.requireForRegister(batch, present, value.length);
-          return batch.put(name, mediaType, value);
+          long expires = expiry.time(batch.now());
+          return CellService.known(same -> same.put(name, mediaType, value, expires), batch);
         },
         value.length + 400);
   }
@@ -54,7 +69,7 @@ public final class RegisterService {
     return new Write<>(
         batch -> {
           Optional<RegisterCell> present = present(batch, name, precondition);
-          precondition.check(name, present);
+          precondition.check(name, asOf(batch.now(), present));
           limits.requireForDeletion(batch, present);
           return batch.delete(name);
         },

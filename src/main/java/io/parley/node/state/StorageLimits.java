@@ -4,6 +4,7 @@ import io.parley.node.config.Limit;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.replica.CellKind;
+import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.WriteBatch;
 import java.util.Optional;
@@ -37,7 +38,7 @@ public record StorageLimits(Limit names, Limit bytes, Limit keys, Limit streams)
   void requireForName(WriteBatch batch, CellKind<?> kind, String name) {
     boolean fits =
         names.admits(batch.usage().names(), 1) && bytes.admits(batch.usage().bytes(), ROW_BYTES);
-    if (!fits && batch.named(kind, name).isEmpty()) {
+    if (!fits && batch.named(kind, name).stream().noneMatch(NamedCell::live)) {
       requireForName(batch, ROW_BYTES);
     }
   }
@@ -54,7 +55,7 @@ public record StorageLimits(Limit names, Limit bytes, Limit keys, Limit streams)
     }
   }
 
-  /** A deletion is stored forever, even for a name that this node does not know. */
+  /** Deleting an unknown name frees nothing, and adds a tombstone until all peers have it. */
   void requireForDeletion(WriteBatch batch, Optional<RegisterCell> present) {
     if (present.isEmpty()) {
       bytes.require(batch.usage().bytes(), ROW_BYTES);

@@ -13,6 +13,7 @@ import io.parley.replica.CellKind;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Counters;
 import io.parley.replica.DamagedException;
+import io.parley.replica.MaxCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.ReplicaState;
@@ -35,12 +36,12 @@ public final class NamedCellReader {
   /** The two counters that the log keeps itself; they come before all others. */
   private static final List<String> OF_THE_LOG = List.of(Counters.ACTIVITY, Counters.EVENTS);
 
-  /** Shares of all counters on one page: bounds memory where many origins count. */
+  /** Cells that one page of counters or maxima reads, tombstones too. Limits memory and time. */
   private static final int MAX_SHARES = 16 * 1024;
 
   private static final int CHUNK = 1024;
 
-  /** The most deleted registers that a page skips. Bounds the time of a page. */
+  /** The most deleted or expired registers that a page skips. Bounds the time of a page. */
   private static final int MAX_DELETED = 2 * CHUNK;
 
   /**
@@ -50,7 +51,9 @@ public final class NamedCellReader {
   private static final String REGISTERS =
       "select c.id, c.name, c.stamp, substring(c.content from 1 for "
           + CellChecksum.HEAD_BYTES
-          + "), c.size_bytes, c.checksum from parley_cell c where c.kind = :kind and c.name > :after"
+          + "), c.size_bytes, c.checksum,"
+          + " (select e.expires from parley_expiry e where e.id = c.id)"
+          + " from parley_cell c where c.kind = :kind and c.name > :after"
           + " and c.name like :prefix escape '!'";
 
   private static final String IN_ORDER = " order by c.kind, c.name";
@@ -67,10 +70,10 @@ public final class NamedCellReader {
     this.origins = store.origins();
   }
 
-  /** A counter; empty if nobody ever counted under this name. The log's own two always exist. */
+  /** A counter; empty if it is unknown or was reset. The log's own two always exist. */
   public Optional<PnCounter> counter(ReplicaState state, String name) {
     List<CounterCell> shares = store.named(CounterCell.KIND, name);
-    return shares.isEmpty() && !Counters.reserved(name)
+    return shares.stream().noneMatch(CounterCell::live) && !Counters.reserved(name)
         ? Optional.empty()
         : Optional.of(Counters.of(name, shares, state));
   }
@@ -80,7 +83,7 @@ public final class NamedCellReader {
    *
    * @param prefix may be empty
    * @param after a name, exclusive; empty: from the beginning
-   * @param max the maximum count, at least 1; fewer where they have very many shares
+   * @param max the maximum count, at least 1; fewer, or none, among very many shares or resets
    */
   public NamedPage<NamedCounter> counters(
       ReplicaState state, String prefix, String after, int max) {
@@ -96,30 +99,53 @@ public final class NamedCellReader {
       return NamedPage.first(max, page, NamedCounter::name);
     }
     String from = OF_THE_LOG.contains(after) ? "" : after;
+    NamedPage<List<CounterCell>> rest = cells(CounterCell.KIND, prefix, from, max - page.size());
+    for (List<CounterCell> cells : rest.items()) {
+      String name = cells.get(0).name();
+      page.add(new NamedCounter(name, Counters.of(name, cells, state)));
+    }
+    // The log's own counters may have filled the page.
+    return new NamedPage<>(
+        page, rest.next().map(name -> name.isEmpty() ? page.get(max - 1).name() : name));
+  }
+
+  /** As {@link #counters}, with the greatest cell of each maximum. */
+  public NamedPage<MaxCell> maxima(String prefix, String after, int max) {
+    return cells(MaxCell.KIND, prefix, after, max).map(all -> MaxCell.greatest(all).orElseThrow());
+  }
+
+  /** All cells of each name that has a live one. */
+  private <C extends NamedCell> NamedPage<List<C>> cells(
+      CellKind<C> kind, String prefix, String after, int max) {
     return reads.read(
-        "counters",
+        "cells by name",
         em -> {
+          List<List<C>> page = new ArrayList<>();
           int shares = 0;
-          String name = from;
+          String name = after;
           while (true) {
-            Map<String, List<CounterCell>> next = shares(em, prefix, name);
+            Map<String, List<C>> next = shares(em, kind, prefix, name);
             if (next.isEmpty()) {
               return new NamedPage<>(page, Optional.empty());
             }
-            for (Map.Entry<String, List<CounterCell>> one : next.entrySet()) {
-              if (page.size() == max || shares >= MAX_SHARES) {
-                return new NamedPage<>(page, Optional.of(page.get(page.size() - 1).name()));
+            for (List<C> cells : next.values()) {
+              boolean live = cells.stream().anyMatch(NamedCell::live);
+              if ((live && page.size() == max) || shares >= MAX_SHARES) {
+                return new NamedPage<>(page, Optional.of(name));
               }
-              name = one.getKey();
-              page.add(new NamedCounter(name, Counters.of(name, one.getValue(), state)));
-              shares += one.getValue().size();
+              if (live) {
+                page.add(cells);
+              }
+              name = cells.get(0).name();
+              shares += cells.size();
             }
           }
         });
   }
 
-  /** Some counters after a name, each with all its shares. */
-  private Map<String, List<CounterCell>> shares(EntityManager em, String prefix, String after) {
+  /** Some names after a name, each with all its cells. */
+  private <C extends NamedCell> Map<String, List<C>> shares(
+      EntityManager em, CellKind<C> kind, String prefix, String after) {
     em.clear();
     List<CellRow> rows =
         order
@@ -133,22 +159,23 @@ public final class NamedCellReader {
                         + ", c.id",
                     CellRow.class),
                 prefix)
-            .setParameter("kind", CounterCell.KIND.tag())
+            .setParameter("kind", kind.tag())
             .setParameter("after", after)
-            .setParameter("own", OF_THE_LOG)
+            // No name is empty, and SQL has no empty list.
+            .setParameter("own", kind.equals(CounterCell.KIND) ? OF_THE_LOG : List.of(""))
             .setParameter("prefix", pattern(prefix))
             .setMaxResults(CHUNK)
             .getResultList();
-    Map<String, List<CounterCell>> shares = new LinkedHashMap<>();
+    Map<String, List<C>> shares = new LinkedHashMap<>();
     for (CellRow row : rows) {
       shares
           .computeIfAbsent(row.name, n -> new ArrayList<>())
-          .add((CounterCell) row.cell(origins.origin(em, OriginKey.originNo(row.id))));
+          .add(kind.type().cast(row.cell(origins.origin(em, OriginKey.originNo(row.id)))));
     }
     if (rows.size() == CHUNK) {
       String last = rows.get(CHUNK - 1).name;
       if (shares.size() == 1) {
-        shares.put(last, store.named(CounterCell.KIND, last));
+        shares.put(last, store.named(kind, last));
       } else {
         shares.remove(last);
       }
@@ -157,13 +184,13 @@ public final class NamedCellReader {
   }
 
   /**
-   * Registers that hold a value and whose names begin with {@code prefix}.
+   * Registers that hold a value at the time {@code now} and whose names begin with {@code prefix}.
    *
    * @param prefix may be empty
    * @param after a name, exclusive; empty: from the beginning
    * @param max the maximum count, at least 1; fewer, or none, where very many were deleted
    */
-  public NamedPage<RegisterHead> registers(String prefix, String after, int max) {
+  public NamedPage<RegisterHead> registers(long now, String prefix, String after, int max) {
     return reads.read(
         "registers",
         em -> {
@@ -174,10 +201,11 @@ public final class NamedCellReader {
             List<?> rows = registers(em, prefix, name, asked);
             for (Object each : rows) {
               CellRow row = checkedHead(em, (Object[]) each);
-              if (row.sizeBytes == null) {
+              long expires = ((Object[]) each)[6] instanceof Number time ? time.longValue() : 0;
+              if (row.sizeBytes == null || (expires > 0 && expires <= now)) {
                 deleted++;
               } else if (heads.size() < max) {
-                heads.add(head(em, row));
+                heads.add(head(em, row, expires));
               } else {
                 return new NamedPage<>(heads, Optional.of(name));
               }
@@ -202,40 +230,9 @@ public final class NamedCellReader {
         .getResultList();
   }
 
-  /**
-   * Cells whose names begin with {@code prefix}. Only for kinds with one small cell per name.
-   *
-   * @param prefix may be empty
-   * @param after a name, exclusive; empty: from the beginning
-   * @param max the maximum count, at least 1
-   */
-  public <C extends NamedCell> NamedPage<C> named(
-      CellKind<C> kind, String prefix, String after, int max) {
-    return reads.read(
-        "cells of a kind",
-        em -> {
-          List<C> cells =
-              order
-                  .bind(
-                      em,
-                      em.createQuery(
-                          "select c from CellRow c where c.kind = :kind and c.name > :after"
-                              + " and c.name like :prefix escape '!'"
-                              + order.range(em, prefix)
-                              + IN_ORDER,
-                          CellRow.class),
-                      prefix)
-                  .setParameter("kind", kind.tag())
-                  .setParameter("after", after)
-                  .setParameter("prefix", pattern(prefix))
-                  .setMaxResults(max + 1)
-                  .getResultList()
-                  .stream()
-                  .map(row -> row.cell(origins.origin(em, OriginKey.originNo(row.id))))
-                  .map(kind.type()::cast)
-                  .toList();
-          return NamedPage.first(max, cells, NamedCell::name);
-        });
+  /** Whether a name without cells may have had some since this node started. */
+  public boolean mayBePurged(CellKind<?> kind, String name) {
+    return store.removedNames().mayContain(kind, name);
   }
 
   /** All cells of a kind except tombstones. Only for kinds with few cells. */
@@ -270,7 +267,7 @@ public final class NamedCellReader {
     return row;
   }
 
-  private RegisterHead head(EntityManager em, CellRow row) {
+  private RegisterHead head(EntityManager em, CellRow row, long expires) {
     CanonicalReader content = new CanonicalReader(row.content);
     content.number();
     content.text();
@@ -280,7 +277,8 @@ public final class NamedCellReader {
         OriginKey.number(row.id),
         row.stamp,
         Objects.requireNonNull(content.text(), "media type"),
-        content.length());
+        content.length(),
+        expires);
   }
 
   private static String pattern(String prefix) {

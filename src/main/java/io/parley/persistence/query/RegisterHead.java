@@ -9,6 +9,13 @@ import io.parley.crdt.Origin;
  * @param version the number of the write at its origin
  * @param timestamp the write's stamp
  * @param bytes the size of the value
+ * @param expires when the value expires; 0: never
  */
 public record RegisterHead(
-    String name, Origin origin, long version, long timestamp, String mediaType, int bytes) {}
+    String name,
+    Origin origin,
+    long version,
+    long timestamp,
+    String mediaType,
+    int bytes,
+    long expires) {}

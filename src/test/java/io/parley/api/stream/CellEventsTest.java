@@ -60,7 +60,7 @@ class CellEventsTest {
           node,
           cells,
           new CounterService(node.writer, cells),
-          new RegisterService(node.store, limits),
+          new RegisterService(node.store, limits, () -> 0),
           new NamedCellReader(node.database.store()));
     }
 
@@ -80,7 +80,7 @@ class CellEventsTest {
     public NamedPage<String> names(String prefix, String after, int max) {
       return kind.equals(CounterCell.KIND)
           ? at.reader.counters(at.node.writer.state(), prefix, after, max).map(NamedCounter::name)
-          : at.reader.registers(prefix, after, max).map(RegisterHead::name);
+          : at.reader.registers(0, prefix, after, max).map(RegisterHead::name);
     }
 
     @Override

@@ -42,7 +42,7 @@ class BatchServiceTest {
     StorageLimits limits = StorageLimits.of(Settings.read(name -> Optional.empty(), "n1"));
     log = new EventLog(node.writer, node.store.index(), node.store.answers(), limits);
     counters = new CounterService(node.writer, new CellService(node.writer, node.store, limits));
-    registers = new RegisterService(node.store, limits);
+    registers = new RegisterService(node.store, limits, () -> 0);
     batches = new BatchService(node.writer);
   }
 

@@ -101,7 +101,7 @@ class StorageLimitsTest {
   }
 
   private RegisterService registers(String node, StorageLimits limits) {
-    return new RegisterService(nodes.node(node).store, limits);
+    return new RegisterService(nodes.node(node).store, limits, () -> 0);
   }
 
   @Test

@@ -1,0 +1,71 @@
+package io.parley.api.data;
+
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Quoted;
+import io.parley.api.text.Rfc3339;
+import io.parley.api.text.Times;
+import io.parley.node.state.Expiry;
+import io.parley.text.Durations;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.time.format.ResolverStyle;
+import java.util.Optional;
+
+/** Parses a register's expiry: a duration, an RFC 3339 time or an HTTP date. */
+final class ExpiryText {
+  static final String FORMS =
+      "a duration such as 30s, 10m, 7d or PT30S, or a time such as 2031-01-01T00:00:00Z";
+
+  private static final DateTimeFormatter HTTP_DATE =
+      DateTimeFormatter.RFC_1123_DATE_TIME.withResolverStyle(ResolverStyle.STRICT);
+
+  /** These two keep every expiry time within the four-digit years of RFC 3339. */
+  private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59.999999Z");
+
+  private static final Duration LONGEST = Duration.ofDays(365_000);
+
+  private ExpiryText() {}
+
+  /**
+   * A time in the past is valid, because a retry may arrive late.
+   *
+   * @param field the header or JSON field, for the error
+   */
+  static Expiry parse(String field, String text) {
+    Optional<Instant> time = Rfc3339.parse(text.strip()).or(() -> httpDate(text.strip()));
+    if (time.isEmpty()) {
+      return new Expiry.After(Times.microsRoundedUp(Instant.EPOCH.plus(duration(field, text))));
+    }
+    if (!time.get().isAfter(Instant.EPOCH) || time.get().isAfter(LATEST)) {
+      throw invalid(field, text, "a time after " + Instant.EPOCH + " and before the year 10000");
+    }
+    return new Expiry.At(Times.microsRoundedUp(time.get()));
+  }
+
+  private static Optional<Instant> httpDate(String text) {
+    try {
+      return Optional.of(HTTP_DATE.parse(text, Instant::from));
+    } catch (DateTimeParseException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Duration duration(String field, String text) {
+    Duration duration;
+    try {
+      duration = Durations.parse(text);
+    } catch (DateTimeParseException e) {
+      throw invalid(field, text, FORMS);
+    }
+    if (duration.isNegative() || duration.isZero() || duration.compareTo(LONGEST) > 0) {
+      throw invalid(field, text, "a duration above 0 and up to " + LONGEST.toDays() + " days");
+    }
+    return duration;
+  }
+
+  private static RequestException invalid(String field, String text, String want) {
+    return RequestException.invalid("%s: got %s, want %s".formatted(field, Quoted.of(text), want));
+  }
+}

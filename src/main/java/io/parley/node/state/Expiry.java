@@ -1,0 +1,41 @@
+package io.parley.node.state;
+
+/**
+ * When a register's value expires, as a caller asked for it. A duration stays one until the write
+ * is staged, so that a retry is the same request. All numbers are microseconds.
+ */
+public sealed interface Expiry {
+  Expiry NEVER = new At(0);
+
+  /** The expiry time of a value that is written now; 0 for never. */
+  long time(long now);
+
+  /** A text that is the same for equal requests, in every release. */
+  String text();
+
+  /** A fixed time. */
+  record At(long micros) implements Expiry {
+    @Override
+    public long time(long now) {
+      return micros;
+    }
+
+    @Override
+    public String text() {
+      return "at " + micros;
+    }
+  }
+
+  /** A duration from the write. */
+  record After(long micros) implements Expiry {
+    @Override
+    public long time(long now) {
+      return now + micros;
+    }
+
+    @Override
+    public String text() {
+      return "after " + micros;
+    }
+  }
+}
