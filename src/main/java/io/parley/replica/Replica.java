@@ -69,7 +69,9 @@ public final class Replica {
   }
 
   private static long latest(ReplicaState state) {
-    return state.latestWritten().stream().mapToLong(OriginState::timestamp).max().orElse(0);
+    return state.latestWritten().stream()
+        .mapToLong(OriginState::timestamp)
+        .reduce(Math.max(0, state.purgedTimestamp()), Math::max);
   }
 
   /**

@@ -409,6 +409,8 @@ public final class WriteBatch {
     }
     OriginState before = writeSet.state(state.origin());
     writeSet.advance(state.with(before.cells(), before.usage()));
+    // Later writes must win against tombstones that a peer may still hold (I4).
+    clock.observe(state.pruning().purgedTimestamp());
     for (Cell cell : accepted.cells()) {
       clock.observe(cell.timestamp());
       if (cell instanceof Entry entry) {

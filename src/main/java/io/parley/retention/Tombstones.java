@@ -14,6 +14,9 @@ final class Tombstones {
   /** Each costs a lookup here and at every peer. */
   private static final int EXPIRED_AT_ONCE = 512;
 
+  /** A store may read the live cells between the tombstones too. */
+  private static final int VERSIONS_AT_ONCE = 65_536;
+
   private final long graceMicros;
 
   /** By origin, the timestamp of the tombstone that is next once it is old enough. */
@@ -50,16 +53,15 @@ final class Tombstones {
 
   /** Returns whether the origin may have more. */
   boolean purge(Step step, Origin origin) {
-    long upTo = step.stable().get(origin);
+    long upTo = Math.min(step.stable().get(origin), examined.get(origin) + VERSIONS_AT_ONCE);
     List<NamedCell> found = step.store().tombstones(origin, examined.get(origin), upTo, Step.ROWS);
-    boolean more = found.size() == Step.ROWS;
-    long done = more ? found.get(Step.ROWS - 1).version() : upTo;
+    long done = found.size() == Step.ROWS ? found.get(Step.ROWS - 1).version() : upTo;
     waiting.remove(origin);
     for (NamedCell cell : found) {
       if (!isOld(step, cell.timestamp())) {
         waiting.put(origin, cell.timestamp());
         done = cell.version() - 1;
-        more = false;
+
         break;
       }
       if (cell.isPurgeable(
@@ -68,6 +70,6 @@ final class Tombstones {
       }
     }
     examined = done == 0 ? examined : examined.with(origin, done);
-    return more;
+    return done < step.stable().get(origin) && !waiting.containsKey(origin);
   }
 }

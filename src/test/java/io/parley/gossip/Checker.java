@@ -15,6 +15,7 @@ import io.parley.replica.CounterCell;
 import io.parley.replica.Counters;
 import io.parley.replica.Delta;
 import io.parley.replica.Entry;
+import io.parley.replica.LogStart;
 import io.parley.replica.MaxCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
@@ -31,7 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Checks each node's state against the {@link History}. */
-final class Checker {
+class Checker {
   private static final int ALL = 1 << 20;
 
   private final History history;
@@ -103,7 +104,9 @@ final class Checker {
       Origin origin = changed.origin();
       Violation.unless(
           changed.version() <= history.size(origin)
-              && changed.log().size() == history.entries(origin, changed.version()),
+              && changed.log().size()
+                  == history.entries(
+                      origin, Math.max(changed.version(), changed.pruning().cutVersion())),
           "I2 %s has %d entries of %s at version %d, want %d",
           node.id(),
           changed.log().size(),
@@ -132,13 +135,18 @@ final class Checker {
     }
   }
 
-  private void isAsWritten(SimulatedNode node, Cell cell) {
+  void isAsWritten(SimulatedNode node, Cell cell) {
     Violation.unless(
         history.write(cell.origin(), cell.version()).cell().equals(cell),
         "%s has %s, written was %s",
         node.id(),
         cell,
         history.write(cell.origin(), cell.version()).cell());
+  }
+
+  /** Whether the last entry up to this version may have been cut. */
+  boolean hasExpired(Origin origin, long version) {
+    return false;
   }
 
   /** No entry is visible before those that its writer had (I10). */
@@ -151,7 +159,8 @@ final class Checker {
             .forEach(
                 (of, version) ->
                     Violation.unless(
-                        state.of(of).log().size() >= history.entries(of, version),
+                        state.of(of).log().size() >= history.entries(of, version)
+                            || hasExpired(of, version),
                         "I10 at %s %s is visible, but not all entries of %s up to %d",
                         node.id(),
                         last.cell(),
@@ -242,7 +251,7 @@ final class Checker {
     for (OriginState origin : state.origins().values()) {
       SetHash hash = SetHash.empty();
       List<Hash> leaves = new ArrayList<>();
-      cells.add(origin.origin() + " " + origin.version());
+      cells.add(origin.origin() + " " + origin.version() + " " + origin.isBeforeCut());
       for (Cell cell :
           node.store().cells(origin.origin(), 0, Long.MAX_VALUE, ALL, Long.MAX_VALUE)) {
         if (cell instanceof Entry) {
@@ -253,7 +262,12 @@ final class Checker {
           cells.add(cell.toString());
         }
       }
-      Frontier log = Frontier.empty().appendAll(leaves);
+      Frontier log =
+          node.store()
+              .start(origin.origin())
+              .map(LogStart::frontier)
+              .orElse(Frontier.EMPTY)
+              .appendAll(leaves);
       Violation.unless(
           log.equals(origin.log()) && hash.equals(origin.cells()),
           "I6 hashes of %s at %s are not those of what is stored",

@@ -57,6 +57,12 @@ class GossipSimulationTest {
     simulate(seed -> new HeadWorld(seed).run(), HeadWorld.REACHED, (SEEDS + 9) / 10);
   }
 
+  @Test
+  void i19ToI21OnlyWhatMayGoIsDroppedAndNothingComesBack() {
+    simulate(
+        seed -> new RetentionWorld(seed).run(), RetentionWorld.RETENTION_REACHED, (SEEDS + 4) / 5);
+  }
+
   private static void simulate(LongFunction<SimulatedWorld.Outcome> world, List<String> reached) {
     simulate(world, reached, SEEDS);
   }
@@ -104,5 +110,6 @@ class GossipSimulationTest {
     }
     assertEquals(new ProcessorWorld(0).run(), new ProcessorWorld(0).run());
     assertEquals(new HeadWorld(0).run(), new HeadWorld(0).run());
+    assertEquals(new RetentionWorld(0).run(), new RetentionWorld(0).run());
   }
 }

@@ -2,10 +2,12 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.replica.Absence;
 import io.parley.replica.Cell;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Entry;
+import io.parley.replica.ExpiryCell;
 import io.parley.replica.GroupCell;
 import io.parley.replica.Identity;
 import io.parley.replica.MaxCell;
@@ -52,6 +54,9 @@ final class History {
   private final Map<Identity, List<Entry>> copies = new HashMap<>();
   private long latest;
 
+  /** Whether a writer may have jumped over entries. */
+  private boolean expires;
+
   /** Records committed writes. No version may be issued twice. */
   void record(List<Write> writes) {
     for (int i = 1; i < writes.size(); i++) {
@@ -70,6 +75,7 @@ final class History {
           size);
       checkStamp(write, stream);
       stream.writes.add(write);
+      expires |= cell instanceof ExpiryCell;
       if (cell instanceof Entry entry && entry.attributes().identity() != null) {
         copies.computeIfAbsent(entry.attributes().identity(), id -> new ArrayList<>()).add(entry);
       }
@@ -132,8 +138,11 @@ final class History {
     return null;
   }
 
-  private static boolean losesToOlder(Cell cell) {
-    return cell instanceof MaxCell || cell.since() == GroupCell.SINCE;
+  private boolean losesToOlder(Cell cell) {
+    return (expires && cell instanceof Entry)
+        || cell.since() == Absence.SINCE
+        || cell instanceof MaxCell
+        || cell.since() == GroupCell.SINCE;
   }
 
   private static String name(Cell cell) {
@@ -275,5 +284,13 @@ final class History {
       stream.entries.subList((int) version + 1, stream.entries.size()).clear();
       stream.byName.values().forEach(of -> of.tailMap(version, false).clear());
     }
+  }
+
+  /** The writes of a class of cells among all that {@code have} covers. */
+  List<Write> writes(Class<? extends Cell> type, VersionVector have) {
+    return streams.entrySet().stream()
+        .flatMap(one -> one.getValue().writes.stream().limit(have.get(one.getKey())))
+        .filter(write -> type.isInstance(write.cell()))
+        .toList();
   }
 }

@@ -11,6 +11,7 @@ import io.parley.replica.Changes;
 import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
+import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.Reissue;
@@ -143,6 +144,26 @@ final class SimulatedDisk implements Store, RepairStore {
   }
 
   @Override
+  public Optional<LogStart> start(Origin origin) {
+    return memory.start(origin);
+  }
+
+  @Override
+  public long firstSequence(Origin origin) {
+    return memory.firstSequence(origin);
+  }
+
+  @Override
+  public long firstToCheck(Origin origin) {
+    return firstSequence(origin);
+  }
+
+  @Override
+  public <C extends NamedCell> List<C> all(CellKind<C> kind) {
+    return checked(memory.all(kind), kind.type()::isInstance);
+  }
+
+  @Override
   public long earliest(Origin origin, long after) {
     return isDamaged() ? 0 : memory.earliest(origin, after);
   }
@@ -214,7 +235,10 @@ final class SimulatedDisk implements Store, RepairStore {
 
   @Override
   public void restore(List<Entry> copies, List<Hash> leaves) {
-    copies.forEach(copy -> damaged.remove(key(copy), copy));
+    copies.forEach(
+        copy ->
+            damaged.computeIfPresent(
+                key(copy), (same, was) -> ((Entry) was).leaf().equals(copy.leaf()) ? null : was));
   }
 
   @Override

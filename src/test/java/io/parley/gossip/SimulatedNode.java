@@ -52,6 +52,7 @@ final class SimulatedNode implements Transport {
   private Replica replica;
   private Repairs repairs;
   private Scrub scrub;
+  private Request maintenance;
   private boolean up;
   private boolean turnDue;
   private int life;
@@ -87,6 +88,17 @@ final class SimulatedNode implements Transport {
 
   /** Replaces the disk. */
   void disk(MemoryStore newStore, ReplicaState holds, VersionVector newLacks) {
+    if (holds != null
+        && holds.origins().keySet().stream()
+            .flatMap(
+                origin ->
+                    newStore
+                        .cells(origin, 0, Long.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE)
+                        .stream())
+            .anyMatch(cell -> cell.since() > versions.highest())) {
+      // The last release cannot open this backup.
+      versions = ProtocolVersions.ALL;
+    }
     store = newStore;
     rows.use(store);
     durable = holds;
@@ -219,6 +231,7 @@ final class SimulatedNode implements Transport {
   }
 
   void die() {
+    maintenance = null;
     up = false;
     turnDue = false;
     inbox.clear();
@@ -292,9 +305,7 @@ final class SimulatedNode implements Transport {
     if (message instanceof RepairMessage) {
       return versions.highest() >= RepairMessage.SINCE;
     }
-    return deltas(message).stream()
-        .flatMap(delta -> delta.cells().stream())
-        .allMatch(cell -> cell.since() <= versions.highest());
+    return deltas(message).stream().allMatch(delta -> delta.since() <= versions.highest());
   }
 
   /** Drops matching messages that have arrived but are still unread. */
@@ -304,6 +315,12 @@ final class SimulatedNode implements Transport {
 
   void ask(Request operation) {
     waiting.add(operation);
+    turnSoon();
+  }
+
+  /** Runs background work after the next turn's writes. */
+  void maintain(Request work) {
+    maintenance = work;
     turnSoon();
   }
 
@@ -345,6 +362,10 @@ final class SimulatedNode implements Transport {
           batch.startIncarnation(world.random().nextLong());
         }
         world.chaos().takesWrites(this);
+        if (maintenance != null) {
+          waiting.add(maintenance);
+          maintenance = null;
+        }
         for (Request operation : waiting) {
           try {
             operation.run(batch, world.history(), writes);
@@ -376,7 +397,8 @@ final class SimulatedNode implements Transport {
     if (envelope.message() instanceof BriefMessage) {
       briefs.add(envelope.vector());
     }
-    if (envelope.message() instanceof RepairMessage.Cells && rows.hasDamagedCells()) {
+    if (envelope.message() instanceof RepairMessage.Cells
+        && (rows.hasDamagedCells() || !state().isReconciled())) {
       // The sender may itself wait for the cell that replaced the damaged one.
       lacks = lacks.merge(envelope.lacks());
     }
@@ -518,7 +540,7 @@ final class SimulatedNode implements Transport {
         there,
         message.getClass().getSimpleName());
     sending(message);
-    world.network().send(envelope(node, message));
+    world.network().send(envelope(node, world.relayed(message)));
   }
 
   private Envelope envelope(String to, Message message) {

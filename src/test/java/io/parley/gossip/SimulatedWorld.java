@@ -46,7 +46,7 @@ final class SimulatedWorld {
   private final Random random;
   private final Scenario scenario;
   private final History history = new History();
-  private final Checker checker = new Checker(history);
+  private final Checker checker;
   private final CheckpointChecker checkpoints = new CheckpointChecker(this);
   private final LevelChecker levels = new LevelChecker(this);
   private final SimulatedNetwork network;
@@ -76,6 +76,7 @@ final class SimulatedWorld {
    */
   SimulatedWorld(long seed, StreamWorld streams) {
     this.streams = streams;
+    checker = prunes() ? new RetentionChecker(this) : new Checker(history);
     random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
     scenario = Scenario.of(random);
     network = new SimulatedNetwork(this);
@@ -90,7 +91,7 @@ final class SimulatedWorld {
     for (int i = 0; i < scenario.nodes(); i++) {
       nodes.add(new SimulatedNode("n" + i, this));
     }
-    for (int i = 0; i < 2; i++) {
+    for (int i = 0; i < (prunes() ? 0 : 2); i++) {
       consumers.add(new FeedConsumer(history));
     }
   }
@@ -99,7 +100,7 @@ final class SimulatedWorld {
   Outcome run() {
     try {
       begin();
-      while (now < scenario.millis() * 1_000L) {
+      while (now < scenario.millis() * (prunes() ? 2_000L : 1_000L)) {
         step();
       }
       int rounds = makePeace();
@@ -118,8 +119,10 @@ final class SimulatedWorld {
       node.skew(frozen ? 0 : chaos.someSkew());
       start(node);
     }
-    after(1, this::work);
-    after(1, this::consume);
+    if (!prunes()) {
+      after(1, this::work);
+      after(1, this::consume);
+    }
     after(300_000, chaos::strike);
   }
 
@@ -223,6 +226,10 @@ final class SimulatedWorld {
     trace = Long.rotateLeft(trace, 5) * 0x5851F42D4C957F2DL + what;
   }
 
+  boolean has(String what) {
+    return counted.containsKey(what);
+  }
+
   void count(String what) {
     counted.merge(what, 1L, Long::sum);
   }
@@ -255,7 +262,7 @@ final class SimulatedWorld {
     int rounds = 0;
     while (!equal()) {
       Violation.unless(
-          rounds < MAX_ROUNDS,
+          rounds < (prunes() ? StreamWorld.MAX_ROUNDS : MAX_ROUNDS),
           "not equal after %d rounds of peace: %s, damaged %s, refused %s",
           rounds,
           digests(),
@@ -263,6 +270,9 @@ final class SimulatedWorld {
           nodes.stream().map(node -> node.gossip().statistics().refused()).toList());
       runRounds(1);
       rounds++;
+    }
+    if (streams instanceof RetentionWorld retention) {
+      retention.settle();
     }
     count("rounds " + rounds / 10 * 10);
     finish();
@@ -276,7 +286,7 @@ final class SimulatedWorld {
     }
   }
 
-  private boolean equal() {
+  boolean equal() {
     // After an ambiguous commit a node's memory is behind its disk until the next turn.
     return nodes.stream().allMatch(node -> node.gossip().writable())
         && nodes.stream().noneMatch(node -> node.rows().isDamaged())
@@ -372,6 +382,15 @@ final class SimulatedWorld {
   /** Returns the microseconds since the start. */
   long elapsed() {
     return now;
+  }
+
+  boolean prunes() {
+    return streams instanceof RetentionWorld;
+  }
+
+  /** What leaves a node in place of its message. */
+  Message relayed(Message message) {
+    return streams instanceof RetentionWorld retention ? retention.withhold(message) : message;
   }
 
   boolean hasStreams() {
