@@ -4,10 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
+import io.parley.it.Tier;
 import io.parley.it.support.Eventually;
 import io.parley.persistence.admin.StoredSettings;
+import io.parley.replica.Absence;
+import io.parley.replica.Changes;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Entry;
+import io.parley.replica.LogStart;
+import io.parley.replica.OriginState;
 import io.parley.replica.Replica;
 import io.parley.replica.WriteBatch;
 import java.io.BufferedReader;
@@ -20,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,17 +54,7 @@ class KillTest {
       try (Database database = Database.at(address)) {
         JpaStore store = database.store();
         Replica replica = Replica.open("a", store, 1, AHEAD, new SplittableRandom(1));
-        StoredSettings settings = database.settings();
-        Thread others =
-            new Thread(
-                () -> {
-                  for (int i = 0; true; i++) {
-                    settings.put(Map.of("s", Integer.toString(i)));
-                    store.relieve();
-                  }
-                });
-        others.setDaemon(true);
-        others.start();
+        keepStoring(database, store);
         while (true) {
           WriteBatch batch = replica.begin(0);
           batch.append("text/plain", new byte[200]);
@@ -70,6 +67,74 @@ class KillTest {
     }
   }
 
+  private static void keepStoring(Database database, JpaStore store) {
+    StoredSettings settings = database.settings();
+    Thread others =
+        new Thread(
+            () -> {
+              for (int i = 0; true; i++) {
+                settings.put(Map.of("s", Integer.toString(i)));
+                store.relieve();
+              }
+            });
+    others.setDaemon(true);
+    others.start();
+  }
+
+  /** As {@link Appender}, but each commit also erases bodies and cuts a block. */
+  static final class Cutter {
+    static final Origin ORIGIN = new Origin("a", 1);
+
+    public static void main(String[] arguments) {
+      try (Database database = Database.at(new Address(arguments[0], arguments[1], arguments[2]))) {
+        JpaStore store = database.store();
+        store.load();
+        keepStoring(database, store);
+        ModelledStore commits = new ModelledStore();
+        for (int blocks = 1; true; blocks++) {
+          store.write(commit(commits, blocks));
+          System.out.println(blocks);
+        }
+      }
+    }
+
+    static Changes commit(ModelledStore commits, int blocks) {
+      commits.stored(ORIGIN).stream()
+          .filter(entry -> "k0".equals(entry.attributes().key()))
+          .forEach(
+              entry ->
+                  commits.change(
+                      entry.without(new Absence(Absence.Cause.ERASED, blocks, "asked"))));
+      return commits
+          .cut(ORIGIN, blocks * LogStart.BLOCK)
+          .append(ORIGIN, (blocks == 1 ? 2 : 1) * LogStart.BLOCK)
+          .take();
+    }
+  }
+
+  @Test
+  @Tag(Tier.FULL)
+  @Timeout(
+      value = Eventually.DEADLINE_MINUTES,
+      unit = TimeUnit.MINUTES,
+      threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aKillDuringCutsAndErasuresLeavesWholeCommits() throws Exception {
+    Address address = address();
+    long acknowledged = runAndKill(Cutter.class, address, 12);
+    try (Database database = Database.at(address)) {
+      ModelledStore both = new ModelledStore();
+      both.store = database.store();
+      List<OriginState> loaded = both.store.load().origins();
+      int blocks = (int) (both.store.firstSequence(Cutter.ORIGIN) / LogStart.BLOCK);
+      assertTrue(blocks >= acknowledged, blocks + " of " + acknowledged);
+      IntStream.rangeClosed(1, blocks).forEach(block -> Cutter.commit(both, block));
+      assertEquals(both.model.load().origins(), loaded);
+      both.check();
+      both.store.write(Cutter.commit(both, blocks + 1));
+      both.check();
+    }
+  }
+
   @Test
   @Timeout(
       value = Eventually.DEADLINE_MINUTES,
@@ -79,7 +144,7 @@ class KillTest {
     Address address = address();
     long acknowledged = 0;
     for (int kills = 1; kills <= KILLS; kills++) {
-      acknowledged = appendAndKill(address, acknowledged + 200);
+      acknowledged = runAndKill(Appender.class, address, acknowledged + 200);
       try (Database database = Database.at(address)) {
         JpaStore store = database.store();
         Replica replica = Replica.open("a", store, 99, AHEAD, new SplittableRandom(1));
@@ -103,7 +168,7 @@ class KillTest {
   }
 
   /** Returns the last version that the process printed. */
-  private static long appendAndKill(Address address, long version)
+  private static long runAndKill(Class<?> main, Address address, long version)
       throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(
@@ -113,7 +178,7 @@ class KillTest {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
-                Appender.class.getName(),
+                main.getName(),
                 address.url(),
                 address.user(),
                 address.password())

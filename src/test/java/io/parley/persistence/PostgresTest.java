@@ -70,6 +70,22 @@ class PostgresTest {
   }
 
   @Nested
+  class Pruned extends PrunedStoreTest {
+    @Override
+    Address address() throws SQLException {
+      return Address.postgres();
+    }
+  }
+
+  @Nested
+  class Expiring extends ExpiringCellsTest {
+    @Override
+    Database create() throws SQLException {
+      return Database.postgres();
+    }
+  }
+
+  @Nested
   class Index extends LogIndexTest {
     @Override
     Address address() throws SQLException {

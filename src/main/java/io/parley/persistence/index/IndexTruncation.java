@@ -31,6 +31,9 @@ public record IndexTruncation(Origins origins, EntryTable table, long from) {
               totals.computeIfAbsent(entry.stream(), name -> new StreamRow(0, name)).add(0, entry));
       removeSequences(page);
     }
+    if (from < table.first()) {
+      deleteRunsEnding(id(from), id(table.first()));
+    }
     long openEnd = StreamRunRow.openEnd(table.originNo());
     deleteRunsEnding(openEnd, openEnd);
     Statements.update(
@@ -40,6 +43,10 @@ public record IndexTruncation(Origins origins, EntryTable table, long from) {
         id(Math.max(0, from - 1)),
         openEnd);
     subtract(totals);
+    if (from < table.first()) {
+      Statements.update(
+          table.em(), "delete from parley_stream where id between ? and ?", id(0), openEnd);
+    }
   }
 
   private long id(long sequence) {

@@ -106,7 +106,10 @@ public final class IndexWriter {
     }
   }
 
-  /** Corrects totals that were migrated while these entries were damaged. */
+  /**
+   * Corrects totals that were migrated while these entries were damaged, or whose bodies they
+   * change.
+   */
   public void repaired(EntryTable table, List<Entry> entries) {
     if (entries.isEmpty()) {
       return;
@@ -127,6 +130,7 @@ public final class IndexWriter {
       updateTotals(table, "first_stamp = ? where first_id = ?", entry.timestamp(), id);
       updateTotals(table, "last_stamp = ? where last_id = ?", entry.timestamp(), id);
     }
+    new LogPruner(table, known(em)).repaired(entries);
     load(em);
   }
 

@@ -2,10 +2,12 @@ package io.parley.persistence.index;
 
 import io.parley.persistence.log.EntryRow;
 import io.parley.persistence.log.EntryTable;
+import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryHeader;
 import io.parley.replica.Identity;
+import io.parley.replica.Limits;
 import io.parley.replica.LogStart;
 import jakarta.persistence.EntityManager;
 import java.util.ArrayList;
@@ -14,12 +16,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Changes bodies of one log and cuts it, together with its index, in one transaction. */
 final class LogPruner {
+
   private record Key(long hashHigh, long id) {}
 
   private final EntryTable table;
@@ -27,6 +32,9 @@ final class LogPruner {
   private final StreamCatalog catalog;
   private final Map<String, TotalsChange> totals = new HashMap<>();
   private final List<Key> droppedKeys = new ArrayList<>();
+
+  /** The ids of damaged rows, whose keys are unknown. */
+  private final List<Long> lostKeys = new ArrayList<>();
 
   LogPruner(EntryTable table, StreamCatalog catalog) {
     this.table = table;
@@ -44,10 +52,40 @@ final class LogPruner {
             .filter(entry -> entry.sequence() >= first)
             .sorted(Comparator.comparingLong(Entry::sequence))
             .toList());
-    EntryTable rest = start == null ? table : cut(start);
+    finish(start == null ? table : cut(start));
+    return totals.keySet();
+  }
+
+  /** For entries that have replaced damaged rows, which may or may not have had a body. */
+  void repaired(List<Entry> entries) {
+    for (Entry entry : entries) {
+      String key = entry.attributes().key();
+      long id = table.id(entry.sequence());
+      if (!entry.hasBody()) {
+        totals(entry.stream()).doubt();
+        if (entry.header().partition() != EntryHeader.NO_PARTITION) {
+          lostKeys.add(id);
+        }
+      } else if (key != null && !isIndexed(key, id)) {
+        returned(entry);
+      }
+    }
+    finish(table);
+  }
+
+  private boolean isIndexed(String key, long id) {
+    return !Statements.query(
+            em,
+            "select 1 from parley_entry_key where hash_high = ? and id = ?",
+            row -> true,
+            ShortHash.of(key).high(),
+            id)
+        .isEmpty();
+  }
+
+  private void finish(EntryTable rest) {
     deleteKeys();
     totals.values().forEach(change -> change.write(rest));
-    return totals.keySet();
   }
 
   private void change(List<Entry> entries) {
@@ -65,11 +103,7 @@ final class LogPruner {
   }
 
   private EntryTable cut(LogStart start) {
-    for (EntryRow row : table.outlines(table.first(), start.size())) {
-      if (row.hasBody()) {
-        row.withoutBody(table.origin()).ifPresent(entry -> dropped(row, entry.header()));
-      }
-    }
+    dropBodiesBefore(start.size());
     long from = table.id(table.first());
     long to = table.id(start.size());
     for (long flag : new long[] {0, IdentityRow.KEPT}) {
@@ -83,6 +117,47 @@ final class LogPruner {
         table.id(Math.max(0, table.first() - 1)),
         to);
     return table.cutAt(start);
+  }
+
+  private void dropBodiesBefore(long cut) {
+    // After a jump, the frontier no longer tells where the rows ended.
+    long end =
+        Statements.query(
+                em,
+                "select coalesce(max(last_id) + 1, 0) from parley_stream where id between ? and ?",
+                row -> OriginKey.number(row.getLong(1)),
+                table.id(0),
+                table.id(Limits.MAX_VERSION))
+            .get(0);
+    long to = Math.min(cut, end);
+    long next = table.first();
+    for (EntryRow row : table.sized(LongStream.range(next, to).boxed().toList())) {
+      Optional<Entry> entry =
+          row.withoutBody(table.origin()).filter(one -> catalog.number(one.stream()) != null);
+      if (entry.isPresent()) {
+        damaged(next, row.sequence());
+        next = row.sequence() + 1;
+        if (row.hasBody()) {
+          dropped(row, entry.get().header());
+        }
+      }
+    }
+    damaged(next, to);
+  }
+
+  /** Rows that the peers have cut cannot be repaired first. */
+  private void damaged(long from, long to) {
+    for (long at = from; at < to; at++) {
+      lostKeys.add(table.id(at));
+      Statements.query(
+              em,
+              "select name from parley_stream where id = cast(? as bigint) +"
+                  + " (select stream_no from parley_stream_run where last_id >= ? order by last_id fetch first 1 row only)",
+              row -> row.getString(1),
+              table.id(0),
+              table.id(at))
+          .forEach(stream -> totals(stream).doubt());
+    }
   }
 
   private void dropped(EntryRow row, EntryHeader header) {
@@ -108,18 +183,19 @@ final class LogPruner {
   }
 
   private void deleteKeys() {
-    List<Key> damaged =
-        Statements.updateEach(
+
+    Statements.updateEach(
             em,
             "delete from parley_entry_key where hash_high = ? and id = ?",
             droppedKeys,
-            key -> new Object[] {key.hashHigh(), key.id()});
-    if (!damaged.isEmpty()) {
+            key -> new Object[] {key.hashHigh(), key.id()})
+        .forEach(key -> lostKeys.add(key.id()));
+    if (!lostKeys.isEmpty()) {
       // Only a scan finds the row of a key that is no longer readable.
       Statements.update(
           em,
           "delete from parley_entry_key where id = any(?)",
-          (Object) damaged.stream().map(Key::id).toArray(Long[]::new));
+          (Object) lostKeys.toArray(Long[]::new));
     }
   }
 

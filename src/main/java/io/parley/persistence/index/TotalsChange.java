@@ -17,6 +17,9 @@ import java.util.Optional;
 final class TotalsChange {
   private static final int MAX_ROWS = 1024;
 
+  /** Counting more would hold up the writer, for an error that hardly shows. */
+  private static final int MAX_RECOUNTED = 256 * MAX_ROWS;
+
   /** The sequences between which a stream has bodies, inclusive. */
   private record Bounds(long entries, long first, long last) {}
 
@@ -28,6 +31,7 @@ final class TotalsChange {
   private long entries;
   private long bytes;
   private long firstRestored = Long.MAX_VALUE;
+  private boolean inDoubt;
 
   TotalsChange(int streamNo) {
     this.streamNo = streamNo;
@@ -43,6 +47,11 @@ final class TotalsChange {
     entries++;
     bytes += header.size();
     firstRestored = Math.min(firstRestored, header.sequence());
+  }
+
+  /** Notes that a damaged row has gone, which may have had a body. */
+  void doubt() {
+    inDoubt = true;
   }
 
   /** Call it after the entries' rows have changed. */
@@ -74,6 +83,33 @@ final class TotalsChange {
           table.id(oldest.get().sequence()),
           oldest.get().stamp,
           id);
+      if (inDoubt) {
+        recount(table, id, select(table, oldest.get().sequence(), before.last() + 1));
+      }
+    }
+  }
+
+  /** Gives up on a long stream, and on one that has more damage. */
+  private static void recount(EntryTable table, long id, SelectedLog log) {
+    long count = 0;
+    long sum = 0;
+    for (int read = 0; read < MAX_RECOUNTED; read += MAX_ROWS) {
+      List<Long> next = log.take(MAX_ROWS);
+      List<EntryRow> rows = table.sized(next);
+      if (rows.size() < next.size()) {
+        return;
+      }
+      count += rows.stream().filter(EntryRow::hasBody).count();
+      sum += rows.stream().mapToLong(EntryRow::payloadBytes).sum();
+      if (next.size() < MAX_ROWS) {
+        Statements.update(
+            table.em(),
+            "update parley_stream set entries = ?, size_bytes = ? where id = ?",
+            count,
+            sum,
+            id);
+        return;
+      }
     }
   }
 
@@ -100,10 +136,14 @@ final class TotalsChange {
     return unsized.stream().mapToLong(sequence -> dropped.getOrDefault(sequence, 0)).sum();
   }
 
-  private Optional<EntryRow> oldest(EntryTable table, long from, long to) {
+  private SelectedLog select(EntryTable table, long from, long to) {
     BitSet stream = new BitSet();
     stream.set(streamNo);
-    SelectedLog log = new Selection(EntryFilter.ALL, stream).in(table, from, to);
+    return new Selection(EntryFilter.ALL, stream).in(table, from, to);
+  }
+
+  private Optional<EntryRow> oldest(EntryTable table, long from, long to) {
+    SelectedLog log = select(table, from, to);
     // As a rule, the oldest bodies go, and the next entry has one.
     int rows = 1 + (int) dropped.keySet().stream().filter(at -> at >= table.first()).count();
     for (List<Long> next = log.take(rows); !next.isEmpty(); next = log.take(rows)) {

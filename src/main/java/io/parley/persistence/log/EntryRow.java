@@ -86,8 +86,12 @@ public class EntryRow {
     return hasBody() ? sizeBytes : 0;
   }
 
+  boolean matchesChecksum() {
+    return Arrays.equals(prefix, checksum(payload));
+  }
+
   private Absence absence() {
-    if (!Arrays.equals(prefix, checksum(payload))) {
+    if (!matchesChecksum()) {
       throw new IllegalArgumentException("The absence contradicts its checksum");
     }
     return Absence.decode(payload);

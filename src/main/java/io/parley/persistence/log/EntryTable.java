@@ -119,21 +119,32 @@ public record EntryTable(
         .get(0);
   }
 
-  /** The rows that exist in a range, with their absences but without payloads. */
-  public List<EntryRow> outlines(long from, long to) {
-    return Statements.query(
-        em, SQL_OUTLINE + SQL_RANGE + " order by e.id", EntryTable::withPayload, id(from), id(to));
+  /** The rows that exist among ascending sequences, with their absences but without payloads. */
+  public List<EntryRow> outlines(List<Long> sequences) {
+    return query(SQL_OUTLINE, EntryTable::withPayload, sequences);
   }
 
-  /** The same among ascending sequences. */
-  public List<EntryRow> outlines(List<Long> sequences) {
-    return areConsecutive(sequences)
-        ? outlines(sequences.get(0), sequences.get(0) + sequences.size())
-        : among(
-            sequences,
-            ids ->
-                Statements.query(
-                    em, SQL_OUTLINE + SQL_AMONG, EntryTable::withPayload, ids, ids.length));
+  /** As {@link #outlines}, but without rows whose size or absence is damaged. */
+  public List<EntryRow> sized(List<Long> sequences) {
+    return query(SQL_OUTLINE + ", octet_length(e.payload)", EntryTable::ifSized, sequences).stream()
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static Optional<EntryRow> ifSized(ResultSet columns) throws SQLException {
+    int bytes = columns.getInt(9);
+    return Optional.of(withPayload(columns))
+        .filter(row -> row.hasBody() ? row.sizeBytes == bytes : row.matchesChecksum());
+  }
+
+  private <R> List<R> query(String select, Statements.RowMapper<R> mapper, List<Long> sequences) {
+    if (areConsecutive(sequences)) {
+      long from = id(sequences.get(0));
+      return Statements.query(
+          em, select + SQL_RANGE + " order by e.id", mapper, from, from + sequences.size());
+    }
+    return among(
+        sequences, ids -> Statements.query(em, select + SQL_AMONG, mapper, ids, ids.length));
   }
 
   /** Rows without their payloads. */
@@ -302,17 +313,21 @@ public record EntryTable(
 
   /**
    * Deletes the entries from a sequence on, with their tiles. Call it before the frontier changes.
+   * From 0, the cut goes too.
    */
   public void truncate(long from) {
     long size = new LogTree(this).size();
     // In parts, because a database may limit the time of each statement.
-    for (long at = from; at < size; at += TileRow.WIDTH) {
+    for (long at = Math.max(first(), from); at < size; at += TileRow.WIDTH) {
       em.createQuery("delete from EntryRow e where e.id >= :from and e.id < :to")
           .setParameter("from", OriginKey.of(originNo, at))
           .setParameter("to", OriginKey.of(originNo, Math.min(size, at + TileRow.WIDTH)))
           .executeUpdate();
     }
     new TileWriter(this).truncate(from);
+    if (from < first()) {
+      starts.delete(em, originNo);
+    }
   }
 
   /** The failure of a read that met a damaged or missing row. */

@@ -54,6 +54,11 @@ public final class LogStarts {
     }
   }
 
+  void delete(EntityManager em, int originNo) {
+    forget();
+    Statements.update(em, "delete from parley_log_start where origin_no = ?", originNo);
+  }
+
   /** Reads all starts. No write may be in progress. */
   void load(EntityManager em) {
     committed =
