@@ -6056,13 +6056,14 @@ components:
         skippedStreams: {type: array, items: {$ref: '#/components/schemas/StreamName'}, description: Those that forbid erasure}
     Erasure:
       type: object
-      description: Of one entry (`origin`, `sequence`), or of a key (`keyHash`, optionally `stream`)
-      required: [time, reason, by, node]
+      description: Of one entry (`ref`, `origin` and, until it is cut, `sequence` and `stream`), or of a key (`keyHash`, optionally `stream`)
+      required: [time, reason, node]
       properties:
         by: {type: string, description: The administrator}
         node: {$ref: '#/components/schemas/NodeId'}
         origin: {$ref: '#/components/schemas/Origin'}
         sequence: {type: integer, format: int64}
+        ref: {type: string, description: Opaque}
         keyHash: {$ref: '#/components/schemas/Hash'}
         stream: {$ref: '#/components/schemas/StreamName'}
         time: {$ref: '#/components/schemas/Time'}
@@ -7503,7 +7504,7 @@ components:
       properties:
         version: {type: integer, format: int64}
         time: {$ref: '#/components/schemas/Time'}
-        kind: {type: string, enum: [entry, counter, register, maximum, user, checkpoint, group]}
+        kind: {type: string, enum: [entry, counter, register, maximum, user, checkpoint, group, retention, erasure]}
         action: {type: string, enum: [rewrite, superseded, drop, needs-amount], description: What a resolution would do with it}
         sequence: {type: integer, format: int64}
         stream: {$ref: '#/components/schemas/StreamName'}
@@ -7511,6 +7512,7 @@ components:
         share: {$ref: '#/components/schemas/ForkedShare'}
         peerShare: {$ref: '#/components/schemas/ForkedShare'}
         amount: {$ref: '#/components/schemas/ForkedShare'}
+        deleted: {type: boolean, description: True for a deletion or a reset}
     ForkedShare:
       type: object
       required: [increments, decrements]
@@ -7816,7 +7818,7 @@ components:
         Parley-Nodes:
           $ref: '#/components/headers/Parley-Nodes'
     Unavailable:
-      description: '`replication`: this node cannot do it now, nothing has changed, it is safe to try again. `behind`: it lacks what `Parley-Cursor` names. `not-signed`: it does not have the signed head, cosignatures or keys yet.'
+      description: '`replication`: this node cannot do it now, nothing has changed, it is safe to try again. `behind`: it lacks what `Parley-Cursor` names, or is still fetching a payload. `not-signed`: it does not have the signed head, cosignatures or keys yet.'
       content:
         application/problem+json:
           schema:

@@ -14,7 +14,7 @@ import {editPolicy, limitsText, policyButton} from './retention.js';
 /** @typedef {Policy & {entries: number, bytes: number, heldBy: {kind: string}[]}} Stream */
 /** @typedef {{origin: string, firstSequence: number}} LogStart */
 /** @typedef {{heldBy: Hold[], logs: LogStart[], pendingErasures: number, missingBodies: number, reconciling: boolean, wipePending: boolean}} Status */
-/** @typedef {{time: string, reason: string, by: string, origin?: string, sequence?: number, keyHash?: string, stream?: string}} Erasure */
+/** @typedef {{time: string, reason: string, by?: string, origin?: string, sequence?: number, keyHash?: string, stream?: string}} Erasure */
 
 const PAGE_SIZE = 20;
 
@@ -136,7 +136,7 @@ const logTable = logs =>
 /** @param {Erasure} erasure */
 const subjectOf = ({origin, sequence, keyHash, stream}) =>
   origin
-    ? [`Entry ${number(sequence)} of `, originName(origin)]
+    ? [sequence === undefined ? 'A cut entry of ' : `Entry ${number(sequence)} of `, originName(origin)]
     : ['Key with SHA-256 ', el('code', {title: keyHash}, `${keyHash?.slice(0, 8)}…`), ` in ${stream ?? 'all streams'}`];
 
 /** @param {Erasure[]} erasures */
