@@ -68,8 +68,6 @@ final class MemoryNodes {
 
   synchronized void split(List<Set<String>> sides) {
     heads.settle();
-    // What all nodes have must be stable before they lose contact.
-    clean();
     network.split(sides);
     connected = sides.isEmpty() || byHost.size() == 1;
     clean();

@@ -64,7 +64,7 @@ final class NameRoutes {
             .distinct()
             .filter(name -> name.startsWith(prefix))
             .filter(name -> after.isEmpty() || order.compare(name, after) > 0)
-            .filter(name -> type.read(node.data(), name).flatMap(type::deletion).isEmpty())
+            .filter(name -> type.exists(node.data(), name))
             .limit(max + 1L)
             .toList();
     return NamedPage.first(max, names, name -> name);

@@ -76,7 +76,8 @@ class InMemoryRetentionTest {
     cluster.split("n3");
     append("n1", 4);
     cluster.advance(TWO_DAYS);
-    assertEquals(4, kept("n1"));
+    // A peer that has left may have lost its database, so it holds the earlier entries too.
+    assertEquals(7, kept("n1"));
     assertEquals(
         List.of("peer n3"),
         parley.retention("s").policy().heldBy().stream()
