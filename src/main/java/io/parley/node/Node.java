@@ -12,6 +12,7 @@ import io.parley.node.group.PartitionStates;
 import io.parley.node.head.HeadService;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.retention.CleanerTask;
+import io.parley.node.retention.WipeStatus;
 import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
 import io.parley.node.state.EventLog;
@@ -76,6 +77,7 @@ public class Node implements NodeStatus {
   @Produces final Service<Verifier> verifier = () -> running().verifier;
   @Produces final Service<ForkService> forks = () -> running().forks;
   @Produces final Service<CleanerTask> cleaner = () -> running().cleaner;
+  @Produces final Service<WipeStatus> wipe = () -> running()::isWipePending;
   @Produces final Service<CommitEvents> commits = () -> running()::onCommit;
   @Produces final Service<PrometheusMeterRegistry> metrics = () -> running().metrics.registry();
 

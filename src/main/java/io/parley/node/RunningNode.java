@@ -51,6 +51,7 @@ import io.parley.persistence.log.JpaLogTiles;
 import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.transaction.Transactions;
+import io.parley.persistence.transaction.WipeMark;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.RepairStore;
@@ -369,6 +370,7 @@ final class RunningNode implements AutoCloseable {
       checkpoints.committed(changes);
       clusterUsers.committed(changes);
       data.log().counts().committed(changes);
+      data.retention().dropped().committed(changes);
       metrics.committed(writes, commitNanos);
       // Some writes share a cell, and some requests have many writes.
       monitor.history().committed(Math.max(writes, changes.own()), commitNanos);
@@ -463,5 +465,9 @@ final class RunningNode implements AutoCloseable {
     } catch (RuntimeException | LinkageError e) {
       LOG.log(System.Logger.Level.WARNING, "Ending " + what + " failed; shutdown continues", e);
     }
+  }
+
+  boolean isWipePending() {
+    return WipeMark.pending(store.reads());
   }
 }

@@ -10,6 +10,7 @@ import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.retention.CleanerTask;
+import io.parley.node.retention.WipeStatus;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -36,6 +37,7 @@ public class MetricsResource {
   @Inject private NodeStatus node;
   @Inject private Service<DataServices> data;
   @Inject private Service<CleanerTask> cleaner;
+  @Inject private Service<WipeStatus> wipe;
   @Inject private Service<PrometheusMeterRegistry> nodeMetrics;
 
   /** One scrape. */
@@ -69,9 +71,10 @@ public class MetricsResource {
     RetentionMetrics retention = new RetentionMetrics(registry);
     retention.addStatus(cleaner.get().status(), rights, node.time());
     retention.addCounts(data.get().retention().dropped(), node.state());
-    // Groups are read from the database, and a scrape must not wait for one that is down.
+    // These are read from the database, and a scrape must not wait for one that is down.
     if (node.ready()) {
       GroupMetrics.register(registry, data.get(), rights);
+      retention.addWipe(wipe.get());
     }
     return registry.scrape(SCRAPE_FORMAT);
   }

@@ -8,6 +8,7 @@ import io.parley.access.Rights;
 import io.parley.api.log.RetentionJson;
 import io.parley.api.text.Json;
 import io.parley.node.retention.DroppedBodies;
+import io.parley.node.retention.WipeStatus;
 import io.parley.replica.Absence;
 import io.parley.replica.ReplicaState;
 import io.parley.retention.CleanerStatus;
@@ -66,6 +67,13 @@ record RetentionMetrics(MeterRegistry registry) {
         state.cuts().asMap().keySet().stream()
             .mapToLong(origin -> state.of(origin).pruning().firstSequence())
             .sum());
+  }
+
+  /** The registry reports NaN if the database fails. */
+  void addWipe(WipeStatus wipe) {
+    Gauge.builder("parley.erasure.wipe.pending", () -> wipe.isPending() ? 1 : 0)
+        .description("1 while erased data may still be in this node's files")
+        .register(registry);
   }
 
   private void gauge(String name, String description, Tags tags, Number value) {

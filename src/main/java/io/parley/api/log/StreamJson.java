@@ -99,8 +99,7 @@ public final class StreamJson {
     StreamService.SourceProgress progress = streams.progress(source);
     if (!rights.readsAllStreams()
         && progress.highest() > 0
-        && streams.streamsOf(source, progress.highest()).stream()
-            .noneMatch(stream -> rights.mayReadStream(stream) || rights.mayAppend(stream))) {
+        && !mayUseAny(rights, streams.streamsOf(source, progress.highest()))) {
       throw new RequestException(
           ProblemKind.FORBIDDEN,
           "source: got %s, want one whose last stream the caller may read or append to"
@@ -112,6 +111,14 @@ public final class StreamJson {
         .add("gaps", Json.array(progress.gaps(), StreamJson::gap))
         .add("highest", Long.toString(progress.highest()))
         .add("more", progress.more());
+  }
+
+  /** After a cut the stream is unknown, but its producer must still be able to resume. */
+  private static boolean mayUseAny(Rights rights, List<String> streams) {
+    return streams.isEmpty()
+        ? !rights.appendStreams().isEmpty()
+        : streams.stream()
+            .anyMatch(stream -> rights.mayReadStream(stream) || rights.mayAppend(stream));
   }
 
   private static JsonObjectBuilder gap(SequenceRange gap) {

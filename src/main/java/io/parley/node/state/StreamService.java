@@ -54,12 +54,13 @@ public final class StreamService {
     return new SourceProgress(highWater, gaps, highest, false);
   }
 
-  /** The stream of each entry with this sequence number. */
+  /** The stream of each entry with this sequence number that is not cut. */
   public List<String> streamsOf(String source, long sequence) {
     // The hash of a sequence number is the same in every stream.
     Hash identity = Identity.of(source, sequence).hash(Entry.DEFAULT_STREAM);
     return index.locate(Set.of(identity)).getOrDefault(identity, List.of()).stream()
-        .map(location -> index.entry(location).stream())
+        .flatMap(location -> index.find(location).stream())
+        .map(Entry::stream)
         .toList();
   }
 }

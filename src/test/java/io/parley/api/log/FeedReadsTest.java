@@ -11,26 +11,20 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.stream.EventSource.Event;
 import io.parley.api.stream.EventSource.EventPage;
 import io.parley.crdt.VersionVector;
-import io.parley.gossip.GossipStatus;
 import io.parley.local.LocalNetwork;
 import io.parley.local.LocalNode;
 import io.parley.local.MemoryStore;
 import io.parley.node.state.FeedService;
-import io.parley.node.writer.Operation;
-import io.parley.node.writer.Writes;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.Identity;
-import io.parley.replica.LostWrites;
 import io.parley.replica.NewEntry;
-import io.parley.replica.ReplicaState;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.WriteBatch;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -43,34 +37,7 @@ class FeedReadsTest {
   private final MemoryStore store = new MemoryStore();
   private final LocalNode a = network.join("a", store);
   private final LocalNode b = network.join("b");
-  private final FeedService feed = new FeedService(new Local(a), store, store.index());
-
-  private record Local(LocalNode node) implements Writes {
-    @Override
-    public ReplicaState state() {
-      return node.state();
-    }
-
-    @Override
-    public GossipStatus status() {
-      return node.status();
-    }
-
-    @Override
-    public LostWrites lostWrites() {
-      return node.lostWrites();
-    }
-
-    @Override
-    public <T> CompletableFuture<T> submit(Operation<T> operation, int bytes) {
-      return write(operation, bytes);
-    }
-
-    @Override
-    public <T> CompletableFuture<T> write(Operation<T> operation, int bytes) {
-      return CompletableFuture.completedFuture(node.write(operation::stage));
-    }
-  }
+  private final FeedService feed = new FeedService(new LocalWrites(a), store, store.index());
 
   private static Entry append(LocalNode node, String stream, String text, @Nullable String id) {
     EntryAttributes attributes =

@@ -84,6 +84,11 @@ class ApiRetentionIT extends ApiTest {
 
     eventually("the expiry", () -> assertNull(fault(api.get(old), 410, "expired")));
     api.get(recent).is(200);
+    eventually(
+        "the count",
+        () -> api.get("/metrics").text(),
+        text -> text.matches("(?s).*\nparley_retention_expired_total [1-9].*"));
+    assertTrue(api.get("/metrics").text().contains("\nparley_erasure_wipe_pending "));
     assertEquals(0, api.get("/retention").is(200).json().getInt("missingBodies"));
   }
 }

@@ -124,7 +124,13 @@ class RetentionIT {
       NodeClient node = server.client();
       awaitCut(node, 1792);
       JsonObject entry =
-          get(node, "/log/entries/" + personal + "/0").expect(410).json().getJsonObject("entry");
+          eventually(
+                  "the erasure at " + server,
+                  () -> get(node, "/log/entries/" + personal + "/0"),
+                  response -> response.status() != 503)
+              .expect(410)
+              .json()
+              .getJsonObject("entry");
       assertEquals("asked", entry.getJsonObject("erased").getString("reason"));
       eventually(
           "the feed of " + server,
