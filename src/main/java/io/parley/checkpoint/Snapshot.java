@@ -5,6 +5,8 @@ import io.parley.merkle.Hash;
 import io.parley.merkle.SetHash;
 import io.parley.replica.CanonicalWriter;
 import io.parley.replica.CheckpointCell;
+import io.parley.replica.CounterCell;
+import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
 import io.parley.replica.MemberCell;
 import io.parley.replica.NamedCell;
@@ -14,12 +16,14 @@ import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The canonical snapshot of a replica: what a node submits to an automatic checkpoint. Equal
@@ -30,21 +34,23 @@ import java.util.stream.Collectors;
  * version above 0 the fields 18, node, incarnation, version, size and root of its log as {@link
  * CanonicalWriter} writes them, and after them the {@link NamedCell#canonical} bytes of its own
  * counter shares, registers and the like that nothing has replaced, ascending by version; deleted
- * registers are not among them. Origins come ascending by node, then by incarnation as an unsigned
- * number. The version counts all cells of the origin; the root is the RFC 9162 root over its
- * entries. The longest item is below 1 MiB.
+ * registers are not among them, and a reset only if it must be subtracted from one of these shares.
+ * Origins come ascending by node, then by incarnation as an unsigned number. The version counts all
+ * cells of the origin; the root is the RFC 9162 root over its entries. The longest item is below 1
+ * MiB.
  */
 public final class Snapshot {
   /** The text {@code parley-snapshot-2}. */
   private static final byte[] MAGIC = "qparley-snapshot-2".getBytes(StandardCharsets.US_ASCII);
 
   private static final int ORIGIN = 18;
+  private static final int TOMBSTONES_AT_ONCE = 4096;
 
   private Snapshot() {}
 
   /**
-   * Writes the snapshot of a replica piece by piece. Only the leases of groups are in memory
-   * together.
+   * Writes the snapshot of a replica piece by piece. Only the leases of groups and such resets are
+   * in memory together.
    *
    * <p>A store returns what is committed at the moment of each read; so the cells of each origin
    * are checked against the hash that {@code state} has of them. Cells of checkpoints, which come
@@ -57,12 +63,12 @@ public final class Snapshot {
    * @throws io.parley.replica.StoreException if the store cannot be read now
    */
   public static void write(ReplicaState state, Store store, Consumer<byte[]> out) {
-    // Read first, because even an idle group would replace them during any long snapshot.
-    Map<Origin, List<MemberCell>> leases =
-        store.all(MemberCell.KIND).stream()
-            .filter(lease -> lease.version() <= state.version(lease.origin()))
-            .sorted(Comparator.comparingLong(MemberCell::version))
-            .collect(Collectors.groupingBy(MemberCell::origin));
+    // Read first, because even an idle group would replace its leases during any long snapshot.
+    Map<Origin, List<NamedCell>> early =
+        Stream.<NamedCell>concat(store.all(MemberCell.KIND).stream(), resets(state, store).stream())
+            .filter(cell -> isIn(state, cell))
+            .sorted(Comparator.comparingLong(NamedCell::version))
+            .collect(Collectors.groupingBy(NamedCell::origin));
     out.accept(MAGIC.clone());
     for (OriginState origin : state.origins().values()) {
       out.accept(origin(origin));
@@ -70,9 +76,48 @@ public final class Snapshot {
           origin,
           store,
           state.checkpoints().hash(origin.origin()),
-          new ArrayDeque<>(leases.getOrDefault(origin.origin(), List.of())),
+          new ArrayDeque<>(early.getOrDefault(origin.origin(), List.of())),
           out);
     }
+  }
+
+  private static boolean isIn(ReplicaState state, NamedCell cell) {
+    return cell.version() <= state.version(cell.origin());
+  }
+
+  /** The resets that apply to a share. These are never purged, so equal replicas have the same. */
+  private static List<CounterCell> resets(ReplicaState state, Store store) {
+    List<CounterCell> resets = new ArrayList<>();
+    state
+        .states()
+        .forEach((origin, of) -> resets.addAll(resets(state, store, origin, 0, of.version())));
+    // No hash shows that a later reset has replaced one of them.
+    for (Origin origin :
+        Stream.concat(state.origins().keySet().stream(), Stream.of(state.current()))
+            .distinct()
+            .toList()) {
+      if (!resets(state, store, origin, state.version(origin), Limits.MAX_VERSION).isEmpty()) {
+        throw new TornSnapshotException(origin + " has reset a counter meanwhile");
+      }
+    }
+    return resets;
+  }
+
+  private static List<CounterCell> resets(
+      ReplicaState state, Store store, Origin origin, long after, long upTo) {
+    List<CounterCell> resets = new ArrayList<>();
+    for (long at = after; at < upTo; ) {
+      List<NamedCell> page = store.tombstones(origin, at, upTo, TOMBSTONES_AT_ONCE);
+      for (NamedCell cell : page) {
+        if (cell instanceof CounterCell reset
+            && store.named(CounterCell.KIND, reset.name()).stream()
+                .anyMatch(share -> isIn(state, share) && reset.appliesTo(share))) {
+          resets.add(reset);
+        }
+      }
+      at = page.size() < TOMBSTONES_AT_ONCE ? upTo : page.get(page.size() - 1).version();
+    }
+    return resets;
   }
 
   private static byte[] origin(OriginState state) {
@@ -93,6 +138,8 @@ public final class Snapshot {
       if (!cell.confidential()) {
         out.accept(canonical);
       }
+    } else if (cell instanceof CounterCell) {
+      out.accept(cell.canonical());
     }
   }
 
@@ -100,20 +147,20 @@ public final class Snapshot {
       OriginState of,
       Store store,
       SetHash checkpoints,
-      Deque<MemberCell> leases,
+      Deque<NamedCell> early,
       Consumer<byte[]> out) {
     SetHash.Accumulator read = checkpoints.accumulate();
     for (List<NamedCell> page : OriginPages.of(store::named, of)) {
       for (NamedCell cell : page) {
-        while (!leases.isEmpty() && leases.getFirst().version() < cell.version()) {
-          writeCell(leases.remove(), read, out);
+        while (!early.isEmpty() && early.getFirst().version() < cell.version()) {
+          writeCell(early.remove(), read, out);
         }
-        if (!(cell instanceof CheckpointCell || cell instanceof MemberCell)) {
+        if (cell.live() && !(cell instanceof CheckpointCell || cell instanceof MemberCell)) {
           writeCell(cell, read, out);
         }
       }
     }
-    leases.forEach(lease -> writeCell(lease, read, out));
+    early.forEach(cell -> writeCell(cell, read, out));
     Hash got = read.toSetHash().digest();
     Hash want = of.cells().digest();
     if (!got.equals(want)) {

@@ -1,7 +1,9 @@
 package io.parley.gossip;
 
 import io.parley.crdt.Origin;
+import io.parley.replica.CopyNote;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryHeader;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RepairStore;
 import io.parley.replica.ReplicaState;
@@ -22,6 +24,12 @@ final class CopySearch {
 
   private boolean found;
 
+  /** Whether an entry without a body has the header that the copy would have. */
+  private boolean alike;
+
+  /** Whether another entry of the original's side has a copy. */
+  private boolean sideCopied;
+
   CopySearch(ReplicaState state, RepairStore rows, Entry original) {
     this.rows = rows;
     this.original = original;
@@ -32,19 +40,19 @@ final class CopySearch {
             (origin, of) -> {
               if (origin.node().equals(original.origin().node())
                   && !origin.equals(original.origin())
-                  && of.log().size() > 0) {
+                  && of.log().size() > of.pruning().firstSequence()) {
                 unread.put(origin, of.log().size());
               }
             });
   }
 
   boolean found() {
-    return found;
+    return found || (alike && sideCopied);
   }
 
   /** Returns whether the search has ended. */
   boolean step() {
-    if (found || unread.isEmpty()) {
+    if (found() || unread.isEmpty()) {
       return true;
     }
     Map.Entry<Origin, Long> log = unread.firstEntry();
@@ -55,14 +63,39 @@ final class CopySearch {
       for (Entry entry : page.stream().flatMap(Optional::stream).toList()) {
         older |= entry.timestamp() <= original.timestamp();
         found |= entry.attributes().equals(copy.attributes()) && copy.hasContentOf(entry);
+        alike |= !entry.hasBody() && isAlike(entry);
+        sideCopied = sideCopied || CopyNote.in(entry).filter(this::isOfThisSide).isPresent();
       }
       next += Math.max(1, page.size());
     }
-    if (older || first == 0) {
+    if (older || first <= rows.firstToCheck(log.getKey())) {
       unread.remove(log.getKey());
     } else {
       unread.put(log.getKey(), first);
     }
     return false;
+  }
+
+  private boolean isAlike(Entry entry) {
+    EntryHeader its = entry.header();
+    return entry.timestamp() > original.timestamp()
+        && original
+            .header()
+            .equals(
+                new EntryHeader(
+                    original.sequence(),
+                    its.mediaType(),
+                    its.size(),
+                    original.digest(),
+                    its.stream(),
+                    its.partition(),
+                    its.identity()));
+  }
+
+  private boolean isOfThisSide(CopyNote note) {
+    return note.origin().equals(original.origin())
+        && rows.entries(note.origin(), note.sequence(), 1).stream()
+            .flatMap(Optional::stream)
+            .anyMatch(entry -> entry.timestamp() == note.timestamp());
   }
 }

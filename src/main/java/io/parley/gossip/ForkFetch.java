@@ -7,6 +7,7 @@ import io.parley.replica.DisplacedCells;
 import io.parley.replica.OriginState;
 import io.parley.replica.RepairStore;
 import io.parley.replica.Replica;
+import io.parley.replica.WriteBatch;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -53,7 +54,7 @@ final class ForkFetch {
   Next step(ClockReading now) {
     long version = replica.state().version(resolution.origin());
     if (version >= resolution.target()) {
-      return unchecked.isEmpty() ? Next.DONE : restore(unchecked.element());
+      return unchecked.isEmpty() ? Next.DONE : restore(unchecked.element(), now);
     }
     if (version > fetched) {
       fetched = version;
@@ -68,7 +69,7 @@ final class ForkFetch {
     return Next.WAIT;
   }
 
-  private Next restore(Origin origin) {
+  private Next restore(Origin origin, ClockReading now) {
     String peer = resolution.peer();
     VersionVector known = gossip.group().peers.known(peer);
     if (known.size() == 0) {
@@ -85,6 +86,12 @@ final class ForkFetch {
     RepairMessage.Cells cells = reader.cells(peer, origin, checked).orElse(null);
     if (cells == null) {
       return Next.WAIT;
+    }
+    if (resolution.purged() > 0) {
+      WriteBatch batch = committer.begin(now);
+      DisplacedCells.deleteAgain(
+          replica, cells.delta(), resolution.origin(), resolution.purged(), batch);
+      committer.commit(batch);
     }
     DisplacedCells.restore(replica, cells.delta()).ifPresent(this::write);
     checked = cells.hash().equals(here.cells().digest()) ? Long.MAX_VALUE : cells.delta().to();

@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
 import io.parley.replica.CounterBaselines;
 import io.parley.replica.Entry;
+import io.parley.replica.EntrySummary;
 import io.parley.replica.ForkComparison;
 import io.parley.replica.ForkedWrite;
 import io.parley.replica.Limits;
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
  * @param target the version to fetch from the peer
  * @param entries how many entries were written again
  * @param cells how many other cells were
+ * @param purged the timestamp of this side's last purged tombstone, once it is all written again;
+ *     otherwise 0
  */
 public record ForkResolution(
     Origin origin,
@@ -32,7 +35,8 @@ public record ForkResolution(
     long through,
     long target,
     long entries,
-    long cells) {
+    long cells,
+    long purged) {
   private static final String LATEST = "fork-latest";
 
   /** The phases, in their order. Each can be repeated after a crash. */
@@ -48,11 +52,12 @@ public record ForkResolution(
   }
 
   ForkResolution in(Phase next) {
-    return new ForkResolution(origin, peer, next, bounds, through, target, entries, cells);
+    return new ForkResolution(origin, peer, next, bounds, through, target, entries, cells, purged);
   }
 
   ForkResolution from(String other, long version) {
-    return new ForkResolution(origin, other, phase, bounds, through, version, entries, cells);
+    return new ForkResolution(
+        origin, other, phase, bounds, through, version, entries, cells, purged);
   }
 
   /** Writes the next cells again, and stores the progress with them. */
@@ -62,6 +67,14 @@ public record ForkResolution(
     long allEntries = entries;
     long allCells = cells;
     for (ForkedWrite write : writes.items()) {
+      if (write.cell() instanceof Entry entry
+          && entry.hasBody()
+          && write.action() == ForkedWrite.Action.DROP) {
+        // An erasure that is still pending would not find the entry after its removal.
+        comparison
+            .erasure(entry)
+            .ifPresent(why -> batch.pruner().dropBody(EntrySummary.of(entry), why));
+      }
       if (write.rewrite(batch, amounts)) {
         allEntries += write.cell() instanceof Entry ? 1 : 0;
         allCells += write.cell() instanceof Entry ? 0 : 1;
@@ -76,7 +89,8 @@ public record ForkResolution(
             writes.through(),
             comparison.peerVersion(),
             allEntries,
-            allCells)
+            allCells,
+            next == phase ? 0 : comparison.purged())
         .attach(batch);
   }
 
@@ -94,9 +108,14 @@ public record ForkResolution(
                     through,
                     target,
                     entries,
-                    cells)
+                    cells,
+                    purged)
                 .map(Object::toString)
                 .collect(Collectors.joining(" "))));
+    if (phase == Phase.FETCHING) {
+      // The cleaner's progress refers to the versions that are given up.
+      batch.attach(new LocalRecord("expired/" + origin + "/", null));
+    }
     if (phase == Phase.DONE) {
       CounterBaselines.forget(origin, batch);
     }
@@ -123,7 +142,8 @@ public record ForkResolution(
         numbers[3],
         numbers[4],
         numbers[5],
-        numbers[6]);
+        numbers[6],
+        numbers.length > 7 ? numbers[7] : 0);
   }
 
   private static String key(Origin origin) {

@@ -6,10 +6,14 @@ import io.parley.crdt.PnCounter;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.ForkRefusedException.Reason;
 import io.parley.gossip.ForkResolution.Phase;
+import io.parley.replica.CopyErasures;
 import io.parley.replica.CounterBaselines;
 import io.parley.replica.Digest;
 import io.parley.replica.ForkComparison;
 import io.parley.replica.LocalRecord;
+import io.parley.replica.LogHead;
+import io.parley.replica.LogStart;
+import io.parley.replica.OriginState;
 import io.parley.replica.RepairStore;
 import io.parley.replica.Replica;
 import io.parley.replica.WriteBatch;
@@ -150,6 +154,15 @@ public final class ForkResolver {
 
   /** Returns whether a step waits for this message. */
   public boolean receive(RepairMessage message) {
+    LogStart start = message instanceof RepairMessage.Cells cells ? cells.delta().start() : null;
+    if (start != null
+        && comparison != null
+        && comparedWith.equals(message.sender().node())
+        && comparison.origin().equals(start.origin())
+        && comparison.nextEntry().orElse(Long.MAX_VALUE) < start.size()) {
+      comparison.compare(start);
+      return true;
+    }
     return reader.receive(message);
   }
 
@@ -202,9 +215,12 @@ public final class ForkResolver {
 
   private Next compareWith(Origin origin, String peer) {
     sides.requireReadable(peer);
-    if (comparison == null || !comparison.origin().equals(origin) || !comparedWith.equals(peer)) {
+    if (comparison == null
+        || !comparison.origin().equals(origin)
+        || !comparedWith.equals(peer)
+        || comparison.isOutdated()) {
       Digest.Summary there = faults.summary(peer, origin).orElse(null);
-      if (there == null) {
+      if (there == null || there.log().equals(LogHead.UNKNOWN)) {
         return Next.WAIT;
       }
       ForkComparison.Bounds known =
@@ -325,6 +341,7 @@ public final class ForkResolver {
             0,
             found.peerVersion(),
             0,
+            0,
             0));
   }
 
@@ -348,7 +365,11 @@ public final class ForkResolver {
     }
     if (begun.phase() == Phase.REMOVING) {
       comparison = null;
-      committer.truncate(origin, begun.bounds().common(), begun.bounds().timestamp());
+      OriginState here = replica.state().of(origin);
+      // A cut cannot be undone in part, so all of the origin is then fetched again.
+      boolean whole = here.version() == 0 || begun.bounds().common() < here.pruning().cutVersion();
+      ForkComparison.Bounds kept = whole ? ForkComparison.Bounds.NONE : begun.bounds();
+      committer.truncate(origin, kept.common(), kept.timestamp());
       return save(begun.in(Phase.FETCHING));
     }
     sides.requireReadable(peer);
@@ -382,7 +403,11 @@ public final class ForkResolver {
   /** Stages what {@link Next#WRITE} asks for: all of it, or nothing if it throws. */
   public void write(Request request, WriteBatch batch) {
     batch.together(
-        () -> resolution(request.origin()).rewrite(comparison(), request.amounts(), batch));
+        () -> {
+          long before = batch.version(batch.current());
+          resolution(request.origin()).rewrite(comparison(), request.amounts(), batch);
+          CopyErasures.watch(records, batch, before);
+        });
   }
 
   private Next save(ForkResolution progress) {

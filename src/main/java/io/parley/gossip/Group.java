@@ -22,6 +22,9 @@ final class Group {
   /** For each log that must expire here before it can jump to a cut, the peer that sent the cut. */
   final Map<Origin, RetentionPeers.Cut> cuts = new TreeMap<>();
 
+  /** Passed from the repairs to the cleaner. */
+  final Map<Origin, CutDamage> cutDamage = new TreeMap<>();
+
   final Clocks clocks;
   final TimestampLimit timestamps;
   final Trust trust;

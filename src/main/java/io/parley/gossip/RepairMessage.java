@@ -64,7 +64,8 @@ public sealed interface RepairMessage extends Message {
   }
 
   /**
-   * Copies of all named cells that the sender has in a range of versions.
+   * Copies of all named cells that the sender has in a range of versions. An empty range with a
+   * {@link Delta#start} says that the requested entries are cut.
    *
    * @param has the sender's versions of recently written origins, which replaced the other cells
    * @param hash of all named cells of that origin at the sender

@@ -5,8 +5,11 @@ import io.parley.crdt.VersionVector;
 import io.parley.replica.Cell;
 import io.parley.replica.Delta;
 import io.parley.replica.OriginState;
+import io.parley.replica.Pruning;
 import io.parley.replica.RepairStore;
+import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +23,24 @@ final class RepairResponder {
   private RepairResponder() {}
 
   static Optional<RepairMessage> respond(
-      RepairMessage.Request request, ReplicaState state, RepairStore store) {
+      RepairMessage.Request request, Replica replica, RepairStore store) {
+    ReplicaState state = replica.state();
+    OriginState of = state.of(request.origin());
+    if (request.entries() && request.from() < of.pruning().firstSequence()) {
+      return replica
+          .store()
+          .start(of.origin())
+          .map(
+              start ->
+                  new RepairMessage.Cells(
+                      state.current(),
+                      new Delta(of.origin(), 0, 0, List.of(), null, start, null),
+                      VersionVector.EMPTY,
+                      of.cells().digest()));
+    }
     return request.entries()
         ? entries(request.origin(), request.from(), state, store)
-        : cells(state.of(request.origin()), request.from(), state, store);
+        : cells(of, request.from(), state, store);
   }
 
   private static Optional<RepairMessage> entries(
@@ -57,6 +74,11 @@ final class RepairResponder {
     if (to <= after) {
       return Optional.empty();
     }
+    Pruning pruning = of.pruning();
+    Stamp purged =
+        after < pruning.purgedVersion()
+            ? new Stamp(of.origin(), pruning.purgedVersion(), pruning.purgedTimestamp())
+            : null;
     VersionVector has =
         VersionVector.of(
             state.latestWritten().stream()
@@ -64,7 +86,7 @@ final class RepairResponder {
     return Optional.of(
         new RepairMessage.Cells(
             state.current(),
-            new Delta(of.origin(), after, to, copies, null),
+            new Delta(of.origin(), after, to, copies, null, null, purged),
             has,
             of.cells().digest()));
   }

@@ -1,10 +1,13 @@
 package io.parley.gossip;
 
 import io.parley.crdt.Origin;
+import io.parley.replica.Absence;
 import io.parley.replica.CellRepair;
 import io.parley.replica.Damage;
 import io.parley.replica.Delta;
 import io.parley.replica.Entry;
+import io.parley.replica.LogStart;
+import io.parley.replica.OriginState;
 import io.parley.replica.RepairStore;
 import io.parley.replica.Replica;
 import java.util.ArrayDeque;
@@ -13,6 +16,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -30,6 +34,8 @@ public final class Repairs {
   private static final int MAX_KNOWN = 1024;
 
   private static final int REQUESTS_PER_TICK = 8;
+
+  private static final long BLOCKS_PER_CUT = 16;
 
   /** The longest backoff of a repair that reads all named cells of an origin, in ticks. */
   private static final int MAX_BACKOFF = 512;
@@ -88,7 +94,7 @@ public final class Repairs {
       // A missing cell would pass for a replaced one.
       boolean incomplete = !request.entries() && known.contains(Damage.cellSet(request.origin()));
       if (!gossip.restamping() && !incomplete) {
-        RepairResponder.respond(request, replica.state(), store)
+        RepairResponder.respond(request, replica, store)
             .ifPresent(response -> transport.send(request.sender().node(), response));
       }
     } else if (!known.isEmpty() && responses.size() < 2 * REQUESTS_PER_TICK) {
@@ -105,6 +111,7 @@ public final class Repairs {
   public void tick() {
     ticks++;
     List<Damage> suspects = store.takeSuspects();
+    recheck(known.stream().filter(this::isCut).toList());
     if (suspects.isEmpty() && known.isEmpty()) {
       return;
     }
@@ -122,11 +129,16 @@ public final class Repairs {
     request();
   }
 
+  private boolean isCut(Damage damage) {
+    return damage.part() == Damage.Part.ENTRY
+        && damage.number() < replica.state().of(damage.origin()).pruning().firstSequence();
+  }
+
   private boolean isDamaged(Damage damage) {
     Origin origin = damage.origin();
     long number = damage.number();
     return switch (damage.part()) {
-      case ENTRY -> store.entries(origin, number, 1).contains(Optional.empty());
+      case ENTRY -> !isCut(damage) && store.entries(origin, number, 1).contains(Optional.empty());
       case CELL ->
           store.rows(origin, Math.max(0, number - 1), number, 1).stream()
               .anyMatch(row -> !row.intact());
@@ -149,8 +161,12 @@ public final class Repairs {
   private void apply(RepairMessage response) {
     if (response instanceof RepairMessage.Entries entries) {
       Entry first = entries.copies().get(0);
-      if (known.contains(Damage.entry(first.origin(), first.sequence()))) {
-        store.restore(entries.copies(), entries.leaves());
+      List<Entry> copies =
+          known.contains(Damage.entry(first.origin(), first.sequence()))
+              ? storable(entries.copies())
+              : List.of();
+      if (!copies.isEmpty()) {
+        store.restore(copies, entries.leaves());
         recheck(
             known(
                 first.origin(),
@@ -159,6 +175,8 @@ public final class Repairs {
                         && damage.number() / RepairStore.BLOCK
                             == first.sequence() / RepairStore.BLOCK));
       }
+    } else if (response instanceof RepairMessage.Cells notice && notice.delta().start() != null) {
+      cutAtPeer(Objects.requireNonNull(notice.delta().start()));
     } else if (response instanceof RepairMessage.Cells cells
         && attempts.containsKey(cells.delta().origin())) {
       Delta delta = cells.delta();
@@ -183,6 +201,42 @@ public final class Repairs {
                     RepairResponder.BYTES);
               });
     }
+  }
+
+  /**
+   * Without the bodies that a record covers, and up to the first that is absent without one (I19).
+   */
+  private List<Entry> storable(List<Entry> copies) {
+    List<Entry> storable = new ArrayList<>();
+    for (Entry copy : copies) {
+      Optional<Absence> absence = replica.removals().absence(copy);
+      if (absence.isEmpty() && !copy.hasBody()) {
+        break;
+      }
+      storable.add(absence.map(copy::without).orElse(copy));
+    }
+    return storable;
+  }
+
+  /** The peer has no copy any more. The damage ends when the cleaner cuts the log here too. */
+  private void cutAtPeer(LogStart start) {
+    Origin origin = start.origin();
+    List<Damage> below =
+        known(
+            origin, damage -> damage.part() == Damage.Part.ENTRY && damage.number() < start.size());
+    if (below.isEmpty()) {
+      return;
+    }
+    OriginState log = replica.state().of(origin);
+    long proved = log.pruning().firstSequence();
+    long end =
+        Math.min(
+            Math.min(start.size(), log.log().size()), proved + BLOCKS_PER_CUT * RepairStore.BLOCK);
+    while (proved + RepairStore.BLOCK <= end && store.restoreLeaves(origin, proved)) {
+      proved += RepairStore.BLOCK;
+    }
+    gossip.group().cutDamage.put(origin, new CutDamage(start, store, proved));
+    recheck(below);
   }
 
   private Attempt attempt(Origin origin) {

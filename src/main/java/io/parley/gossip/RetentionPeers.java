@@ -10,6 +10,7 @@ import io.parley.replica.WriteBatch;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** What the peers allow this node to drop, as of one turn. */
 public final class RetentionPeers {
@@ -112,5 +113,10 @@ public final class RetentionPeers {
   /** How many bodies are known to be absent without a record, and are being fetched. */
   public int missingBodies() {
     return bodies.count();
+  }
+
+  /** Returns and forgets the last report that a peer has cut damaged entries of a log. */
+  public Optional<CutDamage> takeCutDamage(Origin origin) {
+    return Optional.ofNullable(group.cutDamage.remove(origin));
   }
 }

@@ -3,12 +3,12 @@ package io.parley.node;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
-import io.parley.merkle.MerkleTree;
 import io.parley.merkle.SetHash;
 import io.parley.node.VerificationReport.Mismatch;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
 import io.parley.replica.LogHead;
+import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginPages;
 import io.parley.replica.OriginState;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 
 /**
  * Reads the whole store again, in pages, and compares its contents with the recorded hashes (I6).
- * Log entries never change, so they are read without blocking the writer, however many there are.
+ * Leaves never change, so entries are read without blocking the writer, however many there are.
  */
 final class Verification {
   /** How many times to try reading counters and registers, which may change during a read. */
@@ -73,20 +73,38 @@ final class Verification {
 
   private void checkLog(OriginState kept) {
     Frontier log = Frontier.empty();
+    long count = 0;
     try {
       for (List<Entry> page : OriginPages.of(store::entries, kept)) {
-        log = log.appendAll(page.stream().map(e -> MerkleTree.leafHash(e.canonical())).toList());
+        // The log may be cut at any time.
+        if (page.get(0).sequence() > log.size()) {
+          log = fromCut(kept.origin(), log);
+        }
+        long next = log.size();
+        log =
+            log.appendAll(
+                page.stream().filter(e -> e.sequence() >= next).map(Entry::leaf).toList());
+        count += page.size();
         read.addAndGet(page.size());
       }
+      log = fromCut(kept.origin(), log);
     } catch (StoreException e) {
       mismatches.add(new Mismatch(kept.origin(), "log", unreadable(e), text(kept.head())));
       return;
     }
     LogHead stored = new LogHead(log.size(), log.root());
-    if (!stored.equals(kept.head())) {
+    if (!stored.equals(kept.head()) && store.firstSequence(kept.origin()) <= kept.log().size()) {
       mismatches.add(new Mismatch(kept.origin(), "log", text(stored), text(kept.head())));
     }
-    entries += log.size();
+    entries += count;
+  }
+
+  private Frontier fromCut(Origin origin, Frontier log) {
+    return store
+        .start(origin)
+        .filter(start -> start.size() > log.size())
+        .map(LogStart::frontier)
+        .orElse(log);
   }
 
   /** Returns false, and counts nothing, if the cells may have changed during the read. */

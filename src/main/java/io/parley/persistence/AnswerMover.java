@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Points idempotency keys from a log's removed entries to their copies, because other entries may
  * take those places. A key whose entries have no copies is deleted, so that a retry writes them
- * again.
+ * again, unless they were erased or have expired.
  */
 final class AnswerMover {
   /** Few, because a response may be large. */
@@ -96,8 +96,9 @@ final class AnswerMover {
       return Optional.of(answer);
     }
     Optional<Place> first = answer.first() < from ? Optional.empty() : copyOf(answer.first());
-    if (answer.count() == 1
-        || first.map(place -> place.plus(answer.count() - 1)).equals(copyOf(answer.last()))) {
+    if (first.isPresent()
+        && (answer.count() == 1
+            || first.map(place -> place.plus(answer.count() - 1)).equals(copyOf(answer.last())))) {
       return first.map(place -> with(answer, place, ""));
     }
     return moveText(
@@ -123,7 +124,7 @@ final class AnswerMover {
             moved,
             Matcher.quoteReplacement(json ? json(copy) : line(copy, entry.group("duplicate"))));
         start = start.origin().equals(origin) ? copy : start;
-      } else if (answer.origin().equals(origin)) {
+      } else if (answer.origin().equals(origin) && !copies().isGone(sequence)) {
         // Under another origin it only met a duplicate, and its own writes are still there.
         return Optional.empty();
       }
@@ -132,10 +133,14 @@ final class AnswerMover {
   }
 
   private Optional<Place> copyOf(long sequence) {
+    return copies().of(sequence);
+  }
+
+  private EntryCopies copies() {
     if (copies == null) {
       copies = search.get();
     }
-    return copies.of(sequence);
+    return copies;
   }
 
   private static String line(Place place, String duplicate) {

@@ -10,11 +10,13 @@ import io.parley.persistence.log.Origins;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.CopyNote;
 import io.parley.replica.Entry;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /** Where a log's last entries were written again, for one transaction. */
 final class EntryCopies {
@@ -31,18 +33,35 @@ final class EntryCopies {
   /** By the first original's sequence. */
   private final NavigableMap<Long, Run> runs = new TreeMap<>();
 
-  private EntryCopies() {}
+  private final EntryTable originals;
+  private LongPredicate skipped = original -> false;
 
-  /** For a log that consists of the copies of all entries from a sequence on. */
-  static EntryCopies in(EntryTable log, long from) {
-    EntryCopies copies = new EntryCopies();
-    copies.runs.put(from, new Run(log, -from, Long.MAX_VALUE));
+  private EntryCopies(EntryTable originals) {
+    this.originals = originals;
+  }
+
+  /**
+   * For a log that consists of the copies of the entries from a sequence on.
+   *
+   * @param uncopied counted from that sequence
+   */
+  static EntryCopies in(EntryTable originals, EntryTable log, long from, BitSet uncopied) {
+    EntryCopies copies = new EntryCopies(originals);
+    long copied = 0;
+    int first = uncopied.nextClearBit(0);
+    for (int end = uncopied.nextSetBit(first); end >= 0; end = uncopied.nextSetBit(first)) {
+      copies.runs.put(from + first, new Run(log, copied - from - first, from + end - 1));
+      copied += end - first;
+      first = uncopied.nextClearBit(end);
+    }
+    copies.runs.put(from + first, new Run(log, copied - from - first, Long.MAX_VALUE));
+    copies.skipped = original -> uncopied.get(Math.toIntExact(original - from));
     return copies;
   }
 
   /** Searches what the node's other incarnations wrote since a timestamp. Needs the originals. */
   static EntryCopies find(Origins origins, EntryTable originals, long since) {
-    EntryCopies copies = new EntryCopies();
+    EntryCopies copies = new EntryCopies(originals);
     List<Integer> later =
         Statements.query(
             originals.em(),
@@ -57,13 +76,13 @@ final class EntryCopies {
       long first = LogSearch.fromTimestamp(log, since, new LogTree(log).size());
       for (EntryRow row : log.headers(first, first + 1)) {
         CellReader.entryPages(origins, log, row.version - 1)
-            .forEach(page -> page.forEach(entry -> copies.addIfCopy(originals, log, entry)));
+            .forEach(page -> page.forEach(entry -> copies.addIfCopy(log, entry)));
       }
     }
     return copies;
   }
 
-  private void addIfCopy(EntryTable originals, EntryTable log, Entry entry) {
+  private void addIfCopy(EntryTable log, Entry entry) {
     CopyNote note =
         CopyNote.in(entry).filter(one -> one.origin().equals(originals.origin())).orElse(null);
     // Another side of a fork has the same sequences, at other times.
@@ -93,5 +112,12 @@ final class EntryCopies {
     return log.headers(sequence, sequence + 1).stream()
         .findFirst()
         .map(row -> new Place(log.origin(), sequence, row.stamp));
+  }
+
+  /** Whether an entry was erased or has expired, so must not be written again. */
+  boolean isGone(long original) {
+    return original < originals.first()
+        || skipped.test(original)
+        || originals.bodies(original, original + 1) == 0;
   }
 }

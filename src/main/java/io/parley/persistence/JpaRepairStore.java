@@ -4,12 +4,14 @@ import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.persistence.cell.CellReader;
 import io.parley.persistence.cell.CellRow;
+import io.parley.persistence.cell.ExpiringCells;
 import io.parley.persistence.log.EntryRepair;
 import io.parley.persistence.log.EntryRow;
 import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.LogTree;
 import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.log.Origins;
+import io.parley.persistence.log.PruningTable;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Damage;
 import io.parley.replica.Entry;
@@ -66,6 +68,9 @@ public final class JpaRepairStore implements RepairStore {
     return read(
         origin,
         table -> {
+          if (sequence < table.first()) {
+            return List.of();
+          }
           LogTree tree = new LogTree(table);
           long end = Math.min(blockEnd(tree, sequence), sequence + Math.min(bytes, BLOCK));
           long sum = 0;
@@ -83,7 +88,7 @@ public final class JpaRepairStore implements RepairStore {
           List<Optional<Entry>> entries = new ArrayList<>();
           for (long at = sequence; at < end; at++) {
             entries.add(Optional.ofNullable(intact.get(at)));
-            if (at >= table.first() && !intact.containsKey(at)) {
+            if (!intact.containsKey(at)) {
               suspect(Damage.entry(origin, at));
             }
           }
@@ -124,6 +129,22 @@ public final class JpaRepairStore implements RepairStore {
   }
 
   @Override
+  public boolean restoreLeaves(Origin origin, long sequence) {
+    if (hasLeaves(origin, sequence)) {
+      return true;
+    }
+    store.repair(
+        List.of(),
+        em -> new EntryRepair(origins.entries(em, origin).orElseThrow()).restoreTile(sequence));
+    return hasLeaves(origin, sequence);
+  }
+
+  private boolean hasLeaves(Origin origin, long sequence) {
+    return read(origin, table -> List.of(new EntryRepair(table).isTileIntact(sequence)))
+        .contains(true);
+  }
+
+  @Override
   public List<Row> rows(Origin origin, long after, long upTo, long bytes) {
     return read(
         origin,
@@ -157,8 +178,10 @@ public final class JpaRepairStore implements RepairStore {
                 state.usage().names(),
                 state.usage().bytes(),
                 number(em, state.origin()));
+            PruningTable.write(em, number(em, state.origin()), state.pruning());
           }
           rewrite.put().forEach(cell -> em.merge(new CellRow(number(em, cell.origin()), cell)));
+          ExpiringCells.replace(em, rewrite.put(), origin -> number(em, origin));
           for (Stamp stamp : rewrite.removed()) {
             Statements.update(
                 em,

@@ -11,6 +11,7 @@ import io.parley.persistence.log.OpenTiles;
 import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.log.OriginRow;
 import io.parley.persistence.log.Origins;
+import io.parley.persistence.log.PruningTable;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Entry;
 import io.parley.replica.OriginState;
@@ -50,7 +51,12 @@ record SuffixWriter(EntityManager em, Origins origins, IndexWriter index) {
     removeEntries(
         ended,
         reissue.restamping().first() - 1,
-        () -> EntryCopies.in(table(reissue.successor()), ended.log().size()));
+        () ->
+            EntryCopies.in(
+                table(ended.origin()),
+                table(reissue.successor()),
+                ended.log().size(),
+                reissue.uncopied()));
     new TimestampWriter(em, origins).write(reissue.restamping());
     index.load(em);
   }
@@ -65,6 +71,8 @@ record SuffixWriter(EntityManager em, Origins origins, IndexWriter index) {
     index.forget();
     table.truncate(left.log().size());
     em.merge(new OriginRow(table.originNo(), left));
+    PruningTable.write(em, table.originNo(), left.pruning());
+
     em.flush();
     em.clear();
   }

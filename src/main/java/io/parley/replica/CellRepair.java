@@ -39,6 +39,7 @@ public final class CellRepair {
   /** Covers the replacements. */
   private VersionVector awaited = VersionVector.EMPTY;
 
+  private Pruning peersPurged = Pruning.NONE;
   private long heldBytes;
   private long compared;
   private long end;
@@ -69,6 +70,18 @@ public final class CellRepair {
    * @param hash the peer's hash of all named cells of this origin
    */
   public Optional<Rewrite> offer(String peer, Delta delta, VersionVector has, Hash hash) {
+    // Such a peer may still have cells whose tombstones are gone here.
+    if (replica.state().latestWritten().stream()
+        .anyMatch(
+            of -> has.get(of.origin()) < Math.min(of.version(), of.pruning().purgedVersion()))) {
+      return Optional.empty();
+    }
+    Stamp purged = delta.purged();
+    if (purged != null && purged.version() <= state().version()) {
+      peersPurged = peersPurged.purged(purged.version(), purged.timestamp());
+    } else if (purged != null) {
+      peersPurged = peersPurged.purged(state().version(), state().timestamp());
+    }
     peerHashes.put(peer, hash);
     long to = Math.min(delta.to(), state().version());
     Map<Long, NamedCell> copies = new TreeMap<>();
@@ -103,7 +116,7 @@ public final class CellRepair {
     }
     // These have no row.
     copies.values().stream()
-        .filter(copy -> !new LateMerge(replica).isReplaced(copy))
+        .filter(copy -> new LateMerge(replica).isMissing(copy))
         .forEach(this::hold);
     return proved.isEmpty()
         ? Optional.empty()
@@ -131,6 +144,7 @@ public final class CellRepair {
               && cell.lastWriterWins()
               && new LateMerge(replica)
                   .rivals(cell).stream()
+                      .filter(NamedCell::lastWriterWins)
                       .anyMatch(
                           rival ->
                               rival.origin().equals(origin)
@@ -201,7 +215,18 @@ public final class CellRepair {
     }
     long freed = dropped.stream().mapToLong(version -> sum.damaged.getOrDefault(version, 0)).sum();
     Usage usage = new Usage(sum.names, Math.max(sum.bytes, state().usage().bytes() - freed));
-    return Optional.of(new LateMerge(replica).rewrite(state().with(hash, usage), copies, dropped));
+    OriginState repaired = state().with(hash, usage);
+    long purged = peersPurged.purgedVersion();
+    if (dropped.stream().anyMatch(version -> version <= purged)) {
+      // It may have been a tombstone, against which no cell could be merged meanwhile (I20).
+      repaired =
+          repaired.with(
+              repaired
+                  .pruning()
+                  .purged(purged, peersPurged.purgedTimestamp())
+                  .unreconciledUpTo(purged));
+    }
+    return Optional.of(new LateMerge(replica).rewrite(repaired, copies, dropped));
   }
 
   /** What the intact rows add up to. */

@@ -30,6 +30,11 @@ public final class CounterBaselines {
   /** The version and timestamp that an origin had at a start. */
   record Start(long version, long timestamp) {}
 
+  /** A counter's share at a start, and the version of its cell. */
+  record Baseline(long version, PnCounter.Share share) {
+    static final Baseline NONE = new Baseline(0, PnCounter.Share.ZERO);
+  }
+
   /**
    * An origin's unconfirmed starts, oldest first.
    *
@@ -101,6 +106,7 @@ public final class CounterBaselines {
   private static void keepShares(WriteBatch batch, Start start) {
     for (NamedCell replaced : batch.changes().removed()) {
       if (replaced instanceof CounterCell cell
+          && cell.live()
           && cell.origin().equals(batch.current())
           && cell.version() <= start.version()) {
         batch.attach(
@@ -124,14 +130,14 @@ public final class CounterBaselines {
    * The shares that a counter had at those starts where a fork may have begun; none if such a start
    * may be missing.
    *
-   * @param cell the counter's latest cell
+   * @param cell the counter's latest share, or the origin's own reset of it
    * @param from the least version at which the fork may have begun
    */
-  Set<PnCounter.Share> shares(CounterCell cell, long from, Predicate<Start> possible) {
+  Set<Baseline> shares(CounterCell cell, long from, Predicate<Start> possible) {
     List<Start> all =
         starts(cell.origin()).filter(one -> one.since() <= from).map(Starts::all).orElse(List.of());
-    Set<PnCounter.Share> shares = new HashSet<>();
-    long version = cell.version();
+    Set<Baseline> shares = new HashSet<>();
+    long version = cell.subject().version();
     PnCounter.Share share = cell.share();
     for (int i = all.size() - 1; i >= 0 && all.get(i).version() >= from; i--) {
       Start start = all.get(i);
@@ -142,7 +148,7 @@ public final class CounterBaselines {
         share = new PnCounter.Share(kept[1], kept[2]);
       }
       if (possible.test(start)) {
-        shares.add(share);
+        shares.add(cell.start() > start.version() ? Baseline.NONE : new Baseline(version, share));
       }
     }
     return shares;

@@ -1,6 +1,6 @@
 package io.parley.replica;
 
-import java.util.ArrayList;
+import io.parley.crdt.Origin;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,24 +11,54 @@ public final class DisplacedCells {
   /** What stores those of a peer's named cells that should be here and are not. */
   public static Optional<RepairStore.Rewrite> restore(Replica replica, Delta delta) {
     OriginState state = replica.state().of(delta.origin());
-    List<NamedCell> missing = new ArrayList<>();
-    for (Cell cell : delta.cells()) {
-      if (cell instanceof NamedCell named
-          && cell.version() <= state.version()
-          && replica
-              .store()
-              .cells(cell.origin(), cell.version() - 1, cell.version(), 1, 1)
-              .isEmpty()
-          && !new LateMerge(replica).isReplaced(named)) {
-        missing.add(named);
-        state =
-            state.with(
-                named.live() ? state.cells().add(named.canonical()) : state.cells(),
-                state.usage().plus(named.usage()));
-      }
+    List<NamedCell> missing = missing(replica, delta);
+    for (NamedCell named : missing) {
+      state =
+          state.with(
+              named.live() ? state.cells().add(named.canonical()) : state.cells(),
+              state.usage().plus(named.usage()));
     }
     return missing.isEmpty()
         ? Optional.empty()
         : Optional.of(new LateMerge(replica).rewrite(state, missing, List.of()));
+  }
+
+  /**
+   * Deletes those of them again whose tombstones the given-up side had purged. All its other writes
+   * must have been written again.
+   *
+   * @param purged the timestamp of that side's last purged tombstone
+   */
+  public static void deleteAgain(
+      Replica replica, Delta delta, Origin forked, long purged, WriteBatch batch) {
+    for (NamedCell cell : missing(replica, delta)) {
+      if (!cell.live() || cell.timestamp() > purged) {
+        continue;
+      }
+      if (cell instanceof RegisterCell register) {
+        batch.writeImplied(register::expiry);
+      } else if (cell instanceof MaxCell max) {
+        batch.writeImplied(stamp -> new MaxCell(stamp, max.name(), max.value(), max.epoch(), true));
+      } else if (cell instanceof CounterCell share && !share.origin().equals(forked)) {
+        // The forked origin's share is also missing if that side only added to it.
+        batch.writeImplied(
+            stamp -> new CounterCell(stamp, share.name(), share.share(), 0, share.subject()));
+      }
+    }
+  }
+
+  private static List<NamedCell> missing(Replica replica, Delta delta) {
+    return delta.cells().stream()
+        .filter(NamedCell.class::isInstance)
+        .map(NamedCell.class::cast)
+        .filter(cell -> cell.version() <= replica.state().version(cell.origin()))
+        .filter(
+            cell ->
+                replica
+                    .store()
+                    .cells(cell.origin(), cell.version() - 1, cell.version(), 1, 1)
+                    .isEmpty())
+        .filter(cell -> new LateMerge(replica).isMissing(cell))
+        .toList();
   }
 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param stream limits a key to one stream
  * @param except the streams that forbade erasure, ascending
  * @param entry null for a key
+ * @param original the timestamp of the record that this one is a copy of; otherwise 0
  */
 public record ErasureCell(
     Stamp stamp,
@@ -22,7 +23,8 @@ public record ErasureCell(
     Hash target,
     @Nullable String stream,
     List<String> except,
-    @Nullable EntryRef entry)
+    @Nullable EntryRef entry,
+    long original)
     implements NamedCell {
 
   /** This many of the longest names still fit a message. */
@@ -42,17 +44,48 @@ public record ErasureCell(
                   in.hash(),
                   in.text(),
                   in.texts(ErasureCell.MAX_EXCEPT),
-                  in.flag() ? EntryRef.read(in) : null));
+                  in.flag() ? EntryRef.read(in) : null,
+                  in.natural()));
 
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public ErasureCell {
     Checks.text("reason", reason, Absence.MAX_REASON_CHARS);
     EntryAttributes.check("by", by);
+    Checks.atLeast("original", original, 0);
     if (stream != null) {
       StreamPattern.requireName(stream);
     }
     except = Records.ascending("streams that forbid erasure", except, one -> one, MAX_EXCEPT);
     except.forEach(StreamPattern::requireName);
+  }
+
+  /** A record that is no copy. */
+  public ErasureCell(
+      Stamp stamp,
+      String reason,
+      @Nullable String by,
+      Hash target,
+      @Nullable String stream,
+      List<String> except,
+      @Nullable EntryRef entry) {
+    this(stamp, reason, by, target, stream, except, entry, 0);
+  }
+
+  /** A copy that erases no entries which were written since. */
+  ErasureCell copy(Stamp at) {
+    return new ErasureCell(at, reason, by, target, stream, except, entry, time());
+  }
+
+  private long time() {
+    return original == 0 ? timestamp() : Math.min(original, timestamp());
+  }
+
+  /** Restamping moves a record to an earlier time than its entries have stored. */
+  private boolean explains(@Nullable Absence claimed) {
+    return claimed != null
+        && claimed.cause() == Absence.Cause.ERASED
+        && reason.equals(claimed.reason())
+        && claimed.time() >= time();
   }
 
   /** The SHA-256 of a key's UTF-8. */
@@ -79,7 +112,7 @@ public record ErasureCell(
     String key = candidate.attributes().key();
     return coversHeader(candidate)
         && (entry != null
-            || (key == null ? absence().equals(candidate.absence()) : hashOf(key).equals(target)));
+            || (key == null ? explains(candidate.absence()) : hashOf(key).equals(target)));
   }
 
   /** Whether it erases an entry, provided that the entry has the key, if this record names one. */
@@ -87,7 +120,7 @@ public record ErasureCell(
     if (entry != null) {
       return entry.equals(EntryRef.of(candidate)) && target.equals(candidate.digest());
     }
-    return candidate.timestamp() < timestamp()
+    return candidate.timestamp() < time()
         && candidate.header().partition() == partition()
         && (stream == null || stream.equals(candidate.stream()))
         && !except.contains(candidate.stream());
@@ -95,7 +128,7 @@ public record ErasureCell(
 
   /** What its entries get in place of their bodies. */
   public Absence absence() {
-    return new Absence(Absence.Cause.ERASED, timestamp(), reason);
+    return new Absence(Absence.Cause.ERASED, time(), reason);
   }
 
   @Override
@@ -113,6 +146,9 @@ public record ErasureCell(
     to.text(reason).text(by).hash(target).text(stream).texts(except).flag(entry != null);
     if (entry != null) {
       entry.write(to);
+    }
+    if (original > 0) {
+      to.number(original);
     }
   }
 

@@ -3,9 +3,7 @@ package io.parley.replica;
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
 import io.parley.merkle.Hash;
-import java.util.BitSet;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the writes of one origin that this node has and a peer has not. Give it the peer's leaves,
@@ -47,20 +46,21 @@ public final class ForkComparison {
 
   private final Replica replica;
   private final RepairStore rows;
-  private final CounterBaselines baselines;
+
   private final Origin origin;
   private final OriginState here;
   private final Digest.Summary there;
 
-  /** By sequence, counted from {@link #firstDifferentEntry}. */
-  private final BitSet sharedEntries = new BitSet();
+  private final LogComparison log;
+  private final PeerRemovals removals;
+  private final ForkedCounters counters;
 
   private final Set<Long> unsharedCells = new HashSet<>();
   private final Set<Long> superseded = new HashSet<>();
-  private final Map<String, CounterCell> peerShares = new HashMap<>();
+
   private final SortedMap<String, Long> unknownAmounts = new TreeMap<>();
-  private long firstDifferentEntry;
-  private long nextLeaf;
+  private @Nullable Entry lastEntry;
+  private long unsearched;
   private long compared;
   private long bounded;
   private long counted = -1;
@@ -86,12 +86,13 @@ public final class ForkComparison {
       Bounds known) {
     this.replica = replica;
     this.rows = rows;
-    this.baselines = baselines;
+    this.counters = new ForkedCounters(baselines, origin);
     this.origin = origin;
     this.here = replica.state().of(origin);
     this.there = there;
-    this.firstDifferentEntry = commonSize();
-    this.nextLeaf = logsDiffer() ? 0 : commonSize();
+    this.log = new LogComparison(replica.store(), rows, here, there.log());
+    this.removals = new PeerRemovals(replica, origin);
+    this.unsearched = here.log().size();
     this.common = known.common();
     this.commonTimestamp = known.timestamp();
     this.different = Math.min(known.different(), Math.min(here.version(), there.version()));
@@ -117,41 +118,35 @@ public final class ForkComparison {
     return !here.head().equals(there.log());
   }
 
-  private long commonSize() {
-    return Math.min(here.log().size(), there.log().size());
+  /** Whether the log here was cut since the comparison began. */
+  public boolean isOutdated() {
+    return replica.state().of(origin).pruning().firstSequence() != here.pruning().firstSequence();
   }
 
   // ---- comparing ----
 
   /** The sequence of the peer's entry that is needed next, with the leaves of its block. */
   public OptionalLong nextEntry() {
-    if (nextLeaf < commonSize()) {
-      // The last one of a block comes alone.
-      return OptionalLong.of(Math.min(nextLeaf + RepairStore.BLOCK, commonSize()) - 1);
-    }
-    return firstDifferentEntry < there.log().size() && peerTimestamp == Long.MAX_VALUE
-        ? OptionalLong.of(firstDifferentEntry)
-        : OptionalLong.empty();
+    return log.nextEntry();
   }
 
   /** Takes the {@link #nextEntry}, and the leaves of its block up to it or further. */
   public void compare(Entry entry, List<Hash> leaves) {
-    if (nextLeaf == commonSize()) {
+    if (log.compare(entry, leaves)) {
+      removals.add(entry);
       onlyThere(entry);
-      return;
     }
-    List<Hash> own = rows.leaves(origin, nextLeaf);
-    for (int i = 0; nextLeaf <= entry.sequence(); i++, nextLeaf++) {
-      if (!own.get(i).equals(leaves.get(i))) {
-        firstDifferentEntry = Math.min(firstDifferentEntry, nextLeaf);
-      } else if (nextLeaf > firstDifferentEntry) {
-        sharedEntries.set(Math.toIntExact(nextLeaf - firstDifferentEntry));
-      }
-    }
+  }
+
+  /** Takes the start of the peer's log, if that is beyond the {@link #nextEntry}. */
+  public void compare(LogStart start) {
+    log.compare(start);
+    removals.wrote(start.version(), start.timestamp());
   }
 
   /** Takes the peer's named cells after {@link #nextCells}. */
   public void compare(Delta delta) {
+    Optional.ofNullable(delta.purged()).ifPresent(removals::purged);
     Map<Long, Cell> theirs = new TreeMap<>();
     delta.cells().forEach(cell -> theirs.put(cell.version(), cell));
     long end = Math.min(delta.to(), version());
@@ -182,7 +177,8 @@ public final class ForkComparison {
 
   private void compareRivals(NamedCell theirs) {
     LateMerge merge = new LateMerge(replica);
-    if (!merge.isReplaced(theirs)) {
+    removals.add(theirs);
+    if (!merge.isReplaced(theirs) && !mayBePurgedHere(theirs)) {
       onlyThere(theirs);
     }
     Collection<? extends NamedCell> rivals =
@@ -198,7 +194,7 @@ public final class ForkComparison {
         superseded.add(own.version());
       }
       if (theirs instanceof CounterCell share) {
-        peerShares.put(share.name(), share);
+        counters.add(share);
       }
       NamedCell first = own.version() < theirs.version() ? own : theirs;
       NamedCell second = own.version() < theirs.version() ? theirs : own;
@@ -206,6 +202,12 @@ public final class ForkComparison {
         differsAt(first.version());
       }
     }
+  }
+
+  private boolean mayBePurgedHere(NamedCell theirs) {
+    return theirs.version() <= version()
+        && theirs.deletableFrom() <= replica.state().purgedTimestamp()
+        && replica.store().cells(origin, theirs.version() - 1, theirs.version(), 1, 1).isEmpty();
   }
 
   private void onlyThere(Cell cell) {
@@ -222,6 +224,9 @@ public final class ForkComparison {
    * must have the peer's writes of other origins, or a cell that they replaced would seem unshared.
    */
   public boolean classify() {
+    if (!log.scan(removals::hasExpired) || !findLastEntry()) {
+      return false;
+    }
     if (counted < 0) {
       narrowBounds();
     } else if (counted < version()) {
@@ -237,16 +242,36 @@ public final class ForkComparison {
     return counted >= version();
   }
 
+  /** Searches up to a block, and returns whether the search has ended. */
+  private boolean findLastEntry() {
+    for (int read = 0; lastEntry == null && unsearched > log.firstUnshared(); unsearched--) {
+      if (!log.isShared(unsearched - 1)) {
+        if (read++ == RepairStore.BLOCK) {
+          return false;
+        }
+        Entry entry = entry(unsearched - 1);
+        lastEntry = getsCopy(entry) ? entry : null;
+      }
+    }
+    return true;
+  }
+
+  private boolean getsCopy(Entry entry) {
+    return entry.hasBody() && erasure(entry).isEmpty();
+  }
+
   private void narrowBounds() {
-    if (bounded == 0 && firstDifferentEntry < here.log().size()) {
-      differsAt(entry(firstDifferentEntry).version());
+    Optional<LogStart> start = replica.store().start(origin);
+    start.filter(own -> !log.fits(own)).ifPresent(own -> differsAt(own.version()));
+    if (bounded == 0 && log.firstUnshared() < here.log().size()) {
+      differsAt(entry(log.firstUnshared()).version());
     }
     if (bounded < different - 1) {
       List<NamedCell> page = named(bounded, different - 1);
       for (NamedCell cell : page) {
         if (isShared(cell)) {
-          sameAt(cell);
-        } else if (!superseded.contains(cell.version())) {
+          sameAt(cell.stamp());
+        } else if (!superseded.contains(cell.version()) && !removals.mayHavePurged(cell)) {
           differsAt(cell.version());
         }
       }
@@ -255,16 +280,17 @@ public final class ForkComparison {
     }
     List<Entry> next = replica.store().entries(origin, different - 1, version(), 1, 1);
     long size = next.isEmpty() ? here.log().size() : next.get(0).sequence();
-    if (size > 0) {
-      sameAt(entry(size - 1));
+    start.ifPresent(own -> sameAt(new Stamp(origin, own.version(), own.timestamp())));
+    if (size > here.pruning().firstSequence()) {
+      sameAt(entry(size - 1).stamp());
     }
     counted = common;
   }
 
-  private void sameAt(Cell cell) {
-    if (cell.version() > common && cell.version() < different) {
-      common = cell.version();
-      commonTimestamp = cell.timestamp();
+  private void sameAt(Stamp write) {
+    if (write.version() > common && write.version() < different) {
+      common = write.version();
+      commonTimestamp = write.timestamp();
     }
   }
 
@@ -292,7 +318,7 @@ public final class ForkComparison {
 
   /** The number of entries that only this node has. */
   public long entries() {
-    return here.log().size() - firstDifferentEntry - sharedEntries.cardinality();
+    return log.unshared();
   }
 
   /** The number of named cells that only this node has. */
@@ -300,12 +326,19 @@ public final class ForkComparison {
     return cells;
   }
 
-  /** The last entry that only this node has. */
+  /** The last entry that only this node has, and that a resolution writes again. */
   public Optional<Entry> lastEntry() {
-    int last = Math.toIntExact(here.log().size() - 1 - firstDifferentEntry);
-    return last < 0
-        ? Optional.empty()
-        : Optional.of(entry(firstDifferentEntry + sharedEntries.previousClearBit(last)));
+    return Optional.ofNullable(lastEntry);
+  }
+
+  /** An erasure of either side that covers an entry. */
+  public Optional<Absence> erasure(Entry entry) {
+    return removals.erasure(entry);
+  }
+
+  /** The timestamp of the last tombstone that this side may have written and purged; or 0. */
+  public long purged() {
+    return here.pruning().purgedVersion() > common ? here.pruning().purgedTimestamp() : 0;
   }
 
   /** The counters after a version whose amounts the caller must state. */
@@ -319,7 +352,7 @@ public final class ForkComparison {
   /** This node's share of a counter, if only this node has it. */
   public Optional<PnCounter.Share> share(String counter) {
     return replica.store().named(CounterCell.KIND, counter, origin).stream()
-        .filter(cell -> cell.version() > common && !isShared(cell))
+        .filter(cell -> cell.live() && cell.version() > common && !isShared(cell))
         .map(CounterCell::share)
         .findFirst();
   }
@@ -353,56 +386,43 @@ public final class ForkComparison {
 
   private boolean isShared(Cell cell) {
     if (cell instanceof Entry entry) {
-      long offset = entry.sequence() - firstDifferentEntry;
-      return offset < 0 || sharedEntries.get(Math.toIntExact(offset));
+      return log.isShared(entry.sequence());
     }
     return cell.version() <= compared && !unsharedCells.contains(cell.version());
   }
 
   private List<ForkedWrite> unshared(List<? extends Cell> page) {
-    return page.stream()
-        .filter(cell -> !isShared(cell))
-        .map(
-            cell ->
-                cell instanceof CounterCell counter
-                    ? counterWrite(counter)
-                    : ForkedWrite.of(cell, superseded.contains(cell.version())))
-        .toList();
+    return page.stream().filter(cell -> !isShared(cell)).map(this::write).toList();
   }
 
-  private ForkedWrite counterWrite(CounterCell own) {
-    CounterCell theirs = peerShares.get(own.name());
-    PnCounter.Share peer = theirs == null ? PnCounter.Share.ZERO : theirs.share();
-    Set<PnCounter.Share> possible =
-        theirs == null || theirs.version() <= common
-            ? Set.of(peer)
-            : baselines.shares(own, common, start -> mayBeForkPoint(start, theirs));
-    List<PnCounter.Share> bases =
-        possible.stream()
-            .filter(
-                base ->
-                    base.merge(peer).equals(peer) && base.merge(own.share()).equals(own.share()))
-            .toList();
-    if (bases.size() != 1) {
-      return new ForkedWrite(own, ForkedWrite.Action.NEEDS_AMOUNT, peer, null);
+  private ForkedWrite write(Cell cell) {
+    if (cell instanceof Entry entry) {
+      return getsCopy(entry) ? ForkedWrite.of(entry, false) : ForkedWrite.dropped(entry);
     }
-    PnCounter.Share amount =
-        new PnCounter.Share(
-            own.share().increments() - bases.get(0).increments(),
-            own.share().decrements() - bases.get(0).decrements());
-    return new ForkedWrite(
-        own,
-        amount.equals(PnCounter.Share.ZERO)
-            ? ForkedWrite.Action.SUPERSEDED
-            : ForkedWrite.Action.REWRITE,
-        peer,
-        amount);
+    if (cell instanceof CounterCell counter && isForked(counter.subject())) {
+      boolean reset =
+          replica.store().named(CounterCell.KIND, counter.name()).stream()
+              .anyMatch(other -> other.appliesTo(counter));
+      return counters.write(counter, bounds(), peerTimestamp, reset || removals.hasPurged());
+    }
+    if (superseded.contains(cell.version())) {
+      return ForkedWrite.of(cell, true);
+    }
+    if (cell instanceof ExpiryCell expiry && isForked(expiry.upTo())) {
+      return common == 0
+          ? ForkedWrite.dropped(cell)
+          : ForkedWrite.of(
+              new ExpiryCell(
+                  expiry.stamp(), expiry.name(), new EntryRef(origin, common), expiry.cutAt()),
+              false);
+    }
+    // It may be from before the fork, and deleted since.
+    return cell.version() < different && removals.mayHavePurged((NamedCell) cell)
+        ? ForkedWrite.dropped(cell)
+        : ForkedWrite.of(cell, false);
   }
 
-  /** The peer's later writes must be able to follow it. */
-  private boolean mayBeForkPoint(CounterBaselines.Start start, CounterCell theirs) {
-    return start.version() < different
-        && start.timestamp() < peerTimestamp
-        && (theirs.version() <= start.version() || theirs.timestamp() > start.timestamp());
+  private boolean isForked(EntryRef write) {
+    return write.origin().equals(origin) && write.version() > common;
   }
 }

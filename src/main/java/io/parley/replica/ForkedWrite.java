@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A write that only this node's side of a fork has.
  *
+ * @param cell the write; of an expiry or a reset, the part that concerns the common history
  * @param peerShare of a counter, on the other side
  * @param amount what this side has added to a counter, if that is known
  */
@@ -23,7 +24,10 @@ public record ForkedWrite(
     REWRITE,
     /** A write of the other side wins against it. */
     SUPERSEDED,
-    /** It is bound to its time or to versions that are given up, so a copy would be wrong. */
+    /**
+     * A copy would be wrong: it is bound to its time or to versions that are given up, or may bring
+     * back deleted data.
+     */
     DROP,
     /** The caller must say how much this side has added to the counter. */
     NEEDS_AMOUNT
@@ -39,6 +43,10 @@ public record ForkedWrite(
           MovesCell.KIND,
           ReplayCell.KIND);
 
+  static ForkedWrite dropped(Cell cell) {
+    return new ForkedWrite(cell, Action.DROP, null, null);
+  }
+
   static ForkedWrite of(Cell cell, boolean superseded) {
     boolean dropped = cell instanceof NamedCell named && DROPPED.contains(named.kind());
     return new ForkedWrite(
@@ -51,11 +59,14 @@ public record ForkedWrite(
    * @param amounts by counter; they take precedence over {@link #amount}
    */
   public boolean rewrite(WriteBatch batch, Map<String, PnCounter.Share> amounts) {
+    if (action == Action.DROP) {
+      return false;
+    }
     if (cell instanceof Entry entry) {
       batch.append(NewEntry.copyOf(entry, true));
       return true;
     }
-    if (cell instanceof CounterCell counter) {
+    if (cell instanceof CounterCell counter && counter.live()) {
       return add(
           batch,
           counter.name(),
@@ -63,10 +74,25 @@ public record ForkedWrite(
     }
     NamedCell named = (NamedCell) cell;
     // An earlier write of this batch may have replaced it.
-    if (action != Action.REWRITE || !batch.named(named.kind(), named.name()).contains(named)) {
+    NamedCell original =
+        batch.named(named.kind(), named.name()).stream()
+            .filter(one -> one.stamp().equals(named.stamp()))
+            .findFirst()
+            .orElse(null);
+    if (action != Action.REWRITE || original == null) {
       return false;
     }
-    batch.write(stamp -> CellKinds.read(stamp, named.content()));
+    batch.write(
+        stamp -> {
+          NamedCell copy =
+              named instanceof ErasureCell erasure
+                  ? erasure.copy(stamp)
+                  : CellKinds.read(stamp, named.content());
+          if (!(copy instanceof CheckpointCell) && original.replaces(copy)) {
+            batch.pruner().dropOriginal(original);
+          }
+          return copy;
+        });
     return true;
   }
 
@@ -75,17 +101,7 @@ public record ForkedWrite(
     if (amount.equals(PnCounter.Share.ZERO)) {
       return false;
     }
-    PnCounter.Share own =
-        batch.named(CounterCell.KIND, name).stream()
-            .filter(cell -> cell.origin().equals(batch.current()))
-            .map(CounterCell::share)
-            .findFirst()
-            .orElse(PnCounter.Share.ZERO);
-    PnCounter.Share sum =
-        new PnCounter.Share(
-            Math.addExact(own.increments(), amount.increments()),
-            Math.addExact(own.decrements(), amount.decrements()));
-    batch.write(stamp -> new CounterCell(stamp, name, sum));
+    batch.addShare(name, amount);
     return true;
   }
 }

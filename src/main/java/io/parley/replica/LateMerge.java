@@ -33,6 +33,19 @@ final class LateMerge {
         : rivals(cell).stream().anyMatch(rival -> rival.replaces(cell));
   }
 
+  /** Whether a peer's cell that has no row here was neither replaced nor purged. */
+  boolean isMissing(NamedCell cell) {
+    boolean purged =
+        !cell.live()
+            && cell.version() <= state(cell.origin()).pruning().purgedVersion()
+            && cell.isPurgeable(() -> rivals(cell), node -> false);
+    return !purged && !isReplaced(cell);
+  }
+
+  private OriginState state(Origin origin) {
+    return states.getOrDefault(origin, replica.state().of(origin));
+  }
+
   /** The intact cells with the same kind and name. */
   List<NamedCell> rivals(NamedCell cell) {
     return kept.computeIfAbsent(
@@ -72,12 +85,17 @@ final class LateMerge {
       rivals.stream().filter(cell::replaces).forEach(this::remove);
       rivals.removeIf(cell::replaces);
       rivals.add(cell);
+      if (cell.live() && cell.deletableFrom() <= replica.state().purgedTimestamp()) {
+        // Its tombstone may have come and gone meanwhile (I20).
+        OriginState state = state(cell.origin());
+        states.put(cell.origin(), state.with(state.pruning().unreconciledUpTo(cell.version())));
+      }
     }
   }
 
   private void remove(NamedCell cell) {
     if (removed.add(cell.stamp())) {
-      OriginState state = states.getOrDefault(cell.origin(), replica.state().of(cell.origin()));
+      OriginState state = state(cell.origin());
       states.put(
           cell.origin(),
           state.with(

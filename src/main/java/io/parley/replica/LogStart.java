@@ -55,9 +55,15 @@ public record LogStart(Origin origin, long size, long version, long timestamp, L
         || entries.size() % BLOCK != 0) {
       throw new IllegalArgumentException("The entries are not whole blocks from sequence " + size);
     }
+    return after(before, entries.stream().map(one -> one.entry().leaf()).toList(), last.stamp());
+  }
+
+  /** The same from the entries' leaves, and the stamp of the last one. */
+  public static LogStart after(@Nullable LogStart before, List<Hash> leaves, Stamp last) {
+    long size = before == null ? 0 : before.size;
     List<Hash> edge = new ArrayList<>(before == null ? List.of() : before.edge);
-    for (EntrySummary entry : entries) {
-      edge.add(entry.entry().leaf());
+    for (Hash leaf : leaves) {
+      edge.add(leaf);
       for (long full = ++size; full % BLOCK == 0; full /= BLOCK) {
         List<Hash> tile = edge.subList(edge.size() - BLOCK, edge.size());
         Hash root = MerkleTree.root(tile);
@@ -65,8 +71,7 @@ public record LogStart(Origin origin, long size, long version, long timestamp, L
         edge.add(root);
       }
     }
-    return new LogStart(
-        last.stamp().origin(), size, last.version(), last.stamp().timestamp(), edge);
+    return new LogStart(last.origin(), size, last.version(), last.timestamp(), edge);
   }
 
   private static int width(long size, int level) {

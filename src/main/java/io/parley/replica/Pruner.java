@@ -76,6 +76,31 @@ public final class Pruner {
     writeSet.attach(start);
   }
 
+  /**
+   * Cuts a log whose first entries are partly damaged, or jumps if the start is beyond its end.
+   * Damaged rows stay in the usage, because their weights are unknown.
+   *
+   * @param intact the other entries before the start
+   */
+  public void cutDamaged(LogStart start, List<EntrySummary> intact) {
+    OriginState state = writeSet.state(start.origin());
+    if (start.size() <= state.log().size()) {
+      cut(start, intact);
+    } else if (continues(state, start)
+        && state.version() == writeSet.base().version(start.origin())) {
+      cut(start, intact);
+      writeSet.advance(
+          writeSet
+              .state(start.origin())
+              .with(state.version(), state.timestamp(), start.frontier()));
+    }
+  }
+
+  /** Drops a committed cell that is written again, so that its copy cannot lose against it. */
+  void dropOriginal(NamedCell cell) {
+    writeSet.drop(cell);
+  }
+
   void jump(LogStart start) {
     cut(start, remaining(start.origin()));
   }
@@ -97,9 +122,13 @@ public final class Pruner {
       return false;
     }
     long stored = state.log().size() - state.pruning().firstSequence();
-    return stored >= LogStart.BLOCK
-        || remaining(delta.origin()).stream().filter(one -> !current(one).hasBody()).count()
-            != stored;
+    try {
+      return stored >= LogStart.BLOCK
+          || remaining(delta.origin()).stream().filter(one -> !current(one).hasBody()).count()
+              != stored;
+    } catch (DamagedException e) {
+      return true;
+    }
   }
 
   private List<EntrySummary> remaining(Origin origin) {

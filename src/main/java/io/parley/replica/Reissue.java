@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.SetHash;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -14,13 +15,17 @@ import java.util.function.Consumer;
  *
  * @param restamping its state is the ended origin's, without those entries
  * @param noted whether the copies name their originals, which older peers cannot read
+ * @param uncopied the sequences of the entries that get no copy, because they are erased or have no
+ *     body; counted from the first moved one
  */
-public record Reissue(Restamping restamping, Origin successor, boolean noted) {
+public record Reissue(Restamping restamping, Origin successor, boolean noted, BitSet uncopied) {
   /** Reads the origin's log. Empty if no entry is restamped. */
   public static Optional<Reissue> of(
       Store store, Restamping plan, long incarnation, Compatibility peers) {
     OriginState own = plan.state();
-    Frontier log = Frontier.empty();
+    Frontier log = store.start(own.origin()).map(LogStart::frontier).orElse(Frontier.empty());
+    Removals removals = new Removals(store);
+    BitSet uncopied = new BitSet();
     Usage usage = own.usage();
     for (List<Entry> page : OriginPages.<Entry>of(store::entries, own)) {
       for (Entry entry : page) {
@@ -28,6 +33,9 @@ public record Reissue(Restamping restamping, Origin successor, boolean noted) {
           log = log.append(entry.leaf());
         } else {
           usage = usage.minus(entry.usage());
+          uncopied.set(
+              Math.toIntExact(entry.sequence() - log.size()),
+              !entry.hasBody() || removals.absence(entry).isPresent());
         }
       }
     }
@@ -35,12 +43,14 @@ public record Reissue(Restamping restamping, Origin successor, boolean noted) {
       return Optional.empty();
     }
     OriginState ended =
-        new OriginState(own.origin(), own.version(), own.timestamp(), log, own.cells(), usage);
+        new OriginState(
+            own.origin(), own.version(), own.timestamp(), log, own.cells(), usage, own.pruning());
     return Optional.of(
         new Reissue(
             new Restamping(plan.first(), plan.offset(), plan.count(), ended, plan.checkpoints()),
             new Origin(own.origin().node(), incarnation),
-            peers.without(Entry.STREAMS_SINCE).isEmpty()));
+            peers.without(Entry.STREAMS_SINCE).isEmpty(),
+            uncopied));
   }
 
   /**
@@ -59,6 +69,9 @@ public record Reissue(Restamping restamping, Origin successor, boolean noted) {
     for (List<Entry> page : OriginPages.of(moved, ended)) {
       List<Entry> copies = new ArrayList<>();
       for (Entry entry : page) {
+        if (uncopied.get(Math.toIntExact(entry.sequence() - ended.log().size()))) {
+          continue;
+        }
         Stamp stamp =
             new Stamp(successor, entry.version() - kept, restamping.timestamp(entry.version()));
         Entry copy = NewEntry.copyOf(entry, noted).at(stamp, log.size(), entry.salt());

@@ -101,6 +101,16 @@ public final class Removals {
     return pending.values();
   }
 
+  boolean hasErasedKeys() {
+    load();
+    return !erased.isEmpty();
+  }
+
+  /** The erasure that covers an entry, whether or not it has dropped the body yet. */
+  Optional<Absence> erasure(Entry entry) {
+    return absence(entry).filter(one -> one.cause() == Absence.Cause.ERASED);
+  }
+
   boolean mayHaveErasedKey(Entry entry) {
     load();
     return entry.timestamp() < erased.getOrDefault(entry.header().partition(), 0L);

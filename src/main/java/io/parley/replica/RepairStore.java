@@ -25,7 +25,7 @@ public interface RepairStore {
   /**
    * What one transaction of a repair writes.
    *
-   * @param origins states whose hash of named cells and usage have changed
+   * @param origins states whose hash of named cells, usage or pruning have changed
    * @param put cells to store, over any row of the same origin and version
    * @param removed rows to delete; the timestamps mean nothing
    */
@@ -43,7 +43,7 @@ public interface RepairStore {
   }
 
   /**
-   * Consecutive entries of one block, each empty if it is damaged; none beyond the end of the log.
+   * Consecutive entries of one block, each empty if it is damaged; none outside the stored log.
    *
    * @param bytes stops after the entry with which the payloads reach this sum
    */
@@ -59,6 +59,14 @@ public interface RepairStore {
    * @param leaves the {@link #leaves} of their block at the peer; not trusted either
    */
   void restore(List<Entry> copies, List<Hash> leaves);
+
+  /**
+   * Whether the log's tree proves the {@link #leaves} of a full block. Rebuilds damaged ones from
+   * the rows, if it can.
+   */
+  default boolean restoreLeaves(Origin origin, long sequence) {
+    return true;
+  }
 
   /** The next rows of named cells in ({@code after}, {@code upTo}], as {@link Store#cells}. */
   List<Row> rows(Origin origin, long after, long upTo, long bytes);

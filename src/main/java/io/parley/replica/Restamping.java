@@ -39,6 +39,7 @@ public record Restamping(
    */
   static Restamping of(Store store, OriginState own, long latest, long now, long seen) {
     Reader reader = new Reader(own, latest, Math.max(now, seen));
+    store.start(own.origin()).ifPresent(reader::begin);
     OriginPages.of(store::cells, own).forEach(page -> page.forEach(reader::take));
     return reader.result();
   }
@@ -63,6 +64,13 @@ public record Restamping(
       this.own = own;
       this.latest = latest;
       this.floor = floor;
+    }
+
+    void begin(LogStart start) {
+      log = start.frontier();
+      if (start.timestamp() <= latest) {
+        floor = Math.max(floor, start.timestamp());
+      }
     }
 
     void take(Cell cell) {
@@ -109,14 +117,16 @@ public record Restamping(
     }
 
     Restamping result() {
+      long timestamp = count == 0 ? own.timestamp() : stamp(own.version());
       OriginState state =
           new OriginState(
               own.origin(),
               own.version(),
-              count == 0 ? own.timestamp() : stamp(own.version()),
+              timestamp,
               log,
               cells.toSetHash(),
-              own.usage());
+              own.usage(),
+              Truncation.within(own.pruning(), own.version(), timestamp));
       return new Restamping(first, floor - first + 1, count, state, checkpoints);
     }
   }

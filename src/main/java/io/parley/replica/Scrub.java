@@ -55,7 +55,6 @@ public final class Scrub {
 
     Progress(OriginState begun) {
       this.begun = begun;
-      this.sequence = store.firstToCheck(begun.origin());
     }
 
     boolean checkCells(ReplicaState state) {
@@ -80,6 +79,7 @@ public final class Scrub {
     }
 
     boolean checkEntries() {
+      sequence = Math.max(sequence, store.firstToCheck(begun.origin()));
       int read =
           sequence < begun.log().size()
               ? store.entries(begun.origin(), sequence, STEP_BYTES).size()

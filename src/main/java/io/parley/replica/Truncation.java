@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 /**
  * Removes all cells of an origin after a version. Cells that they had replaced do not come back.
  *
- * @param state what is left; at version 0 the origin is no longer loaded
+ * @param state what is left; at version 0 the origin is no longer loaded, and its log has no cut
  * @param checkpointsBefore the cells of all checkpoints before the removal
  */
 public record Truncation(
@@ -19,7 +19,24 @@ public record Truncation(
     List<CheckpointCell> removedCheckpoints) {
   /** Reads all that is left of the origin, page by page. */
   static Truncation of(Store store, Origin origin, long version, long timestamp) {
-    Frontier log = Frontier.empty();
+    Store.Contents contents = store.load();
+    OriginState before = contents.states().get(origin);
+    Pruning pruning = before == null || version == 0 ? Pruning.NONE : before.pruning();
+    if (version < pruning.cutVersion()) {
+      throw new IllegalArgumentException(
+          "truncation: got version %d of %s, want 0 or at least the cut's %d"
+              .formatted(version, origin, pruning.cutVersion()));
+    }
+    // Comparisons with peers have left this origin out while it was forked (I20).
+    if (contents.origins().stream().anyMatch(one -> one.pruning().purgedVersion() > 0)) {
+      pruning = pruning.unreconciledUpTo(version);
+    }
+    Frontier log =
+        store
+            .start(origin)
+            .filter(start -> version > 0)
+            .map(LogStart::frontier)
+            .orElse(Frontier.empty());
     SetHash.Accumulator cells = SetHash.empty().accumulate();
     Usage usage = Usage.NONE;
     for (List<Cell> page : new OriginPages<Cell>(store::cells, origin, version)) {
@@ -32,12 +49,31 @@ public record Truncation(
         }
       }
     }
-    List<CheckpointCell> all = store.load().checkpoints();
+    List<CheckpointCell> all = contents.checkpoints();
     Predicate<Cell> removed = cell -> cell.origin().equals(origin) && cell.version() > version;
     return new Truncation(
-        new OriginState(origin, version, timestamp, log, cells.toSetHash(), usage),
+        new OriginState(
+            origin,
+            version,
+            timestamp,
+            log,
+            cells.toSetHash(),
+            usage,
+            within(pruning, version, timestamp)),
         CheckpointCells.of(all),
         CheckpointCells.of(all.stream().filter(removed.negate()).toList()),
         all.stream().filter(removed).toList());
+  }
+
+  /** The pruning of an origin that now ends at this write. */
+  static Pruning within(Pruning old, long version, long timestamp) {
+    return new Pruning(
+        old.firstSequence(),
+        old.cutVersion(),
+        Math.min(old.purgedVersion(), version),
+        Math.min(old.purgedTimestamp(), timestamp),
+        Math.min(old.unreconciled(), version),
+        old.unverified() > version ? 0 : old.unverified(),
+        old.removals());
   }
 }

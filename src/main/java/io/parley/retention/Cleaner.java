@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.Gossip;
 import io.parley.gossip.RetentionPeers;
+import io.parley.replica.CopyErasures;
 import io.parley.replica.DamagedException;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.ExpiryCell;
@@ -43,7 +44,7 @@ public final class Cleaner {
 
     /** The defaults of a server. */
     public static final Options DEFAULT =
-        new Options(Duration.ofMinutes(1), Duration.ofDays(7), () -> 1);
+        new Options(Duration.ofMinutes(1), Duration.ofMinutes(2), () -> 1);
   }
 
   /** The erasures or origins that one step queries. */
@@ -117,6 +118,7 @@ public final class Cleaner {
       planned.clear();
     }
     boolean more = erase(step);
+    more |= attempt(step, () -> CopyErasures.step(replica, records, step.stable(), batch));
     more |= attempt(step, () -> peers.checkBodies(batch));
     more |= retain(step, current);
     more |= attempt(step, () -> Tombstones.expireRegisters(step));

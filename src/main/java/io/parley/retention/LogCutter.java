@@ -1,6 +1,7 @@
 package io.parley.retention;
 
 import io.parley.crdt.Origin;
+import io.parley.gossip.CutDamage;
 import io.parley.gossip.RetentionPeers;
 import io.parley.replica.EntryRef;
 import io.parley.replica.EntrySummary;
@@ -41,6 +42,11 @@ final class LogCutter {
   boolean cut(Step step, Origin origin, RetentionPeers.@Nullable Cut ahead) {
     OriginState log = step.state().of(origin);
     long first = log.pruning().firstSequence();
+    CutDamage damage = step.peers().takeCutDamage(origin).orElse(null);
+    if (damage != null && step.batch().result().of(origin).pruning().firstSequence() == first) {
+      new DamagedPrefix(step, damage).cut(ahead);
+      return true;
+    }
     EntrySummary blocker = blockers.get(origin);
     if (ahead == null
         && blocker != null
@@ -89,7 +95,7 @@ final class LogCutter {
   }
 
   /** The peer's records arrive only after the jump, and no body goes without one (I19). */
-  private static void expire(Step step, List<EntrySummary> entries, String peer) {
+  static void expire(Step step, List<EntrySummary> entries, String peer) {
     SortedMap<String, EntryRef> last = new TreeMap<>();
     entries.stream()
         .filter(one -> !hasExpired(step, one))
@@ -99,7 +105,7 @@ final class LogCutter {
             step.batch().writeImplied(stamp -> new ExpiryCell(stamp, stream, upTo, peer)));
   }
 
-  private static boolean hasExpired(Step step, EntrySummary entry) {
+  static boolean hasExpired(Step step, EntrySummary entry) {
     return entry.version()
         <= step.removals().expiredUpTo(entry.stamp().origin(), entry.header().stream());
   }

@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.replica.CellKinds;
+import io.parley.replica.CounterCell;
+import io.parley.replica.Counters;
 import io.parley.replica.MemberCell;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
@@ -16,6 +19,7 @@ import io.parley.replica.UserCell;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -128,5 +132,26 @@ class SnapshotTest {
     Replicas.write(of, batch -> batch.put("name", "text/plain", bytes("value")));
     assertTrue(hex(of).contains(hex(bytes("value"))));
     assertFalse(hex(of).contains(hex(bytes("her-hash"))));
+  }
+
+  @Test
+  void itHoldsTheResetsThatAreSubtractedAndNoOthers() {
+    Replica a = Replicas.open("a");
+    Replica b = Replicas.open("b");
+    Replicas.write(a, batch -> List.of("c", "gone").forEach(name -> batch.increment(name, 5)));
+    Replicas.merge(b, a, 1 << 20);
+    Replicas.write(b, batch -> List.of("c", "gone").forEach(name -> Counters.reset(batch, name)));
+    Replicas.write(a, batch -> batch.increment("c", 1));
+    Replicas.merge(a, b, 1 << 20);
+    CounterCell reset = b.store().named(CounterCell.KIND, "c").get(0);
+    String whole = hex(a);
+    assertTrue(whole.contains(HexFormat.of().formatHex(reset.canonical())));
+    Replicas.write(a, batch -> batch.pruner().purge(batch.named(CounterCell.KIND, "gone").get(0)));
+    assertEquals(whole, hex(a));
+
+    // A concurrent reset replaces that one, and changes no hash.
+    ReplicaState before = a.state();
+    Replicas.write(a, batch -> batch.write(stamp -> CellKinds.read(stamp, reset.content())));
+    assertThrows(TornSnapshotException.class, () -> Snapshot.write(before, a.store(), piece -> {}));
   }
 }

@@ -66,7 +66,7 @@ final class ForkDisk implements RepairStore, LocalRecord.Source {
   @Override
   public List<Optional<Entry>> entries(Origin origin, long sequence, long bytes) {
     return log(origin).stream()
-        .skip(sequence)
+        .filter(entry -> entry.sequence() >= sequence && sequence >= firstToCheck(origin))
         .limit(Math.min(bytes, BLOCK - sequence % BLOCK))
         .map(Optional::of)
         .toList();
@@ -75,8 +75,7 @@ final class ForkDisk implements RepairStore, LocalRecord.Source {
   @Override
   public List<Hash> leaves(Origin origin, long sequence) {
     return log(origin).stream()
-        .skip(sequence - sequence % BLOCK)
-        .limit(BLOCK)
+        .filter(entry -> entry.sequence() / BLOCK == sequence / BLOCK)
         .map(Entry::leaf)
         .toList();
   }
@@ -108,5 +107,10 @@ final class ForkDisk implements RepairStore, LocalRecord.Source {
             List.of(),
             rewrite.put(),
             removed));
+  }
+
+  @Override
+  public long firstToCheck(Origin origin) {
+    return store.firstSequence(origin);
   }
 }

@@ -13,6 +13,8 @@ import io.parley.replica.Replica;
 import io.parley.replica.Replicas;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
+import io.parley.retention.Cleaner;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,9 @@ final class ForkWorld {
   private long elapsed;
   boolean faulty;
 
+  /** Whether the cleaners run. */
+  boolean cleaning;
+
   ForkWorld(long seed, int size) {
     random = new Random(new SplittableRandom(seed).nextLong());
     for (int i = 0; i < size; i++) {
@@ -50,6 +55,7 @@ final class ForkWorld {
     Gossip gossip;
     ForkResolver resolver;
     private Committer committer;
+    private Cleaner cleaner;
     private boolean isolated;
 
     Node(String id) {
@@ -70,6 +76,13 @@ final class ForkWorld {
       resolver =
           new ForkResolver(
               replica, disk, disk, gossip, committer, ForkWorld.this::clock, origin -> true);
+      cleaner =
+          new Cleaner(
+              replica,
+              gossip,
+              disk.store.index(),
+              disk,
+              new Cleaner.Options(Duration.ofSeconds(20), Duration.ZERO, () -> 1));
       Repairs repairs = new Repairs(replica, disk, gossip, committer, this, random);
       gossip.onRepair(
           message -> {
@@ -212,6 +225,9 @@ final class ForkWorld {
     for (Node node : nodes) {
       node.gossip.round(clock());
       node.resolver.tick();
+      if (cleaning) {
+        node.survive(() -> node.write(batch -> node.cleaner.step(batch, batch.now())));
+      }
     }
     for (int i = 0; i < sent.size(); ) {
       if (sent.get(i).due() > elapsed) {

@@ -179,7 +179,7 @@ final class SimulatedDisk implements Store, RepairStore {
     return memory
         .entries(origin, sequence, Long.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE)
         .stream()
-        .filter(entry -> entry.sequence() >= sequence)
+        .filter(entry -> entry.sequence() >= sequence && sequence >= firstSequence(origin))
         .limit(Math.min(bytes, BLOCK - sequence % BLOCK))
         .map(entry -> Optional.of(entry).filter(same -> found(entry::equals).isEmpty()))
         .toList();
@@ -187,7 +187,15 @@ final class SimulatedDisk implements Store, RepairStore {
 
   @Override
   public void write(Changes changes) {
-    memory.write(changes);
+    try {
+      memory.write(changes);
+    } finally {
+      damaged
+          .values()
+          .removeIf(
+              cell ->
+                  cell instanceof Entry entry && entry.sequence() < firstSequence(entry.origin()));
+    }
   }
 
   @Override
@@ -227,10 +235,12 @@ final class SimulatedDisk implements Store, RepairStore {
     return all;
   }
 
-  /** This store never loses a leaf, so its peers need none. */
   @Override
   public List<Hash> leaves(Origin origin, long sequence) {
-    return List.of();
+    return memory.entries(origin, 0, Long.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE).stream()
+        .filter(entry -> entry.sequence() / BLOCK == sequence / BLOCK)
+        .map(Entry::leaf)
+        .toList();
   }
 
   @Override

@@ -10,6 +10,8 @@ import io.parley.replica.Cell;
 import io.parley.replica.CellKind;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
+import io.parley.replica.Limits;
+import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.Replica;
@@ -23,6 +25,7 @@ import io.parley.replica.WriteBatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -43,7 +46,18 @@ class VerificationTest {
     private final MemoryStore memory = new MemoryStore();
     private final List<String> reads = new ArrayList<>();
     private Runnable beforeNamed = () -> {};
+    private Runnable beforeEntries = () -> {};
     private boolean unreadableLog;
+
+    @Override
+    public Optional<LogStart> start(Origin origin) {
+      return memory.start(origin);
+    }
+
+    @Override
+    public long firstSequence(Origin origin) {
+      return memory.firstSequence(origin);
+    }
 
     @Override
     public Contents load() {
@@ -68,6 +82,7 @@ class VerificationTest {
 
     @Override
     public List<Entry> entries(Origin origin, long after, long upTo, int max, long bytes) {
+      beforeEntries.run();
       reads.add("entries");
       if (unreadableLog) {
         throw new StoreException("no entry", new IllegalArgumentException("bad row"));
@@ -206,5 +221,27 @@ class VerificationTest {
 
   private static List<String> parts(VerificationReport report) {
     return report.mismatches().stream().map(VerificationReport.Mismatch::part).toList();
+  }
+
+  @Test
+  void aLogMayBeCutWhileItIsRead() {
+    writeAll();
+    Origin origin = replica.state().current();
+    store.beforeEntries =
+        () ->
+            write(
+                batch -> {
+                  for (int i = 0; i < 768; i++) {
+                    batch.append("text/plain", BYTES);
+                  }
+                  batch
+                      .pruner()
+                      .cut(store.memory.summaries(origin, null, 0, Limits.MAX_VERSION, 768));
+                });
+    assertEquals(List.of(), verify(this::countQuietly).mismatches());
+    store.beforeEntries = () -> {};
+    VerificationReport report = verify(this::countQuietly);
+    assertEquals(List.of(), report.mismatches());
+    assertEquals(ENTRIES, report.entries());
   }
 }

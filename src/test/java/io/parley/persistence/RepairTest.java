@@ -1,6 +1,7 @@
 package io.parley.persistence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,11 +21,15 @@ import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Delta;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Replicas;
 import io.parley.replica.WriteBatch;
+import io.parley.retention.Erasures;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -330,6 +335,79 @@ class RepairTest {
     assertThrows(DamagedException.class, () -> value("r"));
     b.scrub();
     assertRepaired("older data");
+  }
+
+  private static Entry entry(RepairingNode node, long sequence) {
+    return new LogReader(node.store).entry(node.replica.state(), A, sequence).orElseThrow();
+  }
+
+  private void damageEntry(long sequence) {
+    b.database.execute("update parley_entry set stamp = 1 where id = " + OriginKey.of(1, sequence));
+  }
+
+  @Test
+  void aRepairNeitherBringsBackAnErasedBodyNorDropsOneWithoutARecord() {
+    Replicas.write(
+        b.replica,
+        batch -> List.of(7, 8).forEach(at -> Erasures.entry(batch, entry(b, at), "asked", null)));
+    Replicas.write(a.replica, batch -> Erasures.entry(batch, entry(a, 20), "asked", null));
+    damageEntry(7);
+    damageEntry(20);
+    b.scrub();
+    exchange(UnaryOperator.identity());
+    assertEquals(List.of(Damage.entry(A, 20)), b.repairs.damage());
+    assertFalse(entry(b, 7).hasBody() || entry(b, 8).hasBody());
+
+    Replicas.merge(b.replica, a.replica, 1 << 20);
+    exchange(UnaryOperator.identity());
+    assertEquals(List.of(), b.repairs.damage());
+    assertEquals(entry(a, 20).absence(), entry(b, 20).absence());
+    assertEquals(ENTRIES - 3, b.store.index().streams().get(Entry.DEFAULT_STREAM).entries());
+  }
+
+  @Test
+  void damageThatPeersHaveCutEndsWithTheCut() {
+    replicate(batch -> append(batch, 200));
+    Entry last = entry(a, 779);
+    replicate(
+        batch ->
+            batch.write(stamp -> new ExpiryCell(stamp, last.stream(), EntryRef.of(last), null)));
+    a.clean();
+    b.database.execute("delete from parley_tile where id = " + TileRow.id(1, 0, 0));
+    b.database.execute("delete from parley_entry where id = " + OriginKey.of(1, 511));
+    damageEntry(767);
+    for (int i = 0; i < 4; i++) {
+      b.scrub();
+      exchange(UnaryOperator.identity());
+      b.clean();
+    }
+    assertEquals(768, b.store.firstSequence(A));
+    assertEquals(List.of(), b.repairs.damage());
+    assertEquals(a.cells(), b.cells());
+    assertEquals(a.store.index().streams(), b.store.index().streams());
+  }
+
+  @Test
+  void aDamagedTombstoneThatPeersHavePurgedCountsAsPurged() {
+    replicate(batch -> batch.delete("r"));
+    Replicas.write(a.replica, batch -> batch.pruner().purge(batch.register("r").orElseThrow()));
+    damage("r", "content = checksum");
+    b.scrub();
+    assertRepaired("a purged tombstone");
+    b.start();
+    assertEquals(a.replica.state().purgedTimestamp(), b.replica.state().purgedTimestamp());
+    assertFalse(b.replica.state().isReconciled());
+  }
+
+  @Test
+  void aPeerThatLacksAPurgedDeletionRepairsNothing() {
+    damage("r", "stamp = 7");
+    Replicas.write(b.replica, batch -> batch.delete("r"));
+    NamedCell tombstone = b.store.tombstones(b.replica.state().current(), 0, 1, 1).get(0);
+    Replicas.write(b.replica, batch -> batch.pruner().purge(tombstone));
+    b.scrub();
+    exchange(UnaryOperator.identity());
+    assertThrows(DamagedException.class, () -> value("r"));
   }
 
   private void upgrade() {

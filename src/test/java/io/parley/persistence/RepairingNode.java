@@ -14,6 +14,7 @@ import io.parley.replica.Replica;
 import io.parley.replica.Replicas;
 import io.parley.replica.Scrub;
 import io.parley.replica.WriteBatch;
+import io.parley.retention.Cleaner;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -58,6 +59,24 @@ final class RepairingNode implements Transport {
     elapsed += 10_000;
     WriteBatch batch = committer.begin(new ClockReading(Replicas.NOW, elapsed));
     gossip.receive(message, batch);
+    committer.commit(batch);
+  }
+
+  /** A step of the cleaner, as a node without live peers runs it. */
+  void clean() {
+    if (!gossip.writable()) {
+      String peer = id.equals("a") ? "b" : "a";
+      gossip.peerDown(peer);
+      while (!gossip.writable()) {
+        elapsed += 1_000_000;
+        gossip.round(new ClockReading(Replicas.NOW, elapsed));
+      }
+      gossip.peerUp(peer, "");
+      outbox.clear();
+    }
+    WriteBatch batch = committer.begin(new ClockReading(Replicas.NOW, elapsed));
+    new Cleaner(replica, gossip, store.index(), new LocalRecords(store), Cleaner.Options.DEFAULT)
+        .step(batch, batch.now());
     committer.commit(batch);
   }
 

@@ -26,12 +26,15 @@ import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.LogIndex;
 import io.parley.replica.NewEntry;
+import io.parley.replica.OriginState;
+import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Replicas;
 import io.parley.replica.Restamping;
 import io.parley.replica.Scrub;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
+import io.parley.retention.Erasures;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -290,5 +293,67 @@ class SuffixRemovalTest {
     node.replica.reload();
     assertEquals(state, node.replica.state());
     assertEquals(cells, node.cells());
+  }
+
+  private void fillAndCut() {
+    write(
+        batch -> {
+          for (int i = 0; i < 300; i++) {
+            batch.append("a/b", new byte[1]);
+          }
+        });
+    write(batch -> batch.pruner().cut(node.store.summaries(OLD, null, 0, 256, 256)));
+  }
+
+  @Test
+  void restampingKeepsTheCutAndCopiesNoErasedEntry() {
+    fillAndCut();
+    OriginState before = node.replica.state().of(OLD);
+    now += HOUR;
+    Appended erased = append("key", "1", "2", "3").get(1);
+    write(batch -> Erasures.entry(batch, stored("2"), "asked", null));
+    reissue();
+    assertEquals(before.log(), node.replica.state().of(OLD).log());
+    assertEquals(before.pruning(), node.replica.state().of(OLD).pruning());
+    assertEquals(
+        List.of(place("1", false), erased, place("3", false)), append("key", "1", "2", "3"));
+    assertEquals(2, node.replica.state().of(NEW).log().size());
+    assertEquals(2, Objects.requireNonNull(node.store.index().streams().get("s")).entries());
+  }
+
+  @Test
+  void aRestampedErasureStillExplainsItsEntries() {
+    append("key", "1");
+    now += HOUR;
+    write(batch -> Erasures.key(batch, node.store, "k", null, "asked", null));
+    reissue();
+    assertTrue(node.replica.removals().absence(stored("1")).isPresent());
+  }
+
+  @Test
+  void aTruncationKeepsTheCutOrRemovesTheWholeLog() {
+    fillAndCut();
+    write(batch -> batch.startIncarnation(2));
+    truncate(256);
+    assertEquals(
+        node.store.start(OLD).orElseThrow().frontier(), node.replica.state().of(OLD).log());
+    assertEquals(256, node.replica.state().cuts().get(OLD));
+    assertThrows(IllegalArgumentException.class, () -> truncate(255));
+    truncate(0);
+    assertEquals(Optional.empty(), node.store.start(OLD));
+    Replica other = Replicas.open("a");
+    Replicas.write(
+        other,
+        batch -> {
+          for (int i = 0; i < 260; i++) {
+            batch.append("a/b", new byte[2]);
+          }
+        });
+    Replicas.merge(node.replica, other, 1 << 20);
+    assertEquals(other.digest(), node.replica.digest());
+    assertEquals(260, node.store.entries(OLD, 0, 260, 999, 1 << 20).size());
+    assertEquals(
+        260,
+        Objects.requireNonNull(node.store.index().streams().get(Entry.DEFAULT_STREAM)).entries());
   }
 }

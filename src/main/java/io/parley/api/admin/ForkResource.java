@@ -21,10 +21,14 @@ import io.parley.replica.CellKind;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Entry;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.ErasureLockCell;
+import io.parley.replica.ExpiryCell;
 import io.parley.replica.ForkedWrite;
 import io.parley.replica.MaxCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
+import io.parley.replica.RetentionCell;
 import io.parley.replica.UserCell;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -67,7 +71,15 @@ public class ForkResource {
           MaxCell.KIND,
           "maximum",
           UserCell.KIND,
-          "user");
+          "user",
+          RetentionCell.KIND,
+          "retention",
+          ErasureLockCell.KIND,
+          "retention",
+          ExpiryCell.KIND,
+          "retention",
+          ErasureCell.KIND,
+          "erasure");
 
   @Inject private Service<ForkService> forks;
   @Inject private AsyncResponses responses;
@@ -182,7 +194,9 @@ public class ForkResource {
     }
     NamedCell named = (NamedCell) cell;
     json.add("kind", kind(named)).add("name", named.name());
-    if (cell instanceof CounterCell counter) {
+    if (!named.live()) {
+      json.add("deleted", true);
+    } else if (cell instanceof CounterCell counter) {
       add(json, "share", counter.share());
       add(json, "peerShare", write.peerShare());
       add(json, "amount", write.amount());

@@ -51,6 +51,21 @@ public final class EntryRepair {
         .toList();
   }
 
+  /** Whether the frontier proves the stored leaves around a sequence. */
+  public boolean isTileIntact(long sequence) {
+    LogTree.Span span = tree.span(0, sequence);
+    return tree.proves(span, tree.recorded(span));
+  }
+
+  /** Writes the tile of a sequence from its rows, if the frontier proves them. */
+  public void restoreTile(long sequence) {
+    LogTree.Span span = tree.span(0, sequence);
+    List<Hash> rows = tree.computed(span);
+    if (span.isTile() && tree.proves(span, rows)) {
+      new TileWriter(table).repaired(span.index(), rows);
+    }
+  }
+
   /** The entries whose rows {@link #restore} has written. */
   public List<Entry> replaced() {
     return replaced;
@@ -68,9 +83,14 @@ public final class EntryRepair {
         : Optional.empty();
   }
 
+  /** An intact row stays as it is, with or without its body. */
   private void write(Entry entry) {
     if (table.rows(entry.sequence(), entry.sequence() + 1).stream()
-        .noneMatch(row -> row.unchecked(table.origin()).equals(Optional.of(entry)))) {
+        .noneMatch(
+            row ->
+                row.unchecked(table.origin())
+                    .filter(stored -> stored.leaf().equals(entry.leaf()))
+                    .isPresent())) {
       table.replace(entry);
       replaced.add(entry);
     }

@@ -1,0 +1,108 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.PnCounter.Share;
+import io.parley.replica.CounterBaselines.Baseline;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Tells what one side of a fork has done to the forked origin's shares of counters. */
+final class ForkedCounters {
+  private final CounterBaselines baselines;
+  private final Origin origin;
+
+  /** The peer's share of each counter that differs, or else its reset of that share. */
+  private final Map<String, CounterCell> peerCells = new HashMap<>();
+
+  ForkedCounters(CounterBaselines baselines, Origin origin) {
+    this.baselines = baselines;
+    this.origin = origin;
+  }
+
+  /** Takes the peer's cells in the order of their versions. */
+  void add(CounterCell theirs) {
+    if (theirs.subject().origin().equals(origin)) {
+      peerCells.put(theirs.name(), theirs);
+    }
+  }
+
+  /**
+   * What to do with a share, or the reset of one, that the peer lacks.
+   *
+   * @param peerTimestamp of the first write that is known to be only the peer's
+   * @param removed whether the peer may have reset the share without a cell of this origin to show
+   *     it
+   */
+  ForkedWrite write(
+      CounterCell own, ForkComparison.Bounds bounds, long peerTimestamp, boolean removed) {
+    CounterCell theirs = peerCells.get(own.name());
+    Share peer = theirs == null || !theirs.live() ? Share.ZERO : theirs.share();
+    Set<Baseline> possible;
+    if (own.start() >= bounds.different() || (theirs == null && !(removed && own.live()))) {
+      possible = Set.of(Baseline.NONE);
+    } else if (theirs != null
+        && theirs.live()
+        && (theirs.version() <= bounds.common()
+            || (theirs.subject().equals(own.reset()) && peer.equals(own.share())))) {
+      possible =
+          Set.of(
+              own.start() > theirs.version()
+                  ? Baseline.NONE
+                  : new Baseline(theirs.version(), peer));
+    } else {
+      possible =
+          baselines.shares(
+              own,
+              bounds.common(),
+              start ->
+                  start.version() < bounds.different()
+                      && start.timestamp() < peerTimestamp
+                      && canFollow(theirs, start));
+    }
+    List<Baseline> bases =
+        possible.stream().filter(base -> continues(own, base) && continues(theirs, base)).toList();
+    if (!own.live()) {
+      return bases.size() == 1 ? reset(own, bases.get(0)) : ForkedWrite.dropped(own);
+    }
+    if (bases.size() != 1) {
+      return new ForkedWrite(own, ForkedWrite.Action.NEEDS_AMOUNT, peer, null);
+    }
+    Share base = bases.get(0).share();
+    Share amount =
+        new Share(
+            own.share().increments() - base.increments(),
+            own.share().decrements() - base.decrements());
+    return new ForkedWrite(
+        own,
+        amount.equals(Share.ZERO) ? ForkedWrite.Action.SUPERSEDED : ForkedWrite.Action.REWRITE,
+        peer,
+        amount);
+  }
+
+  /** Of the kept side, the reset has seen only the common share. */
+  private ForkedWrite reset(CounterCell own, Baseline base) {
+    return base.equals(Baseline.NONE)
+        ? ForkedWrite.of(own, true)
+        : ForkedWrite.of(
+            new CounterCell(
+                own.stamp(), own.name(), base.share(), 0, new EntryRef(origin, base.version())),
+            false);
+  }
+
+  private static boolean canFollow(@Nullable CounterCell theirs, CounterBaselines.Start start) {
+    return theirs == null
+        || theirs.version() <= start.version()
+        || theirs.timestamp() > start.timestamp();
+  }
+
+  /** A share only grows, unless it was reset since. */
+  private static boolean continues(@Nullable CounterCell cell, Baseline base) {
+    return cell == null
+        || !cell.live()
+        || cell.start() > base.version()
+        || base.share().merge(cell.share()).equals(cell.share());
+  }
+}

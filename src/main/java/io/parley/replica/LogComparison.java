@@ -1,0 +1,178 @@
+package io.parley.replica;
+
+import io.parley.merkle.Frontier;
+import io.parley.merkle.Hash;
+import java.util.BitSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the stored entries of a log that a peer's side of a fork lacks. Leaves are compared where
+ * both sides have them, and roots at the cuts. It holds a bit for each entry after the first
+ * difference.
+ */
+final class LogComparison {
+  private static final int PAGE_ENTRIES = 4096;
+
+  private final Store store;
+  private final RepairStore rows;
+  private final OriginState here;
+  private final long peerSize;
+  private final long first;
+  private final Frontier cutHere;
+
+  /** By sequence, counted from {@link #firstDifferent}. */
+  private final BitSet shared = new BitSet();
+
+  private long firstDifferent;
+  private long next;
+  private boolean peerEntrySeen;
+  private @Nullable LogStart peerStart;
+
+  /** The peer's tree, up to the cut here. */
+  private Frontier theirs = Frontier.empty();
+
+  /** The tree here, up to the peer's cut. */
+  private Frontier ours;
+
+  private long scannedVersion;
+
+  /** From here to the peer's cut, the entries are only this side's. */
+  private long firstUncut = Long.MAX_VALUE;
+
+  LogComparison(Store store, RepairStore rows, OriginState here, LogHead there) {
+    this.store = store;
+    this.rows = rows;
+    this.here = here;
+    this.peerSize = there.size();
+    this.first = here.pruning().firstSequence();
+    this.cutHere = store.start(here.origin()).map(LogStart::frontier).orElse(Frontier.empty());
+    this.ours = cutHere;
+    this.firstDifferent = Math.max(first, commonSize());
+    if (here.head().equals(there)) {
+      next = commonSize();
+      theirs = cutHere;
+    }
+  }
+
+  private long commonSize() {
+    return Math.min(here.log().size(), peerSize);
+  }
+
+  private long peerFirst() {
+    return peerStart == null ? 0 : peerStart.size();
+  }
+
+  /** Where the entries end that are stored here and cut there. */
+  private long uncutEnd() {
+    return Math.min(peerFirst(), firstDifferent);
+  }
+
+  OptionalLong nextEntry() {
+    if (next < commonSize()) {
+      // The last one of a block comes alone.
+      return OptionalLong.of(Math.min(next + RepairStore.BLOCK, commonSize()) - 1);
+    }
+    return firstDifferent < peerSize && firstDifferent >= peerFirst() && !peerEntrySeen
+        ? OptionalLong.of(firstDifferent)
+        : OptionalLong.empty();
+  }
+
+  /** Takes the {@link #nextEntry}, and returns whether it is the first that only the peer has. */
+  boolean compare(Entry entry, List<Hash> leaves) {
+    if (next >= commonSize()) {
+      peerEntrySeen = true;
+      return true;
+    }
+    if (next < first) {
+      theirs = theirs.appendAll(leaves.subList(0, (int) (entry.sequence() + 1 - next)));
+      next = entry.sequence() + 1;
+      return false;
+    }
+    List<Hash> own = rows.leaves(here.origin(), next);
+    for (int i = 0; next <= entry.sequence(); i++, next++) {
+      if (!own.get(i).equals(leaves.get(i))) {
+        firstDifferent = Math.min(firstDifferent, next);
+      } else if (next > firstDifferent) {
+        shared.set(Math.toIntExact(next - firstDifferent));
+      }
+    }
+    return false;
+  }
+
+  /** Takes the peer's cut in place of the {@link #nextEntry}. */
+  void compare(LogStart start) {
+    peerStart = start;
+    next = Math.max(next, start.size());
+    if (start.size() <= first) {
+      theirs = start.frontier();
+    }
+  }
+
+  /**
+   * Reads a page of the entries below the peer's cut, and returns whether none are left. Unless the
+   * roots are equal, an entry counts as shared if the peer may have cut it.
+   *
+   * @param expired whether a record of the peer covers an entry
+   */
+  boolean scan(Predicate<Entry> expired) {
+    LogStart start = peerStart;
+    if (start == null || ours.size() >= uncutEnd()) {
+      return true;
+    }
+    List<EntrySummary> page =
+        store.summaries(
+            here.origin(),
+            null,
+            scannedVersion,
+            here.version(),
+            (int) Math.min(PAGE_ENTRIES, uncutEnd() - ours.size()));
+    if (page.isEmpty()) {
+      throw new DamagedException(Damage.entry(here.origin(), ours.size()));
+    }
+    for (EntrySummary summary : page) {
+      Entry entry = summary.entry();
+      ours = ours.append(entry.leaf());
+      scannedVersion = entry.version();
+      if (entry.version() >= start.version()
+          || entry.timestamp() >= start.timestamp()
+          || ours.size() == start.size()
+          || !expired.test(entry)) {
+        firstUncut = Math.min(firstUncut, entry.sequence());
+      }
+    }
+    if (ours.equals(start.frontier())) {
+      firstUncut = Long.MAX_VALUE;
+    }
+    return false;
+  }
+
+  /** Whether the peer's side can continue the cut here. */
+  boolean fits(LogStart own) {
+    LogStart start = peerStart;
+    if (start == null || start.size() <= first || theirs.size() == first) {
+      return theirs.equals(cutHere);
+    }
+    return own.version() < start.version() && own.timestamp() < start.timestamp();
+  }
+
+  /** The least sequence that is not shared; the log's size if there is none. */
+  long firstUnshared() {
+    return Math.min(firstUncut, firstDifferent);
+  }
+
+  boolean isShared(long sequence) {
+    return sequence < firstDifferent
+        ? sequence < firstUncut || sequence >= uncutEnd()
+        : shared.get(Math.toIntExact(sequence - firstDifferent));
+  }
+
+  long unshared() {
+    return here.log().size()
+        - firstDifferent
+        - shared.cardinality()
+        + Math.max(0, uncutEnd() - firstUncut);
+  }
+}

@@ -1,0 +1,82 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** What the other side of a fork has removed, as far as a comparison has seen its cells. */
+final class PeerRemovals {
+  private final Replica replica;
+  private final Origin origin;
+  private final List<ErasureCell> erasures = new ArrayList<>();
+  private final Map<String, Long> expired = new HashMap<>();
+
+  /** Timestamps of the peer's writes, by version. */
+  private final NavigableMap<Long, Long> timestamps = new TreeMap<>();
+
+  private long purgedTimestamp = -1;
+
+  PeerRemovals(Replica replica, Origin origin) {
+    this.replica = replica;
+    this.origin = origin;
+  }
+
+  /** Takes a cell that only the peer has. */
+  void add(Cell cell) {
+    wrote(cell.version(), cell.timestamp());
+    if (cell instanceof ErasureCell erasure) {
+      erasures.add(erasure);
+    } else if (cell instanceof ExpiryCell expiry && expiry.upTo().origin().equals(origin)) {
+      expired.merge(expiry.name(), expiry.upTo().version(), Math::max);
+    }
+  }
+
+  void wrote(long version, long timestamp) {
+    timestamps.put(version, timestamp);
+  }
+
+  void purged(Stamp last) {
+
+    purgedTimestamp = Math.max(purgedTimestamp, last.timestamp());
+    wrote(last.version(), last.timestamp());
+  }
+
+  boolean hasPurged() {
+    return purgedTimestamp() >= 0;
+  }
+
+  private long purgedTimestamp() {
+    return Math.max(purgedTimestamp, replica.state().purgedTimestamp());
+  }
+
+  /** Whether the peer may once have had a cell that it lacks, and have purged all traces of it. */
+  boolean mayHavePurged(NamedCell cell) {
+    Map.Entry<Long, Long> later = timestamps.higherEntry(cell.version());
+    Map.Entry<Long, Long> earlier = timestamps.lowerEntry(cell.version());
+    return cell.deletableFrom() <= purgedTimestamp()
+        && timestamps.getOrDefault(cell.version(), cell.timestamp()) == cell.timestamp()
+        && (later == null || later.getValue() > cell.timestamp())
+        && (earlier == null || earlier.getValue() < cell.timestamp());
+  }
+
+  boolean hasExpired(Entry entry) {
+    return entry.version()
+        <= Math.max(
+            expired.getOrDefault(entry.stream(), 0L),
+            replica.removals().expiredUpTo(origin, entry.stream()));
+  }
+
+  /** An erasure of either side that covers an entry. */
+  Optional<Absence> erasure(Entry entry) {
+    return erasures.stream()
+        .filter(one -> one.covers(entry))
+        .map(ErasureCell::absence)
+        .findFirst()
+        .or(() -> replica.removals().erasure(entry));
+  }
+}

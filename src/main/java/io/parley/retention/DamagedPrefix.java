@@ -1,0 +1,100 @@
+package io.parley.retention;
+
+import io.parley.crdt.Origin;
+import io.parley.gossip.CutDamage;
+import io.parley.gossip.RetentionPeers;
+import io.parley.merkle.Hash;
+import io.parley.replica.Entry;
+import io.parley.replica.EntrySummary;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.LogStart;
+import io.parley.replica.OriginState;
+import io.parley.replica.Stamp;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Cuts the first block of a log although it has damaged rows, of which peers have no copy left. */
+final class DamagedPrefix {
+  private static final long READ_BYTES = 1 << 20;
+
+  private final Step step;
+  private final CutDamage damage;
+  private final Origin origin;
+  private final List<EntrySummary> intact = new ArrayList<>();
+
+  DamagedPrefix(Step step, CutDamage damage) {
+    this.step = step;
+    this.damage = damage;
+    this.origin = damage.start().origin();
+  }
+
+  /**
+   * Does so once all intact entries in it have expired. Takes further blocks until one ends with a
+   * known stamp.
+   */
+  void cut(RetentionPeers.@Nullable Cut ahead) {
+    OriginState log = step.state().of(origin);
+    LogStart theirs = damage.start();
+    List<Hash> leaves = new ArrayList<>();
+    for (long from = log.pruning().firstSequence(); from < theirs.size(); from += LogStart.BLOCK) {
+      long end = from + LogStart.BLOCK;
+      if (!dropBodies(from, Math.min(end, log.log().size()), ahead)) {
+        return;
+      }
+      if (end > damage.proved()) {
+        if (end > log.log().size() && ahead != null) {
+          step.batch().pruner().cutDamaged(theirs, intact);
+        }
+        return;
+      }
+      leaves.addAll(damage.rows().leaves(origin, from));
+      Stamp last = lastStamp(end);
+      if (last != null) {
+        step.batch()
+            .pruner()
+            .cutDamaged(
+                LogStart.after(step.store().start(origin).orElse(null), leaves, last), intact);
+        return;
+      }
+    }
+  }
+
+  private @Nullable Stamp lastStamp(long size) {
+    EntrySummary last = intact.isEmpty() ? null : intact.get(intact.size() - 1);
+    if (last != null && last.header().sequence() == size - 1) {
+      return last.stamp();
+    }
+    LogStart theirs = damage.start();
+    return size == theirs.size() && theirs.version() <= step.state().version(origin)
+        ? new Stamp(origin, theirs.version(), theirs.timestamp())
+        : null;
+  }
+
+  /** Returns whether all intact entries of the range have expired, and are without bodies now. */
+  private boolean dropBodies(long from, long to, RetentionPeers.@Nullable Cut ahead) {
+    for (long next = from; next < to; ) {
+      List<Optional<Entry>> rows = damage.rows().entries(origin, next, READ_BYTES);
+      List<EntrySummary> page =
+          rows.stream().flatMap(Optional::stream).map(EntrySummary::of).toList();
+      if (ahead != null) {
+        LogCutter.expire(step, page, ahead.peer());
+      }
+      if (rows.isEmpty()
+          || step.batch().pruner().isFull()
+          || !page.stream().allMatch(one -> LogCutter.hasExpired(step, one))) {
+        return false;
+      }
+      for (EntrySummary entry : page) {
+        ExpiryCell expiry =
+            Objects.requireNonNull(step.removals().expiries(origin).get(entry.header().stream()));
+        step.batch().pruner().dropBody(entry, expiry.absence());
+      }
+      intact.addAll(page);
+      next += rows.size();
+    }
+    return true;
+  }
+}
