@@ -1493,6 +1493,8 @@
         <benchmark.classes>${project.build.testOutputDirectory}</benchmark.classes>
         <!-- Which benchmarks to run, separated by commas; all of them when it is empty. -->
         <parley.bench/>
+        <!-- For retention and expiry: entries kept, appends at the first and the second reading, registers. -->
+        <parley.bench.sizes>100000,400000,2000000,1000000</parley.bench.sizes>
       </properties>
       <build>
         <plugins>
@@ -1511,6 +1513,7 @@
                   <classpathScope>test</classpathScope>
                   <arguments>
                     <argument>-Xmx2g</argument>
+                    <argument>-Dparley.bench.sizes=${parley.bench.sizes}</argument>
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>io.parley.bench.Benchmarks</argument>

@@ -36,6 +36,8 @@ public final class Benchmarks {
     ALL.put("commit", new CommitBytes());
     ALL.put("origins", new ManyOrigins());
     ALL.put("streams", StreamsBenchmark::measure);
+    ALL.put("retention", RetentionBenchmark::appends);
+    ALL.put("expiry", RetentionBenchmark::registers);
     ALL.put("visibility", new Visibility());
     ALL.put("sustained", new Sustained());
     // Created late: it holds 256 MiB, and the members' processes load this class too.

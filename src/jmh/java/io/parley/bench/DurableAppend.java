@@ -146,7 +146,7 @@ final class DurableAppend implements Measurement {
     return writer;
   }
 
-  private record Alone() implements Transport {
+  record Alone() implements Transport {
     @Override
     public void send(String node, Message message) {}
 

@@ -11,6 +11,7 @@ import io.parley.persistence.transaction.JtaTransactions;
 import io.parley.persistence.transaction.PostgresDatabase;
 import io.parley.persistence.transaction.PostgresLease;
 import io.parley.persistence.transaction.Transactions;
+import io.parley.persistence.wipe.Wipe;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.transaction.UserTransaction;
@@ -33,7 +34,8 @@ record NodeDatabase(
     Transactions beside,
     Transactions notes,
     WriteFailure failure,
-    Optional<PostgresLease> lease) {
+    Optional<PostgresLease> lease,
+    Wipe wipe) {
 
   /**
    * Opens the database and migrates its schema.
@@ -61,6 +63,7 @@ record NodeDatabase(
       }
       Migration.run(dataSource);
       lease.acquire();
+      PostgresDatabase.tune(plain, health);
       return of(factory, lease.guard(plain), health, Optional.of(lease));
     }
     Optional<EmbeddedDatabase> embedded = EmbeddedDatabase.of(dataSource, health);
@@ -79,7 +82,8 @@ record NodeDatabase(
     JpaStore store = new JpaStore(factory, transactions, health);
     WriteFailure failure = new WriteFailure();
     Transactions beside = new ReportedTransactions(transactions, failure::failedBeside);
-    return new NodeDatabase(factory, store, beside, transactions, failure, lease);
+    Wipe wipe = new Wipe(store.reads(), store.origins(), transactions);
+    return new NodeDatabase(factory, store, beside, transactions, failure, lease, wipe);
   }
 
   /**
@@ -90,6 +94,7 @@ record NodeDatabase(
     try {
       lease.ifPresent(PostgresLease::renew);
       store.relieve();
+      wipe.step();
     } catch (StoreException e) {
       failure.failedBeside(e);
     }

@@ -105,7 +105,7 @@ public final class PostgresServer implements Closeable {
     throw new IOException("ports: got none free of 100, want one");
   }
 
-  private Path data() {
+  public Path data() {
     return directory.resolve("data");
   }
 

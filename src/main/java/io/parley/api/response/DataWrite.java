@@ -6,6 +6,7 @@ import io.parley.api.text.Json;
 import io.parley.merkle.Hash;
 import io.parley.node.DataServices;
 import io.parley.node.writer.Write;
+import io.parley.persistence.wipe.RequestHash;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
 import java.io.StringReader;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -47,11 +49,17 @@ public record DataWrite<T>(Write<T> write, Function<T, JsonObjectBuilder> json, 
 
   /** An append's fingerprint begins with a media type, which no operation's name is. */
   private Hash fingerprint() {
-    return Hash.sha256(
+    Hash content =
+        Hash.sha256(
+            request.stream()
+                .map(part -> part instanceof byte[] bytes ? bytes : part.toString().getBytes(UTF_8))
+                .map(bytes -> Hash.sha256(bytes).bytes())
+                .toArray(byte[][]::new));
+    return RequestHash.of(
+        content,
         request.stream()
-            .map(part -> part instanceof byte[] bytes ? bytes : part.toString().getBytes(UTF_8))
-            .map(bytes -> Hash.sha256(bytes).bytes())
-            .toArray(byte[][]::new));
+            .map(part -> String.valueOf(part instanceof byte[] bytes ? bytes.length : part))
+            .collect(Collectors.joining("\n")));
   }
 
   private static JsonObjectBuilder parse(String body) {

@@ -6,6 +6,7 @@ import io.parley.node.error.MergeConflictException;
 import io.parley.node.writer.Write;
 import io.parley.persistence.IdempotentAnswer;
 import io.parley.persistence.StoredKeys;
+import io.parley.persistence.wipe.RequestHash;
 import io.parley.replica.WriteBatch;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +51,12 @@ public final class IdempotencyKeys {
     Optional<IdempotentAnswer> earlier =
         Optional.ofNullable(pending.get(key)).or(() -> stored.find(key));
     if (earlier.isPresent()) {
-      if (!earlier.get().request().equals(request)) {
+      if (!RequestHash.matches(earlier.get().request(), request)) {
+        if (RequestHash.isWiped(earlier.get().request())) {
+          throw new MergeConflictException(
+              "Idempotency-Key: got \"%s\", which wrote an entry that has since been erased or has expired, want a fresh key for each request"
+                  .formatted(key));
+        }
         throw new MergeConflictException(
             "Idempotency-Key: got \""
                 + key

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.persistence.IdempotentAnswer;
+import io.parley.persistence.wipe.RequestHash;
 import io.parley.replica.NewEntry;
 import io.parley.replica.WriteBatch;
 import java.util.ArrayList;
@@ -30,7 +31,11 @@ final class KeyedAppends {
       entries.forEach(entry -> hashes.add(fields(entry)));
     }
     hashes.add(0, Hash.sha256(head.getBytes(UTF_8)));
-    return Hash.sha256(hashes.stream().map(Hash::bytes).toArray(byte[][]::new));
+    return RequestHash.of(
+        Hash.sha256(hashes.stream().map(Hash::bytes).toArray(byte[][]::new)),
+        entries.stream()
+            .map(entry -> entry.mediaType() + " " + entry.stream() + " " + entry.payload().length)
+            .collect(Collectors.joining("\n")));
   }
 
   private static Hash fields(NewEntry entry) {

@@ -28,7 +28,35 @@ final class Compaction {
    */
   private static final int MOVED_PER_WRITTEN = 4;
 
+  /** Chunks that use at most this share are emptied at any age: retention has deleted the rest. */
+  private static final int NEARLY_EMPTY = 10;
+
+  /**
+   * Frees the dead chunks that no query reads; nobody may write meanwhile. H2 would keep them for
+   * 45 s, in the hope that their replacements reach the disk by then.
+   */
+  static final H2Workaround RELEASE =
+      new H2Workaround(
+          "the space of deleted rows is reused late", h2 -> h2.locked(Compaction::release));
+
   private Compaction() {}
+
+  private static void release(H2Internals h2) throws ReflectiveOperationException {
+    h2.anchor();
+    atAnyAge(h2, same -> H2Internals.call(h2.file(), "dropUnusedChunks"));
+  }
+
+  private static void atAnyAge(H2Internals h2, H2Workaround.Work work)
+      throws ReflectiveOperationException {
+    Object before = H2Internals.call(h2.file(), "getRetentionTime");
+    Method set = h2.ofFile("setRetentionTime", int.class);
+    set.invoke(h2.file(), -1);
+    try {
+      work.on(h2);
+    } finally {
+      set.invoke(h2.file(), before);
+    }
+  }
 
   /**
    * Takes one step. Nobody may write meanwhile.
@@ -44,7 +72,7 @@ final class Compaction {
 
   /** Whether the last step failed. An idle node must then try again, or it would stay not ready. */
   static boolean hasFailed(DatabaseHealth health) {
-    return rewriting(MIN_BYTES).hasFailed(health);
+    return rewriting(MIN_BYTES).hasFailed(health) || RELEASE.hasFailed(health);
   }
 
   private static H2Workaround rewriting(int bytes) {
@@ -54,10 +82,15 @@ final class Compaction {
   private static void rewrite(H2Internals h2, int bytes) throws ReflectiveOperationException {
     // The public method would also move full chunks, again and again.
     Method rewrite = h2.ofFile("rewriteChunks", int.class, int.class);
+    Method keep = H2Internals.method(h2.store(), "setVersionsToKeep", int.class);
     Runnable rewriting =
         () -> {
           try {
+            // H2 may store meanwhile, and must not free what the state on disk still needs.
+            keep.invoke(h2.store(), Integer.MAX_VALUE);
+            atAnyAge(h2, same -> rewrite.invoke(h2.file(), MIN_BYTES, NEARLY_EMPTY));
             rewrite.invoke(h2.file(), bytes, SPARSE);
+            keep.invoke(h2.store(), 0);
           } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
           }

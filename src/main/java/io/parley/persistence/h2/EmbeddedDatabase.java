@@ -137,6 +137,10 @@ public record EmbeddedDatabase(
     }
   }
 
+  void apply(H2Workaround workaround) {
+    withConnection(connection -> workaround.apply(connection, health));
+  }
+
   /** As {@link H2Internals#sync}. Returns false if this release of H2 does not allow it. */
   boolean sync() {
     try (Connection connection = source.getConnection()) {
@@ -177,7 +181,12 @@ public record EmbeddedDatabase(
   }
 
   Path redo() {
+    return beside("redo");
+  }
+
+  /** The file with the database's name and another extension. */
+  Path beside(String extension) {
     String name = file.getFileName().toString();
-    return file.resolveSibling(name.substring(0, name.length() - "mv.db".length()) + "redo");
+    return file.resolveSibling(name.substring(0, name.length() - "mv.db".length()) + extension);
   }
 }

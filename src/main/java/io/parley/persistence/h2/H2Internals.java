@@ -1,9 +1,11 @@
 package io.parley.persistence.h2;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,13 +34,54 @@ record H2Internals(Object database, Object store, Object file) {
 
   /** A method of {@code FileStore}, also one that is not public. */
   Method ofFile(String name, Class<?>... parameters) throws NoSuchMethodException {
-    Class<?> type = file.getClass();
-    while (!type.getSimpleName().equals("FileStore")) {
-      type = type.getSuperclass();
+    return method(file, name, parameters);
+  }
+
+  /** A method of an object's class or superclass, also one that is not public. */
+  static Method method(Object of, String name, Class<?>... parameters)
+      throws NoSuchMethodException {
+    for (Class<?> type = of.getClass(); type != null; type = type.getSuperclass()) {
+      for (Method method : type.getDeclaredMethods()) {
+        if (method.getName().equals(name)
+            && Arrays.equals(method.getParameterTypes(), parameters)) {
+          method.setAccessible(true);
+          return method;
+        }
+      }
     }
-    Method method = type.getDeclaredMethod(name, parameters);
-    method.setAccessible(true);
-    return method;
+    throw new NoSuchMethodException(of.getClass().getName() + "." + name);
+  }
+
+  /** Calls a method without parameters. */
+  static Object call(Object on, String name) throws ReflectiveOperationException {
+    return method(on, name).invoke(on);
+  }
+
+  /** Another class of H2's package {@code mvstore}. */
+  Class<?> type(String name) throws ClassNotFoundException {
+    return Class.forName("org.h2.mvstore." + name, false, file.getClass().getClassLoader());
+  }
+
+  /** A field of such a class. */
+  Field field(String type, String name) throws ReflectiveOperationException {
+    Field field = type(type).getDeclaredField(name);
+    field.setAccessible(true);
+    return field;
+  }
+
+  /** The number of the last store. */
+  long version() throws ReflectiveOperationException {
+    return (long) call(store, "getCurrentVersion");
+  }
+
+  /**
+   * Makes the last store the oldest that a restart can return to. H2 would find it through earlier
+   * chunks, which may be overwritten afterwards. Call it while {@link #locked}.
+   */
+  void anchor() throws ReflectiveOperationException {
+    call(file, "sync");
+    call(file, "writeStoreHeader");
+    call(file, "sync");
   }
 
   /** Runs work while H2 cannot store. A failure is thrown afterwards, or H2 would close itself. */
@@ -50,6 +93,8 @@ record H2Internals(Object database, Object store, Object file) {
             work.on(this);
           } catch (ReflectiveOperationException e) {
             failure[0] = e;
+          } catch (RuntimeException e) {
+            failure[0] = new ReflectiveOperationException(e);
           }
         };
     store

@@ -45,6 +45,8 @@ public final class H2Transactions implements Transactions {
 
   private volatile @Nullable RedoFiles redo;
 
+  private volatile Runnable emptyRedo = () -> store(em -> {}, true);
+
   /**
    * @param transactions all writes to the database except its migration
    * @param forced whether a transaction is on disk when it returns, so that it survives a power cut
@@ -76,10 +78,23 @@ public final class H2Transactions implements Transactions {
     return database.delayed() || database.hasRedo();
   }
 
-  RedoFiles redo() {
+  /**
+   * @param empty does the work of {@link #storeAndEmptyRedo}
+   */
+  RedoFiles redo(Runnable empty) {
+    emptyRedo = empty;
     RedoFiles files = new RedoFiles(database.redo(), forced);
     redo = files;
     return files;
+  }
+
+  /** Afterwards all earlier commits are in the database's file on disk, and in no redo log. */
+  void storeAndEmptyRedo() {
+    emptyRedo.run();
+  }
+
+  EmbeddedDatabase database() {
+    return database;
   }
 
   /** What is wrong with the database. */
@@ -204,6 +219,7 @@ public final class H2Transactions implements Transactions {
         () -> {
           database.compact(written);
           store(check, true);
+          database.apply(Compaction.RELEASE);
         });
   }
 

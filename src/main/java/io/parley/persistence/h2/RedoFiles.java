@@ -83,7 +83,7 @@ public final class RedoFiles {
     keepDamaged();
     file = RedoFile.create(path, ofDatabase, number + 1, preallocated);
     Files.deleteIfExists(older);
-    forceFolder();
+    forceFolder(path);
     secret = ofDatabase;
     last = number;
   }
@@ -153,7 +153,7 @@ public final class RedoFiles {
               Files.move(path, older, StandardCopyOption.ATOMIC_MOVE);
             }
             file = RedoFile.create(path, secret, last + 1, preallocated);
-            forceFolder();
+            forceFolder(path);
             full.continued(last + 1);
           }
         }
@@ -194,7 +194,7 @@ public final class RedoFiles {
   }
 
   /** Forces the folder to disk. Otherwise a power cut could lose a new file, even a forced one. */
-  private void forceFolder() throws IOException {
+  static void forceFolder(Path path) throws IOException {
     // Non-POSIX systems cannot open a folder, and persist file names by themselves.
     if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       try (FileChannel folder =

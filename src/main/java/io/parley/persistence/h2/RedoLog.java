@@ -34,6 +34,9 @@ public final class RedoLog implements Durability {
   /** The maximum age of the log's records. */
   private static final long SHORTEN_NANOS = Duration.ofSeconds(10).toNanos();
 
+  /** The log is also shortened at this size, because H2's dead chunks are freed only then. */
+  private static final long SHORTEN_BYTES = 8 << 20;
+
   /** About one second of replay. */
   private static final long STORE_BYTES = 1 << 20;
 
@@ -69,7 +72,7 @@ public final class RedoLog implements Durability {
       H2Transactions database, CommitCounter counter, BiConsumer<EntityManager, byte[]> redo) {
     this.counter = counter;
     this.database = database;
-    this.files = database.redo();
+    this.files = database.redo(this::empty);
     this.redo = redo;
     this.shortened = database.nanoTime();
   }
@@ -246,14 +249,27 @@ public final class RedoLog implements Durability {
       }
     }
     long bytes = files.bytes();
-    if (open && database.nanoTime() - shortened > SHORTEN_NANOS) {
+    if (open && (bytes > SHORTEN_BYTES || database.nanoTime() - shortened > SHORTEN_NANOS)) {
       shorten();
     } else if (bytes - stored > STORE_BYTES) {
       database.store(counter::check, false);
       stored = bytes;
+      // The next store may overwrite chunks that this one has emptied. Writers go on meanwhile.
+      database.database().sync();
     } else {
       database.runInMemory(counter::check);
     }
+  }
+
+  private synchronized void empty() {
+    if (!files.isOpen()) {
+      throw new StoreException("The redo log cannot be emptied before it is recovered", null);
+    }
+    // An older file that a failure left behind keeps the current one from being turned.
+    if (Files.exists(RedoFiles.older(files.path()))) {
+      shorten();
+    }
+    shorten();
   }
 
   private synchronized void shorten() {

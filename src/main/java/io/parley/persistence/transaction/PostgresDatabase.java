@@ -27,6 +27,18 @@ public record PostgresDatabase(
       "insert into parley_setting (name, content) values (?, '')"
           + " on conflict (name) do update set content = excluded.content";
 
+  private static final String UNTUNED =
+      "select relname from pg_class where reloptions is null and pg_has_role(relowner, 'usage')"
+          + " and relnamespace = quote_ident(current_schema())::regnamespace and relname in"
+          + " ('parley_entry', 'parley_entry_key', 'parley_identity', 'parley_stream_run',"
+          + " 'parley_tile', 'parley_cell', 'parley_idempotent_answer')";
+
+  /**
+   * By default, autovacuum waits for a fifth of a table to die, and is throttled below our rate.
+   */
+  private static final String AUTOVACUUM =
+      " set (autovacuum_vacuum_scale_factor = 0.1, autovacuum_vacuum_cost_limit = 2000)";
+
   private static final String AS_UTF8 = "ENCODING 'UTF8' LOCALE 'C' TEMPLATE template0";
 
   /** The database behind a data source; empty for another product. */
@@ -61,6 +73,22 @@ public record PostgresDatabase(
           Statements.query(em, SYNCHRONOUS, row -> row.getString(1));
           Statements.update(em, MARK, SettingRow.STORED);
         });
+  }
+
+  /** Lets autovacuum keep up with retention. Tables that already have options keep them. */
+  public static void tune(Transactions transactions, DatabaseHealth health) {
+    try {
+      transactions.run(
+          em -> {
+            Statements.update(em, "set local lock_timeout = '3s'");
+            for (String table : Statements.query(em, UNTUNED, row -> row.getString(1))) {
+              Statements.update(em, "alter table " + table + AUTOVACUUM);
+            }
+          });
+    } catch (RuntimeException e) {
+      health.warn(
+          "autovacuum", "autovacuum keeps its defaults until the next start: " + e.getMessage());
+    }
   }
 
   /** Throws an {@link IllegalStateException} with the cause if a node must not start on it. */

@@ -1,0 +1,53 @@
+package io.parley.persistence.wipe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.merkle.Hash;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * What an idempotency key remembers of its request: 20 bytes of the content's hash, a tag, and 8
+ * bytes of the shape's hash. The content's hash could confirm a guess of an erased payload, so a
+ * wipe zeroes it. The shape then still tells a retry from most other requests.
+ *
+ * <p>Earlier releases stored the whole hash of the content, without a tag.
+ */
+public final class RequestHash {
+  private static final int CONTENT = 20;
+  private static final int TAG = 0x53686170;
+  private static final int SHAPE = Hash.SIZE - CONTENT - Integer.BYTES;
+
+  private RequestHash() {}
+
+  /**
+   * The value to store for a request.
+   *
+   * @param shape what erasure does not hide, such as streams and sizes, and the caller's rights
+   */
+  public static Hash of(Hash content, String shape) {
+    return Hash.of(
+        ByteBuffer.allocate(Hash.SIZE)
+            .put(content.bytes(), 0, CONTENT)
+            .putInt(TAG)
+            .put(Hash.sha256(shape.getBytes(UTF_8)).bytes(), 0, SHAPE)
+            .array());
+  }
+
+  /** Whether a request repeats the stored one. */
+  public static boolean matches(Hash stored, Hash request) {
+    return Arrays.equals(stored.bytes(), 0, CONTENT, request.bytes(), 0, CONTENT)
+        || stored.equals(wiped(request));
+  }
+
+  public static boolean isWiped(Hash stored) {
+    return stored.equals(wiped(stored));
+  }
+
+  static Hash wiped(Hash stored) {
+    byte[] bytes = stored.bytes().clone();
+    Arrays.fill(
+        bytes, 0, ByteBuffer.wrap(bytes).getInt(CONTENT) == TAG ? CONTENT : Hash.SIZE, (byte) 0);
+    return Hash.of(bytes);
+  }
+}

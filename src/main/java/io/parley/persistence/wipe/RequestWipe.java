@@ -1,0 +1,167 @@
+package io.parley.persistence.wipe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
+import io.parley.persistence.log.Origins;
+import io.parley.persistence.transaction.Reads;
+import io.parley.persistence.transaction.Statements;
+import io.parley.persistence.transaction.Transactions;
+import io.parley.persistence.transaction.WipeMark;
+import jakarta.persistence.EntityManager;
+import java.nio.ByteBuffer;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Wipes the {@link RequestHash} of each idempotency key whose response names an entry without a
+ * body. That includes expired and cut entries, because nothing tells whether an erasure meant them.
+ * A pass reads all keys: an index by entry would slow every write.
+ */
+final class RequestWipe {
+  /** Few, because a response may be large. */
+  private static final int ROWS_AT_ONCE = 64;
+
+  private static final int STEP_BYTES = 1 << 20;
+  private static final long STEP_NANOS = Duration.ofMillis(200).toNanos();
+
+  private static final String PAGE =
+      "select name, request_hash, origin, first_seq, entry_count from parley_idempotent_answer"
+          + " where name > ? order by name fetch first ? rows only";
+  private static final String REPLACE =
+      "update parley_idempotent_answer set request_hash = ? where name = ? and request_hash = ?";
+
+  /** An append's response has a line for each entry, and a batch has JSON. */
+  private static final Pattern LINE =
+      Pattern.compile("(?m)^(?<sequence>\\d+) \\d+ \\w+ (?<origin>\\S+)$");
+
+  private static final Pattern JSON =
+      Pattern.compile(
+          "\"origin\":\"(?<origin>[^\"]+)\",\"sequence\":(?<sequence>\\d{1,18}),\"timestamp\"");
+
+  private record Range(String origin, long first, long count) {}
+
+  /**
+   * @param content the request's hash, then the response
+   * @param range the entries, if the response is empty
+   */
+  private record Row(String key, byte[] content, Range range) {
+    Hash request() {
+      return Hash.of(Arrays.copyOf(content, Hash.SIZE));
+    }
+
+    List<Range> entries() {
+      if (content.length <= Hash.SIZE) {
+        return List.of(range);
+      }
+      String response = new String(content, Hash.SIZE, content.length - Hash.SIZE, UTF_8);
+      List<Range> entries = new ArrayList<>();
+      Matcher entry = (response.startsWith("{") ? JSON : LINE).matcher(response);
+      while (entry.find()) {
+        entries.add(new Range(entry.group("origin"), Long.parseLong(entry.group("sequence")), 1));
+      }
+      return entries;
+    }
+
+    byte[] wiped() {
+      return ByteBuffer.wrap(Arrays.copyOf(content, Math.max(Hash.SIZE, content.length)))
+          .put(RequestHash.wiped(request()).bytes())
+          .array();
+    }
+  }
+
+  private final Reads reads;
+  private final Origins origins;
+  private final Transactions transactions;
+  private final Consumer<EntityManager> changed;
+
+  /** The mark's token when the pass began; null between passes. */
+  private @Nullable String token;
+
+  private String after = "";
+
+  /**
+   * @param changed runs in each transaction that wipes a hash
+   */
+  RequestWipe(
+      Reads reads, Origins origins, Transactions transactions, Consumer<EntityManager> changed) {
+    this.reads = reads;
+    this.origins = origins;
+    this.transactions = transactions;
+    this.changed = changed;
+  }
+
+  void step() {
+    if (token == null) {
+      token = WipeMark.REQUESTS.token(reads).orElse(null);
+      after = "";
+    }
+    if (token == null) {
+      return;
+    }
+    List<Row> due = new ArrayList<>();
+    Optional<String> reached = reads.read("idempotency keys", em -> search(em, due));
+    if (!due.isEmpty()) {
+      transactions.write(
+          "wipe the hashes of requests",
+          em -> {
+            Statements.updateEach(
+                em, REPLACE, due, row -> new Object[] {row.wiped(), row.key(), row.content()});
+            changed.accept(em);
+          });
+    }
+    if (reached.isPresent()) {
+      after = reached.get();
+    } else {
+      WipeMark.REQUESTS.clear(transactions, token);
+      token = null;
+    }
+  }
+
+  /** Collects rows to wipe. Returns the last key that it checked, or nothing at the table's end. */
+  private Optional<String> search(EntityManager em, List<Row> due) {
+    long began = System.nanoTime();
+    long bytes = 0;
+    String last = after;
+    List<Row> page;
+    do {
+      page = Statements.query(em, PAGE, RequestWipe::row, last, ROWS_AT_ONCE);
+      for (Row row : page) {
+        last = row.key();
+        if (!RequestHash.isWiped(row.request())
+            && !row.entries().stream().allMatch(range -> hasBodies(em, range))) {
+          due.add(row);
+          bytes += Math.max(1024, row.content().length);
+        }
+        if (bytes > STEP_BYTES || System.nanoTime() - began > STEP_NANOS) {
+          return Optional.of(last);
+        }
+      }
+    } while (page.size() == ROWS_AT_ONCE);
+    return Optional.empty();
+  }
+
+  private static Row row(ResultSet row) throws SQLException {
+    return new Row(
+        row.getString(1),
+        row.getBytes(2),
+        new Range(row.getString(3), row.getLong(4), row.getLong(5)));
+  }
+
+  private boolean hasBodies(EntityManager em, Range range) {
+    return origins
+        .entries(em, Origin.parse(range.origin()))
+        .filter(log -> log.bodies(range.first(), range.first() + range.count()) == range.count())
+        .isPresent();
+  }
+}
