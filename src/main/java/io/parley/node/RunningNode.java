@@ -270,7 +270,7 @@ final class RunningNode implements AutoCloseable {
                 new LocalRecords(store),
                 new Cleaner.Options(
                     settings.get(LimitSettings.TOMBSTONES),
-                    settings.get(LimitSettings.IDENTITY_RETENTION),
+                    settings.get(LimitSettings.EXPIRED_IDENTITIES),
                     minNodes(gossip))),
             writer,
             clock::surelyPassed);

@@ -92,6 +92,15 @@ public final class LimitSettings {
           Duration.ofDays(3650),
           "How long a deleted value's tombstone stays; longer while a registered peer lacks it.");
 
+  /** Short, because the Java client gives every append an id. */
+  public static final Setting<Duration> EXPIRED_IDENTITIES =
+      Setting.duration(
+          "parley.retention.identities",
+          Duration.ofMinutes(2),
+          Duration.ofSeconds(1),
+          Duration.ofDays(3650),
+          "The least age at which an expired entry with an identity is cut; a later retry counts as new.");
+
   /** Event streams. */
   public static final Setting<Integer> MAX_STREAMS =
       Setting.number(
@@ -166,6 +175,7 @@ public final class LimitSettings {
           MAX_LOG_STREAMS,
           IDENTITY_RETENTION,
           TOMBSTONES,
+          EXPIRED_IDENTITIES,
           MAX_STREAMS,
           READ_PATIENCE,
           MAX_STATE,
