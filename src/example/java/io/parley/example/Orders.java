@@ -46,6 +46,7 @@ public class Orders {
   @Produces("application/json")
   public String of(@PathParam("customer") String customer) {
     return parley.stream("orders").ofKey(customer).latest(10).entries().stream()
+        .filter(entry -> entry.hasPayload())
         .map(entry -> entry.as(Codec.json()))
         .collect(Collectors.joining(",", "[", "]"));
   }
