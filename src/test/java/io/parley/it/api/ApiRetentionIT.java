@@ -91,4 +91,16 @@ class ApiRetentionIT extends ApiTest {
     assertTrue(api.get("/metrics").text().contains("\nparley_erasure_wipe_pending "));
     assertEquals(0, api.get("/retention").is(200).json().getInt("missingBodies"));
   }
+
+  @Test
+  void aRetriedErasureLeavesNewerEntriesAlone() {
+    append("1", 201);
+    String body = "{\"key\":\"" + key + "\",\"reason\":\"asked\"}";
+    JsonObject first =
+        api.post("/log/erasures", JSON, body, "Idempotency-Key", name).is(200).json();
+    String newer = append("2", 201);
+    assertEquals(
+        first, api.post("/log/erasures", JSON, body, "Idempotency-Key", name).is(200).json());
+    api.get(newer).is(200);
+  }
 }

@@ -19,6 +19,7 @@ import io.parley.node.config.Settings;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.ReplicationException;
+import io.parley.persistence.wipe.RequestHash;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.LogIndex;
@@ -134,7 +135,7 @@ class StreamAppendTest {
         Hash.sha256(
             Hash.sha256("text/plain".getBytes(UTF_8)).bytes(),
             Hash.sha256("x".getBytes(UTF_8)).bytes());
-    assertEquals(released, KeyedAppends.fingerprint(List.of(in("default"))));
+    assertTrue(RequestHash.matches(released, KeyedAppends.fingerprint(List.of(in("default")))));
   }
 
   @Test
