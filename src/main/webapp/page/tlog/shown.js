@@ -21,7 +21,7 @@ export function compare(proved, shown) {
   const isShown = (/** @type {keyof Shown} */ field) => shown[field] !== undefined;
   const {payload, mediaType} = proved;
   if (!payload && [...PAYLOADS, ...ATTRIBUTES].some(isShown)) {
-    throw new Error('The receipt has no body, so it does not prove the payload and attributes shown.');
+    throw new Error('The receipt has no body, so it does not prove the payload and attributes shown. The entry may just have been erased or expired.');
   }
   const whole = PAYLOADS.some(isShown);
   for (const field of [...HEADER, ...ATTRIBUTES].filter(one => whole || isShown(one))) {

@@ -27,6 +27,8 @@ class CutLogViewsTest {
   private final StubNode node = new StubNode();
 
   CutLogViewsTest() throws IOException {
+    // Only the WAR has the chart library.
+    respond("uPlot.esm.js", "export default {}");
     respond("v1", "{'node':'n1','playground':[],'caller':{'roles':['parley-reader']}}");
     Stream.of("streams", "keys", "evidence")
         .forEach(path -> respond(path, "{'items':[],'witnesses':[]}"));
