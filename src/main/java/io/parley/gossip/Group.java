@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -12,6 +13,9 @@ import java.util.function.Supplier;
  * and what was sent to them.
  */
 final class Group {
+  /** A site that starts cut off must still protect its disk in the end. */
+  private static final long ALONE_MICROS = 3_600_000_000L;
+
   final Peers peers = new Peers(this::forget);
   final Faults faults = new Faults();
   final PeerDigests digests = new PeerDigests();
@@ -30,6 +34,8 @@ final class Group {
   final Trust trust;
   final LossRecovery recovery = new LossRecovery();
   private final Supplier<GossipSettings> settings;
+  private OptionalLong firstRound = OptionalLong.empty();
+  private boolean informed;
 
   /**
    * @param maxAhead as for {@link Clocks}
@@ -51,6 +57,7 @@ final class Group {
     missing.reported(node, exchange, versions, here);
     if (peers.isMember(node) && faults.apart(node).isEmpty()) {
       stability.reported(node, versions, here);
+      informed |= here.covers(versions) || stability.reached(node).isPresent();
     } else {
       stability.forget(node);
     }
@@ -74,6 +81,8 @@ final class Group {
 
   /** Begins a round and forgets outdated clock samples, refusals, fetches and held pushes. */
   void round(long round, ClockReading reading, int staleRounds) {
+    firstRound = OptionalLong.of(firstRound.orElse(reading.elapsed()));
+    informed |= reading.elapsed() - firstRound.getAsLong() >= ALONE_MICROS;
     clocks.time(reading);
     clocks.round(round, staleRounds);
     timestamps.advance(reading);
@@ -86,5 +95,14 @@ final class Group {
   /** Whether one vector covers another, apart from the origins that have forked with a peer. */
   boolean covers(String peer, VersionVector has, VersionVector wanted) {
     return faults.apart(peer).containsAll(wanted.above(has).keySet());
+  }
+
+  /** Whether this node has caught up with a peer since its start, or has given up waiting. */
+  boolean isInformed() {
+    return informed;
+  }
+
+  boolean hasForks() {
+    return !faults.forks(settings.get().staleRounds()).isEmpty();
   }
 }

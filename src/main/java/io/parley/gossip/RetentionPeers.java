@@ -41,9 +41,11 @@ public final class RetentionPeers {
             .toList();
   }
 
-  /** As {@link GossipStatus#stable}. */
+  /** As {@link GossipStatus#stable}. Empty during a fork, when a version may name two writes. */
   public VersionVector stable() {
-    return group.stability.stable().minimum(state.version());
+    return group.hasForks()
+        ? VersionVector.EMPTY
+        : group.stability.stable().minimum(state.version());
   }
 
   /** The number of nodes that stability covers, including this one. */
@@ -74,15 +76,16 @@ public final class RetentionPeers {
 
   /**
    * Whether this node has caught up with every live peer since it met them, so knows their
-   * policies.
+   * policies. A node that starts alone may be an old backup, so it waits for a peer first.
    */
   public boolean isCaughtUp() {
+    if (group.hasForks() || !(peers.isEmpty() || group.isInformed())) {
+      return false;
+    }
     return peers.stream()
         .filter(peer -> peer.state() == Peer.State.LIVE && peer.member())
         .map(Peer::node)
-        .allMatch(
-            node ->
-                group.stability.reached(node).isPresent() || !group.faults.apart(node).isEmpty());
+        .allMatch(node -> group.stability.reached(node).isPresent());
   }
 
   /** Whether no ready peer has a lower id. It picks one node for work that several would repeat. */

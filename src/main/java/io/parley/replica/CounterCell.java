@@ -15,9 +15,16 @@ import org.jspecify.annotations.Nullable;
  * @param share of a reset: the share that it saw
  * @param start the version at which the share began from zero; 0 if no reset can have preceded it
  * @param reset the share's cell that a reset saw; null in a share
+ * @param seen the timestamp of that cell, or 0. A later one of no higher version is of another side
+ *     of a fork, and stays
  */
 public record CounterCell(
-    Stamp stamp, String name, PnCounter.Share share, long start, @Nullable EntryRef reset)
+    Stamp stamp,
+    String name,
+    PnCounter.Share share,
+    long start,
+    @Nullable EntryRef reset,
+    long seen)
     implements NamedCell {
 
   public static final CellKind<CounterCell> KIND =
@@ -32,9 +39,10 @@ public record CounterCell(
                   in.name(),
                   new PnCounter.Share(in.natural(), in.natural()),
                   in.natural(),
-                  in.flag() ? EntryRef.read(in) : null));
+                  in.flag() ? EntryRef.read(in) : null,
+                  in.natural()));
 
-  private static final Comparator<CounterCell> ORDER =
+  static final Comparator<CounterCell> ORDER =
       Comparator.<CounterCell>comparingLong(cell -> cell.subject().version())
           .thenComparing(cell -> !cell.live())
           .thenComparing(CellMerge.ORDER);
@@ -43,6 +51,16 @@ public record CounterCell(
   public CounterCell {
     Checks.name(name);
     Checks.version(start, 0);
+    Checks.atLeast("seen", seen, 0);
+    if (reset == null && seen != 0) {
+      throw new IllegalArgumentException("seen: got " + seen + " in a share, want 0");
+    }
+  }
+
+  /** A share, or a reset that does not know when its share was written. */
+  public CounterCell(
+      Stamp stamp, String name, PnCounter.Share share, long start, @Nullable EntryRef reset) {
+    this(stamp, name, share, start, reset, 0);
   }
 
   /** A share of a counter that was never reset. */
@@ -53,6 +71,16 @@ public record CounterCell(
   /** The share that it is, or resets. */
   EntryRef subject() {
     return reset == null ? new EntryRef(origin(), version()) : reset;
+  }
+
+  /** Never after its own timestamp, which restamping may have lowered. */
+  private long subjectTime() {
+    return seen == 0 ? timestamp() : Math.min(seen, timestamp());
+  }
+
+  /** The reset of this share. */
+  CounterCell resetAt(Stamp at) {
+    return new CounterCell(at, name, share, 0, subject(), timestamp());
   }
 
   /** Whether this is a reset that must be subtracted from the other cell's share. */
@@ -76,7 +104,7 @@ public record CounterCell(
       to.number(start).flag(reset != null);
     }
     if (reset != null) {
-      reset.write(to);
+      reset.write(to).number(seen);
     }
   }
 
@@ -96,7 +124,9 @@ public record CounterCell(
     if (live()) {
       return rival.live() && rival.origin().equals(origin()) && rival.version() < version();
     }
-    return subject().origin().equals(rival.subject().origin()) && ORDER.compare(this, rival) > 0;
+    return subject().origin().equals(rival.subject().origin())
+        && ORDER.compare(this, rival) > 0
+        && subjectTime() >= rival.subjectTime();
   }
 
   /** A share only grows, until it begins again. */

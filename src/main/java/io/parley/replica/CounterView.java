@@ -5,6 +5,7 @@ import io.parley.crdt.PnCounter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A counter's value after its resets, and what the next share of an origin builds on. */
@@ -28,7 +29,7 @@ final class CounterView {
     Map<Origin, Long> starts = new HashMap<>();
     for (CounterCell cell : cells) {
       if (!cell.live()) {
-        resets.put(cell.subject().origin(), cell);
+        resets.merge(cell.subject().origin(), cell, BinaryOperator.maxBy(CounterCell.ORDER));
       } else if (cell.start() > 0) {
         starts.put(cell.origin(), cell.start());
       }

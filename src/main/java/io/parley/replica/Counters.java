@@ -55,7 +55,7 @@ public final class Counters {
     batch.require(Absence.SINCE);
     for (CounterCell seen : cells) {
       if (seen.live()) {
-        batch.write(stamp -> new CounterCell(stamp, name, seen.share(), 0, seen.subject()));
+        batch.write(seen::resetAt);
       }
     }
     return CounterView.of(cells).value();

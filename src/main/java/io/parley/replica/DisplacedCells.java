@@ -41,8 +41,7 @@ public final class DisplacedCells {
         batch.writeImplied(stamp -> new MaxCell(stamp, max.name(), max.value(), max.epoch(), true));
       } else if (cell instanceof CounterCell share && !share.origin().equals(forked)) {
         // The forked origin's share is also missing if that side only added to it.
-        batch.writeImplied(
-            stamp -> new CounterCell(stamp, share.name(), share.share(), 0, share.subject()));
+        batch.writeImplied(share::resetAt);
       }
     }
   }

@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the stream
  * @param cutAt the peer whose cut this follows; null if a policy is the cause
+ * @param latest the timestamp of the last entry, or 0. Later entries are of another side of a fork
  */
-public record ExpiryCell(Stamp stamp, String name, EntryRef upTo, @Nullable String cutAt)
+public record ExpiryCell(
+    Stamp stamp, String name, EntryRef upTo, @Nullable String cutAt, long latest)
     implements NamedCell {
 
   public static final CellKind<ExpiryCell> KIND =
@@ -19,14 +21,30 @@ public record ExpiryCell(Stamp stamp, String name, EntryRef upTo, @Nullable Stri
           Absence.SINCE,
           ExpiryCell.class,
           false,
-          (stamp, in) -> new ExpiryCell(stamp, in.name(), EntryRef.read(in), in.text()));
+          (stamp, in) ->
+              new ExpiryCell(stamp, in.name(), EntryRef.read(in), in.text(), in.natural()));
 
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public ExpiryCell {
     StreamPattern.requireName(name);
+    Checks.atLeast("latest", latest, 0);
     if (cutAt != null) {
       Origin.requireNodeId(cutAt);
     }
+  }
+
+  /** An expiry by version alone. */
+  public ExpiryCell(Stamp stamp, String name, EntryRef upTo, @Nullable String cutAt) {
+    this(stamp, name, upTo, cutAt, 0);
+  }
+
+  /** Whether it expires an entry of its stream and origin. */
+  public boolean covers(Stamp entry) {
+    return entry.version() <= upTo.version() && entry.timestamp() <= limit();
+  }
+
+  private long limit() {
+    return latest == 0 ? Long.MAX_VALUE : latest;
   }
 
   /** What its entries get in place of their bodies. */
@@ -41,12 +59,16 @@ public record ExpiryCell(Stamp stamp, String name, EntryRef upTo, @Nullable Stri
 
   @Override
   public void write(FieldWriter to) {
-    upTo.write(to.text(name)).text(cutAt);
+    upTo.write(to.text(name)).text(cutAt).number(latest);
   }
 
   @Override
   public boolean replaces(NamedCell other) {
     EntryRef rival = ((ExpiryCell) other).upTo;
+    long rivalLimit = ((ExpiryCell) other).limit();
+    if (upTo.equals(rival) && limit() != rivalLimit) {
+      return limit() > rivalLimit;
+    }
     return upTo.equals(rival)
         ? CellMerge.ORDER.compare(this, other) < 0
         : upTo.origin().equals(rival.origin()) && upTo.version() > rival.version();

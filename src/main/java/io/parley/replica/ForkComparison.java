@@ -413,7 +413,11 @@ public final class ForkComparison {
           ? ForkedWrite.dropped(cell)
           : ForkedWrite.of(
               new ExpiryCell(
-                  expiry.stamp(), expiry.name(), new EntryRef(origin, common), expiry.cutAt()),
+                  expiry.stamp(),
+                  expiry.name(),
+                  new EntryRef(origin, common),
+                  expiry.cutAt(),
+                  commonTimestamp),
               false);
     }
     // It may be from before the fork, and deleted since.

@@ -88,7 +88,8 @@ public record ForkedWrite(
               named instanceof ErasureCell erasure
                   ? erasure.copy(stamp)
                   : CellKinds.read(stamp, named.content());
-          if (!(copy instanceof CheckpointCell) && original.replaces(copy)) {
+          if (!(copy instanceof CheckpointCell || copy instanceof ErasureCell)
+              && !copy.replaces(original)) {
             batch.pruner().dropOriginal(original);
           }
           return copy;

@@ -121,7 +121,7 @@ public final class Removals {
     Absence own = entry.absence();
     Optional<ExpiryCell> expiry =
         Optional.ofNullable(expiries(entry.origin()).get(entry.stream()))
-            .filter(one -> entry.version() <= one.upTo().version());
+            .filter(one -> one.covers(entry.stamp()));
     if (own != null && own.cause() == Absence.Cause.EXPIRED && expiry.isPresent()) {
       return Optional.of(own);
     }

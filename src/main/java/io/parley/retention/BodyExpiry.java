@@ -67,7 +67,9 @@ final class BodyExpiry {
         done = entry.version() - 1;
         break;
       }
-      batch.pruner().dropBody(entry, expiry.absence());
+      if (expiry.covers(entry.stamp())) {
+        batch.pruner().dropBody(entry, expiry.absence());
+      }
     }
     applied.put(part, done);
     batch.attach(new LocalRecord(part.key(), Long.toString(done)));

@@ -55,7 +55,7 @@ final class ExpiryPlanner {
             totals,
             origin -> step.removals().expiredUpTo(origin, stream),
             step.now());
-    SortedMap<Origin, Long> expired = new TreeMap<>();
+    SortedMap<Origin, Stamp> expired = new TreeMap<>();
     int count = 0;
     for (;
         count < Step.ROWS
@@ -70,13 +70,19 @@ final class ExpiryPlanner {
         break;
       }
       Stamp stamp = oldest.take().stamp();
-      expired.put(stamp.origin(), stamp.version());
+      expired.put(stamp.origin(), stamp);
     }
     expired.forEach(
-        (origin, version) ->
+        (origin, last) ->
             step.batch()
                 .writeImplied(
-                    stamp -> new ExpiryCell(stamp, stream, new EntryRef(origin, version), null)));
+                    stamp ->
+                        new ExpiryCell(
+                            stamp,
+                            stream,
+                            new EntryRef(origin, last.version()),
+                            null,
+                            last.timestamp())));
     if (count < Step.ROWS && !holds.containsKey(stream)) {
       scanned.put(stream, step.now());
     }

@@ -11,6 +11,7 @@ import io.parley.replica.LogStart;
 import io.parley.replica.OriginState;
 import io.parley.replica.RetentionCell;
 import io.parley.replica.RetentionLimits;
+import io.parley.replica.Stamp;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -96,18 +97,26 @@ final class LogCutter {
 
   /** The peer's records arrive only after the jump, and no body goes without one (I19). */
   static void expire(Step step, List<EntrySummary> entries, String peer) {
-    SortedMap<String, EntryRef> last = new TreeMap<>();
+    SortedMap<String, Stamp> last = new TreeMap<>();
     entries.stream()
         .filter(one -> !hasExpired(step, one))
-        .forEach(one -> last.put(one.header().stream(), EntryRef.of(one.entry())));
+        .forEach(one -> last.put(one.header().stream(), one.stamp()));
     last.forEach(
-        (stream, upTo) ->
-            step.batch().writeImplied(stamp -> new ExpiryCell(stamp, stream, upTo, peer)));
+        (stream, entry) -> {
+          // It must also replace a record from another side of a fork.
+          EntryRef upTo =
+              new EntryRef(
+                  entry.origin(),
+                  Math.max(entry.version(), step.removals().expiredUpTo(entry.origin(), stream)));
+          step.batch()
+              .writeImplied(stamp -> new ExpiryCell(stamp, stream, upTo, peer, entry.timestamp()));
+        });
   }
 
   static boolean hasExpired(Step step, EntrySummary entry) {
-    return entry.version()
-        <= step.removals().expiredUpTo(entry.stamp().origin(), entry.header().stream());
+    ExpiryCell expiry =
+        step.removals().expiries(entry.stamp().origin()).get(entry.header().stream());
+    return expiry != null && expiry.covers(entry.stamp());
   }
 
   private boolean stays(Step step, EntrySummary entry) {

@@ -220,6 +220,10 @@ final class ForkWorld {
     nodes.forEach(node -> node.others().forEach(node::link));
   }
 
+  void skip(Duration time) {
+    elapsed += time.toNanos() / 1000;
+  }
+
   void tick() {
     elapsed += 500_000;
     for (Node node : nodes) {

@@ -1,6 +1,7 @@
 package io.parley.gossip;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
@@ -16,8 +17,11 @@ import io.parley.replica.ExpiryCell;
 import io.parley.replica.MaxCell;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RegisterCell;
+import io.parley.replica.RetentionCell;
+import io.parley.replica.RetentionLimits;
 import io.parley.replica.WriteBatch;
 import io.parley.retention.Erasures;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -122,7 +126,7 @@ class PrunedForkTest {
     "300, 0, 0",
     "10, 600, 0",
     "300, 600, 0",
-    "10, 300, 600",
+    "10, 520, 600",
     "10, 600, 300",
     "300, 300, 300"
   })
@@ -166,13 +170,13 @@ class PrunedForkTest {
           append(batch, "short", "old");
         });
     settle();
-    Entry last = keeper.disk.log(origin).get(2);
+    keeper.write(batch -> limit(batch, 1));
+    settle();
+    keeper.write(batch -> limit(batch, 0));
     restore();
-    keeper.write(
-        batch -> batch.write(stamp -> new ExpiryCell(stamp, "short", EntryRef.of(last), null)));
     forked.write(batch -> append(batch, "short", "moved"));
     resolve();
-    assertBodies("moved");
+    assertBodies("moved", "old");
   }
 
   @Test
@@ -321,5 +325,53 @@ class PrunedForkTest {
         batch.increment("c", Long.parseLong(one));
       }
     }
+  }
+
+  private static void limit(WriteBatch batch, int entries) {
+    batch.write(
+        stamp ->
+            new RetentionCell(
+                stamp, "short", RetentionLimits.NONE, new RetentionLimits(0, entries, 0)));
+  }
+
+  @Test
+  void aResetOfAnotherOriginSparesTheForkedShare() {
+    common(batch -> count(batch, "+100"));
+    kept(batch -> count(batch, "+10 +10"));
+    keeper.write(batch -> Counters.reset(batch, "c"));
+    forked.write(batch -> count(batch, "+3"));
+    resolve();
+    assertEquals(3, keeper.counter("c"));
+  }
+
+  @Test
+  void nothingIsStableOrForcedDuringAForkOfValues() {
+    common(batch -> put(batch, "common"));
+    kept(batch -> put(batch, "kept"));
+    forked.write(batch -> put(batch, "moved"));
+    world.isolate();
+    world.awaitFork(forked);
+    assertEquals(VersionVector.EMPTY, forked.gossip.retention().stable());
+    assertFalse(forked.gossip.retention().isCaughtUp());
+    resolve();
+    assertTrue(forked.gossip.retention().isCaughtUp());
+  }
+
+  @Test
+  void aNodeThatStartsAloneAppliesHardLimitsAfterAnHour() {
+    common(
+        batch -> {
+          limit(batch, 1);
+          append(batch, "short", "old");
+        });
+    restore();
+    forked.write(batch -> append(batch, "short", "new"));
+    world.skip(Duration.ofMinutes(59));
+    for (int i = 0; i < 10; i++) {
+      world.tick();
+    }
+    assertTrue(forked.entries().get(0).hasBody());
+    world.skip(Duration.ofMinutes(1));
+    world.await("the hard limit", () -> !forked.entries().get(0).hasBody());
   }
 }
