@@ -87,18 +87,19 @@ final class Reconciliation {
   /** Starts a comparison, or repeats its request. */
   void onDigest(String peer, Digest theirs, WriteBatch batch) {
     refresh();
+    // A forked peer may have replaced cells by writes that it will give up.
     if (marks.size() == 0
-        || !group.covers(peer, theirs.vector().minimum(replica.state().version()), due)) {
+        || !group.faults.apart(peer).isEmpty()
+        || !theirs.vector().minimum(replica.state().version()).covers(due)) {
       return;
     }
     Map<Origin, Long> differing = new HashMap<>();
-    Set<Origin> forked = group.faults.apart(peer);
+
     for (Map.Entry<Origin, Digest.Summary> one :
         theirs.summaries().differences(replica.digest().summaries())) {
       OriginState here = replica.state().of(one.getKey());
-      if (due.get(here.origin()) > 0
-          && !forked.contains(here.origin())
-          && !here.cells().digest().equals(one.getValue().cells())) {
+      if (due.get(here.origin()) > 0 && !here.cells().digest().equals(one.getValue().cells())) {
+
         differing.put(here.origin(), 0L);
       }
     }
@@ -136,7 +137,7 @@ final class Reconciliation {
   private void proceed(String peer, Comparison comparison, WriteBatch batch) {
     RepairMessage.Cells response = comparison.response;
     if (response != null && isAwaited(comparison, response.delta())) {
-      if (!group.covers(peer, batch.result().version(), response.has())) {
+      if (!group.faults.apart(peer).isEmpty() || !batch.result().version().covers(response.has())) {
         return;
       }
       Origin origin = response.delta().origin();

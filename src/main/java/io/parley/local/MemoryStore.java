@@ -296,6 +296,9 @@ public final class MemoryStore implements Store {
   @Override
   public void truncate(Truncation truncation) {
     OriginState state = truncation.state();
+    if (state.pruning().firstSequence() == 0) {
+      starts.remove(state.origin());
+    }
     removeEntries(state.origin(), state.version() + 1);
     List.copyOf(cellsOf(state.origin()).tailMap(state.version() + 1).values())
         .forEach(cell -> take((NamedCell) cell));

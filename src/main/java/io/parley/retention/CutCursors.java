@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.ExpiryCell;
+import io.parley.replica.LogStart;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
 import java.util.List;
@@ -39,7 +40,7 @@ public final class CutCursors {
                       one -> filter.matchesStream(one.name()) && !one.upTo().isCoveredBy(cursor));
       if (selected
           && (filter.from() == 0
-              || store.start(cut.getKey()).orElseThrow().timestamp() >= filter.from())) {
+              || store.start(cut.getKey()).map(LogStart::timestamp).orElse(0L) >= filter.from())) {
         return Optional.of(cursor.merge(state.cuts()));
       }
     }

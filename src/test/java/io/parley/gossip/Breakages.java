@@ -12,6 +12,7 @@ import io.parley.replica.BriefDigest;
 import io.parley.replica.CanonicalBytes;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.CheckpointCells;
+import io.parley.replica.Delta;
 import io.parley.replica.Digest;
 import io.parley.replica.Entry;
 import io.parley.replica.HeaderCell;
@@ -176,5 +177,19 @@ public final class Breakages {
   /** Signs without waiting for the disk. */
   public static final class NeverForces {
     public static void force() {}
+  }
+
+  /** Everything that is here counts as stable. */
+  public static final class StableAlone {
+    public static VersionVector stable(@FieldValue("state") ReplicaState state) {
+      return state.version();
+    }
+  }
+
+  /** A node keeps the cells that its peers have deleted. */
+  public static final class NothingReconciled {
+    public static long removeAbsent(@Argument(0) Delta theirs) {
+      return theirs.to();
+    }
   }
 }

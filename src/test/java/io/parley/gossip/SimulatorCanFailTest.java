@@ -168,6 +168,24 @@ class SimulatorCanFailTest {
     assertNoticed(HeadWorld.class, "I17 .* contradicts", 0);
   }
 
+  @Test
+  void droppingWhatIsNotStableIsNoticed() throws Exception {
+    core.replace(RetentionPeers.class, "stable", Breakages.StableAlone.class);
+    assertNoticed(RetentionWorld.class, "I2[01] .* lacks", 0);
+  }
+
+  @Test
+  void aDeletedValueThatSurvivesAtAReturningNodeIsNoticed() throws Exception {
+    core.replace(Reconciliation.class, "removeAbsent", Breakages.NothingReconciled.class);
+    assertNoticed(RetentionWorld.class, "not equal|equal false|I20", 0);
+  }
+
+  @Test
+  void aWithheldBodyThatIsAcceptedIsNoticed() throws Exception {
+    core.returns(MissingBodies.class, "settle", true);
+    assertNoticed(RetentionWorld.class, "I19 .* without a record", 0);
+  }
+
   private void assertNoticed(String violation) throws Exception {
     assertNoticed(violation, 0);
   }

@@ -88,7 +88,10 @@ class CellKindsLawsTest {
       if (checkpoint) {
         next = cells.next(stamp);
       }
-      boolean competes = checkpoint ? next instanceof CheckpointCell : next.name().equals("a");
+      boolean competes =
+          checkpoint
+              ? next instanceof CheckpointCell
+              : next.name().equals("a") || next instanceof ErasureCell;
       if (competes && stamps.add(stamp)) {
         rivals.add(next);
       }

@@ -29,6 +29,7 @@ import io.parley.head.HeadSignature;
 import io.parley.head.PrefixProof;
 import io.parley.head.PublicKeys;
 import io.parley.merkle.Hash;
+import io.parley.replica.Absence;
 import io.parley.replica.BriefDigest;
 import io.parley.replica.Cell;
 import io.parley.replica.Delta;
@@ -38,6 +39,7 @@ import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
 import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
+import io.parley.replica.LogStart;
 import io.parley.replica.NewEntry;
 import io.parley.replica.PageEnd;
 import io.parley.replica.RandomCells;
@@ -270,13 +272,31 @@ public final class RandomMessages {
             random.nextBoolean()
                 ? new Entry(stamp, sequence, mediaType(), salt, bytes())
                 : streamEntry().at(stamp, sequence, salt));
+        if (random.nextInt(4) == 0) {
+          cells.set(
+              i,
+              ((Entry) cells.get(i))
+                  .without(
+                      new Absence(
+                          List.of(Absence.Cause.values()).get(random.nextInt(3)),
+                          atLeast(0),
+                          random.nextBoolean() ? null : mediaType())));
+        }
       } else {
         cells.add(named.next(stamp));
       }
     }
     long to = version + (random.nextBoolean() ? 0 : 1 + random.nextInt(1000));
     LogHead head = random.nextBoolean() ? null : new LogHead(atLeast(0), hash());
-    return new Delta(origin, from, to, cells, head);
+    boolean pruned = random.nextInt(8) == 0;
+    return new Delta(
+        origin,
+        from,
+        to,
+        cells,
+        head,
+        pruned ? new LogStart(origin, 512, from + 512, timestamp, List.of(hash(), hash())) : null,
+        pruned ? new Stamp(origin, from + 1, timestamp) : null);
   }
 
   /**
