@@ -38,8 +38,10 @@ final class RetentionBenchmark {
   static List<Row> appends(Path folder) throws Exception {
     List<Row> rows = new ArrayList<>();
     for (String database : DATABASES) {
-      Run kept = run(folder, database, KEPT);
-      Run all = run(folder, database, 0);
+      // Warms up: the space that awaits reuse grows with the rate.
+      run(folder, database, KEPT, FEW);
+      Run kept = run(folder, database, KEPT, MANY);
+      Run all = run(folder, database, 0, MANY);
       String size =
           "%s: size after %s appends, beside that after %s"
               .formatted(database, Row.number((double) MANY), Row.number((double) FEW));
@@ -67,7 +69,7 @@ final class RetentionBenchmark {
     return rows;
   }
 
-  private static Run run(Path folder, String database, long kept) throws Exception {
+  private static Run run(Path folder, String database, long kept, long many) throws Exception {
     try (CleanedNode node = new CleanedNode(folder, !database.equals("H2"))) {
       var policy =
           new StreamPolicy(
@@ -84,10 +86,10 @@ final class RetentionBenchmark {
       long early = node.bytes();
       awaitCut(node, FEW, kept);
       long began = System.nanoTime();
-      append(node, MANY - FEW);
+      append(node, many - FEW);
       long late = node.bytes();
-      awaitCut(node, MANY, kept);
-      return new Run(early, late, (MANY - FEW) * 1e9 / (System.nanoTime() - began));
+      awaitCut(node, many, kept);
+      return new Run(early, late, (many - FEW) * 1e9 / (System.nanoTime() - began));
     }
   }
 

@@ -29,7 +29,7 @@ final class Compaction {
   private static final int MOVED_PER_WRITTEN = 4;
 
   /** Chunks that use at most this share are emptied at any age: retention has deleted the rest. */
-  private static final int NEARLY_EMPTY = 10;
+  private static final int NEARLY_EMPTY = 20;
 
   /**
    * Frees the dead chunks that no query reads; nobody may write meanwhile. H2 would keep them for
@@ -88,7 +88,9 @@ final class Compaction {
           try {
             // H2 may store meanwhile, and must not free what the state on disk still needs.
             keep.invoke(h2.store(), Integer.MAX_VALUE);
-            atAnyAge(h2, same -> rewrite.invoke(h2.file(), MIN_BYTES, NEARLY_EMPTY));
+            atAnyAge(
+                h2,
+                same -> rewrite.invoke(h2.file(), Math.max(MIN_BYTES, bytes / 8), NEARLY_EMPTY));
             rewrite.invoke(h2.file(), bytes, SPARSE);
             keep.invoke(h2.store(), 0);
           } catch (ReflectiveOperationException e) {

@@ -159,8 +159,15 @@ final class RequestWipe {
   }
 
   private boolean hasBodies(EntityManager em, Range range) {
+    Origin origin;
+    try {
+      origin = Origin.parse(range.origin());
+    } catch (IllegalArgumentException e) {
+      // A damaged row must not stop the wipe.
+      return false;
+    }
     return origins
-        .entries(em, Origin.parse(range.origin()))
+        .entries(em, origin)
         .filter(log -> log.bodies(range.first(), range.first() + range.count()) == range.count())
         .isPresent();
   }

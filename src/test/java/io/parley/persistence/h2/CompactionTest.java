@@ -99,6 +99,31 @@ class CompactionTest {
     }
   }
 
+  /** H2 alone would keep every chunk for 45 s, and the file would reach 200 MB. */
+  @Test
+  void theSpaceOfDeletedRowsIsReusedAtOnce(@TempDir Path folder) throws Exception {
+    try (Database database = Database.h2(folder)) {
+      JpaStore store = database.store();
+      Replica replica = open(store);
+      for (int second = 0; second < 50; second++) {
+        WriteBatch batch = replica.begin(0);
+        batch.append("text/plain", new byte[20_000]);
+        for (int i = 0; i < 20; i++) {
+          batch.put("r" + i, "text/plain", new byte[REGISTER_BYTES]);
+        }
+        store.write(batch.changes());
+        replica.install(batch);
+        store.relieve();
+      }
+      long size = Files.size(folder.resolve("parley.mv.db"));
+      assertTrue(size < 70_000_000, "bytes: " + size);
+      ReplicaState written = replica.state();
+      database.crash();
+      replica.reload();
+      assertEquals(written, replica.state());
+    }
+  }
+
   private static Replica open(JpaStore store) {
     return Replica.open("a", store, 1, Duration.ofSeconds(60), new SplittableRandom(1));
   }

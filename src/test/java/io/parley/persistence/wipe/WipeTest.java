@@ -124,6 +124,7 @@ class WipeTest {
       for (int i = 0; i < 70; i++) {
         node.append("a" + i, kept());
       }
+      node.database.execute("update parley_idempotent_answer set origin = '?' where name = 'a1'");
       List<?> responses = requests(node);
       node.transactions.run(em -> {});
       String[] hashes =
