@@ -305,7 +305,7 @@ final class DeltaHandler {
         turn.refuse(Refusal.UNWITNESSED);
         waits = true;
       } else if (batch.pruner().blocksJump(delta)) {
-        cuts.put(origin, new RetentionPeers.Cut(from, start.size()));
+        cuts.put(origin, new RetentionPeers.Cut(from, start));
         waits = true;
       }
     }

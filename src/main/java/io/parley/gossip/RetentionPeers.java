@@ -4,6 +4,8 @@ import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Absence;
 import io.parley.replica.Compatibility;
+import io.parley.replica.LogStart;
+import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
@@ -15,8 +17,8 @@ import java.util.Optional;
 /** What the peers allow this node to drop, as of one turn. */
 public final class RetentionPeers {
 
-  /** A peer has cut a log at this size, beyond its end here. */
-  public record Cut(String peer, long size) {}
+  /** A peer has cut a log beyond its end here. */
+  public record Cut(String peer, LogStart start) {}
 
   private final ReplicaState state;
   private final Group group;
@@ -104,8 +106,17 @@ public final class RetentionPeers {
     group
         .cuts
         .entrySet()
-        .removeIf(one -> state.of(one.getKey()).log().size() >= one.getValue().size());
+        .removeIf(one -> state.of(one.getKey()).log().size() >= one.getValue().start().size());
     return Collections.unmodifiableMap(group.cuts);
+  }
+
+  /** Reports a fork, because the log here has an entry that cannot be among the cut ones. */
+  public void refuse(Cut cut) {
+    OriginState log = state.of(cut.start().origin());
+    group.cuts.remove(log.origin());
+    group.faults.fork(
+        cut.peer(),
+        new Fork(log.origin(), log.version(), log.log().root(), cut.start().frontier().root()));
   }
 
   /** Checks entries that arrived without a body, and returns whether to continue at once. */

@@ -8,6 +8,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param version of the last cut entry
  * @param timestamp of the last cut entry
  * @param edge the hashes of the tiles that are partial at this size, from the highest level to 1
+ * @param streams of the cut entries, ascending; none if they are too many, or unknown
  */
-public record LogStart(Origin origin, long size, long version, long timestamp, List<Hash> edge)
+public record LogStart(
+    Origin origin, long size, long version, long timestamp, List<Hash> edge, List<String> streams)
     implements Attachment {
 
   /** The width of a tile. */
@@ -29,10 +33,13 @@ public record LogStart(Origin origin, long size, long version, long timestamp, L
   private static final int LEVEL_BITS = 8;
   private static final int LEVELS = Limits.VERSION_BITS / LEVEL_BITS;
   private static final int TAG = 1;
+  private static final int MAX_STREAMS = 32;
 
   /** Refuses inconsistent values with an {@link IllegalArgumentException}. */
   public LogStart {
     edge = List.copyOf(edge);
+    streams = Records.ascending("streams", streams, one -> one, MAX_STREAMS);
+    streams.forEach(StreamPattern::requireName);
     Checks.atLeast("timestamp", timestamp, 0);
     if (size < BLOCK || size % BLOCK != 0) {
       throw new IllegalArgumentException("cut: got " + size + ", want a multiple of " + BLOCK);
@@ -55,11 +62,19 @@ public record LogStart(Origin origin, long size, long version, long timestamp, L
         || entries.size() % BLOCK != 0) {
       throw new IllegalArgumentException("The entries are not whole blocks from sequence " + size);
     }
-    return after(before, entries.stream().map(one -> one.entry().leaf()).toList(), last.stamp());
+    SortedSet<String> streams = new TreeSet<>(before == null ? List.of() : before.streams);
+    entries.forEach(one -> streams.add(one.header().stream()));
+    boolean listed = streams.size() <= MAX_STREAMS && (before == null || !before.streams.isEmpty());
+    return after(
+        before,
+        entries.stream().map(one -> one.entry().leaf()).toList(),
+        last.stamp(),
+        listed ? List.copyOf(streams) : List.of());
   }
 
   /** The same from the entries' leaves, and the stamp of the last one. */
-  public static LogStart after(@Nullable LogStart before, List<Hash> leaves, Stamp last) {
+  public static LogStart after(
+      @Nullable LogStart before, List<Hash> leaves, Stamp last, List<String> streams) {
     long size = before == null ? 0 : before.size;
     List<Hash> edge = new ArrayList<>(before == null ? List.of() : before.edge);
     for (Hash leaf : leaves) {
@@ -71,7 +86,12 @@ public record LogStart(Origin origin, long size, long version, long timestamp, L
         edge.add(root);
       }
     }
-    return new LogStart(last.origin(), size, last.version(), last.timestamp(), edge);
+    return new LogStart(last.origin(), size, last.version(), last.timestamp(), edge, streams);
+  }
+
+  /** Whether an entry of this stream can be among the cut ones. */
+  public boolean mayInclude(String stream) {
+    return streams.isEmpty() || streams.contains(stream);
   }
 
   private static int width(long size, int level) {
@@ -106,7 +126,7 @@ public record LogStart(Origin origin, long size, long version, long timestamp, L
 
   /** An upper bound of the bytes that the start at this size takes in a message. */
   static int weight(long size) {
-    return 128 + (Hash.SIZE + 8) * above(size, 0);
+    return 128 + MAX_STREAMS * (StreamPattern.MAX_CHARS + 2) + (Hash.SIZE + 8) * above(size, 0);
   }
 
   @Override
@@ -114,7 +134,7 @@ public record LogStart(Origin origin, long size, long version, long timestamp, L
     return origin.toString();
   }
 
-  /** The canonical bytes; at most 41,000. */
+  /** The canonical bytes; at most 45,000. */
   public byte[] encode() {
     CanonicalWriter out = new CanonicalWriter(TAG);
     out.text(origin.node())
@@ -122,7 +142,8 @@ public record LogStart(Origin origin, long size, long version, long timestamp, L
         .number(size)
         .number(version)
         .number(timestamp)
-        .records(edge, (hash, to) -> to.hash(hash));
+        .records(edge, (hash, to) -> to.hash(hash))
+        .texts(streams);
     return out.toByteArray();
   }
 
@@ -136,7 +157,8 @@ public record LogStart(Origin origin, long size, long version, long timestamp, L
             in.natural(),
             in.natural(),
             in.natural(),
-            in.records(LEVELS * BLOCK, FieldReader::hash));
+            in.records(LEVELS * BLOCK, FieldReader::hash),
+            in.texts(MAX_STREAMS));
     in.end();
     return start;
   }

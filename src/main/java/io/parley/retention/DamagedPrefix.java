@@ -56,7 +56,9 @@ final class DamagedPrefix {
         step.batch()
             .pruner()
             .cutDamaged(
-                LogStart.after(step.store().start(origin).orElse(null), leaves, last), intact);
+                LogStart.after(
+                    step.store().start(origin).orElse(null), leaves, last, theirs.streams()),
+                intact);
         return;
       }
     }
@@ -80,7 +82,7 @@ final class DamagedPrefix {
       List<EntrySummary> page =
           rows.stream().flatMap(Optional::stream).map(EntrySummary::of).toList();
       if (ahead != null) {
-        LogCutter.expire(step, page, ahead.peer());
+        LogCutter.expire(step, page, ahead);
       }
       if (rows.isEmpty()
           || step.batch().pruner().isFull()

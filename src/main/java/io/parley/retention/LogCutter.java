@@ -71,7 +71,9 @@ final class LogCutter {
       List<EntrySummary> block =
           step.store().summaries(origin, null, after, log.version(), LogStart.BLOCK);
       if (ahead != null) {
-        expire(step, block, ahead.peer());
+        if (!expire(step, block, ahead)) {
+          return false;
+        }
       } else {
         block.stream()
             .filter(one -> stays(step, one))
@@ -95,8 +97,15 @@ final class LogCutter {
     return more;
   }
 
-  /** The peer's records arrive only after the jump, and no body goes without one (I19). */
-  static void expire(Step step, List<EntrySummary> entries, String peer) {
+  /**
+   * The peer's records arrive only after the jump, and no body goes without one (I19). Returns
+   * false if the cut is of another history.
+   */
+  static boolean expire(Step step, List<EntrySummary> entries, RetentionPeers.Cut ahead) {
+    if (!entries.stream().allMatch(one -> ahead.start().mayInclude(one.header().stream()))) {
+      step.peers().refuse(ahead);
+      return false;
+    }
     SortedMap<String, Stamp> last = new TreeMap<>();
     entries.stream()
         .filter(one -> !hasExpired(step, one))
@@ -109,8 +118,10 @@ final class LogCutter {
                   entry.origin(),
                   Math.max(entry.version(), step.removals().expiredUpTo(entry.origin(), stream)));
           step.batch()
-              .writeImplied(stamp -> new ExpiryCell(stamp, stream, upTo, peer, entry.timestamp()));
+              .writeImplied(
+                  stamp -> new ExpiryCell(stamp, stream, upTo, ahead.peer(), entry.timestamp()));
         });
+    return true;
   }
 
   static boolean hasExpired(Step step, EntrySummary entry) {

@@ -128,6 +128,7 @@ class PrunedForkTest {
     "300, 600, 0",
     "10, 520, 600",
     "10, 600, 300",
+    "10, 300, 600",
     "300, 300, 300"
   })
   void theCutsMayLieOnEitherSideOfTheForkPoint(int before, int onKept, int onGivenUp) {

@@ -119,7 +119,30 @@ class CanonicalTest {
               Long.parseLong(vector.getString("value")));
       case "group", "member", "partition", "moves", "replay" ->
           ofGroup(vector.getString("kind"), new Stamp(origin, version, timestamp));
+      case "retention",
+          "lock",
+          "erasure",
+          "expiry",
+          "counter reset",
+          "maximum reset",
+          "expired register" ->
+          ofRetention(vector.getString("kind"), new Stamp(origin, version, timestamp));
       default -> checkpoint(vector, origin, version, timestamp);
+    };
+  }
+
+  private static Cell ofRetention(String kind, Stamp stamp) {
+    EntryRef ref = new EntryRef(new Origin("b", 2), 7);
+    return switch (kind) {
+      case "retention" ->
+          new RetentionCell(stamp, "s", new RetentionLimits(1, 2, 3), new RetentionLimits(4, 5, 6));
+      case "lock" -> new ErasureLockCell(stamp, "s");
+      case "erasure" ->
+          new ErasureCell(stamp, "why", "admin", ErasureCell.hashOf("k"), null, List.of("s"), null);
+      case "expiry" -> new ExpiryCell(stamp, "s", ref, null, 9);
+      case "counter reset" -> new CounterCell(stamp, "c", new PnCounter.Share(5, 1), 0, ref, 9);
+      case "maximum reset" -> new MaxCell(stamp, "m", 5, 9, true);
+      default -> new RegisterCell(stamp, "r", null, null, 0, new Stamp(ref.origin(), 7, 9));
     };
   }
 

@@ -53,6 +53,6 @@ class LogStartTest {
     assertThrows(IllegalArgumentException.class, () -> LogStart.after(null, entries(256, 512)));
     assertThrows(
         IllegalArgumentException.class,
-        () -> new LogStart(ORIGIN, 512, 512, 1, List.of(Hash.sha256())));
+        () -> new LogStart(ORIGIN, 512, 512, 1, List.of(Hash.sha256()), List.of()));
   }
 }

@@ -295,7 +295,10 @@ public final class RandomMessages {
         to,
         cells,
         head,
-        pruned ? new LogStart(origin, 512, from + 512, timestamp, List.of(hash(), hash())) : null,
+        pruned
+            ? new LogStart(
+                origin, 512, from + 512, timestamp, List.of(hash(), hash()), List.of("a"))
+            : null,
         pruned ? new Stamp(origin, from + 1, timestamp) : null);
   }
 
