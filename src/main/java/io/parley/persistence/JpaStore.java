@@ -12,6 +12,7 @@ import io.parley.persistence.index.IndexWriter;
 import io.parley.persistence.index.JpaLogIndex;
 import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.log.Origins;
+import io.parley.persistence.log.RecentSummaries;
 import io.parley.persistence.schema.Migration;
 import io.parley.persistence.transaction.CommitCounter;
 import io.parley.persistence.transaction.DatabaseHealth;
@@ -67,6 +68,7 @@ public final class JpaStore implements Store {
   private final Reads reads;
   private final Origins origins = new Origins();
   private final IndexWriter indexWriter = new IndexWriter();
+  private final RecentSummaries summaries = indexWriter.summaries();
   private final JpaLogIndex index;
   private final Commits commits;
   private final Suspects suspects = new Suspects();
@@ -130,6 +132,7 @@ public final class JpaStore implements Store {
   void repair(List<? extends Cell> cells, Consumer<EntityManager> work) {
     bounds.include(cells);
     commits.run(work);
+    summaries.clear();
   }
 
   public RemovedNames removedNames() {
@@ -163,6 +166,7 @@ public final class JpaStore implements Store {
     }
     indexWriter.committed();
     answers.resetCount();
+    summaries.clear();
     visible.loaded(contents[0].states());
     loads.incrementAndGet();
     return contents[0];
@@ -247,15 +251,16 @@ public final class JpaStore implements Store {
   private <C extends NamedCell> List<C> named(
       EntityManager em, CellKind<C> kind, String name, long from, long to) {
     List<CellRow> rows =
-        em.createQuery(
-                "select c from CellRow c where c.kind = :kind and c.name = :name"
-                    + " and c.id >= :from and c.id <= :to order by c.id",
-                CellRow.class)
-            .setParameter("kind", kind.tag())
-            .setParameter("name", name)
-            .setParameter("from", from)
-            .setParameter("to", to)
-            .getResultList();
+        Statements.query(
+            em,
+            "select "
+                + CellRow.COLUMNS
+                + " from parley_cell where kind = ? and name = ? and id >= ? and id <= ? order by id",
+            CellRow::new,
+            kind.tag(),
+            name,
+            from,
+            to);
     return CellRow.cells(em, origins, rows).stream().map(kind.type()::cast).toList();
   }
 
@@ -287,7 +292,8 @@ public final class JpaStore implements Store {
   @Override
   public List<EntrySummary> summaries(
       Origin origin, @Nullable String stream, long after, long upTo, int max) {
-    return index.summaries(origin, stream, after, upTo, max);
+    versions.require(origin, upTo);
+    return summaries.read(index::summaries, origin, stream, after, upTo, max);
   }
 
   @Override
@@ -363,6 +369,7 @@ public final class JpaStore implements Store {
     commits.write(new Commit(changes, answers, checkpoints));
     versions.committed(changes.origins());
     visible.written();
+    summaries.written(changes);
     this.answers.addToCount(answers.size());
   }
 
@@ -391,11 +398,13 @@ public final class JpaStore implements Store {
   public void reissue(Reissue reissue) {
     bounds.forgetTimestamps(reissue.restamping().state().origin());
     commits.rewrite(em -> new SuffixWriter(em, origins, indexWriter).reissue(reissue));
+    summaries.clear();
   }
 
   @Override
   public void truncate(Truncation truncation) {
     commits.rewrite(em -> new SuffixWriter(em, origins, indexWriter).truncate(truncation));
+    summaries.clear();
   }
 
   /** {@inheritDoc} Writes to database pages that nothing else uses. */

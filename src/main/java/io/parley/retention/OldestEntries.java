@@ -20,7 +20,7 @@ import java.util.function.ToLongFunction;
 final class OldestEntries {
 
   private static final int FIRST_CHUNK = 4;
-  private static final int MAX_CHUNK = 512;
+  private static final int MAX_CHUNK = 2048;
 
   private final Store store;
   private final ReplicaState state;

@@ -70,6 +70,7 @@ class PostgresTest {
   }
 
   @Nested
+  @Tag(Tier.FULL)
   class Pruned extends PrunedStoreTest {
     @Override
     Address address() throws SQLException {

@@ -135,6 +135,19 @@ class PrunedStoreTest {
   }
 
   @Test
+  void aCutTakesItsTotalsFromHeadersThatWereJustRead() {
+    both.append(A, 2 * BLOCK + 9, one -> one.attributes().key() == null ? one : one.without(ERASED))
+        .commit();
+    both.store.summaries(A, null, 0, both.state().version(A), 999);
+    both.cut(A, BLOCK).commit();
+    both.check();
+    both.stored(A).stream().limit(9).forEach(one -> both.change(one.without(EXPIRED)));
+    both.commit();
+    both.cut(A, 2 * BLOCK).commit();
+    both.check();
+  }
+
+  @Test
   void idsExpireWithoutTheirBodiesUnlessTheyArrivedSo() {
     both.append(A, 40).append(B, 40, one -> one.without(ERASED)).commit();
     both.stored(A).forEach(one -> both.change(one.without(EXPIRED)));

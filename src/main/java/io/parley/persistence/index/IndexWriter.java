@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.OriginKey;
+import io.parley.persistence.log.RecentSummaries;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Entry;
 import io.parley.replica.LogIndex.StreamSummary;
@@ -32,6 +33,7 @@ public final class IndexWriter {
           + " last_id = ?, last_stamp = ? where id = ?";
 
   private final AtomicReference<StreamCatalog> published = new AtomicReference<>();
+  private final RecentSummaries summaries = new RecentSummaries();
 
   /** The stream of each open run, by the origin's number, as far as it was needed. */
   private final Map<Integer, Integer> openRuns = new HashMap<>();
@@ -51,6 +53,11 @@ public final class IndexWriter {
       published.compareAndSet(null, read.get());
     }
     return Objects.requireNonNull(published.get());
+  }
+
+  /** The store fills it, which spares a cut the reading of its rows. */
+  public RecentSummaries summaries() {
+    return summaries;
   }
 
   /** Reads the streams anew. */
@@ -73,6 +80,7 @@ public final class IndexWriter {
   public void forget() {
     catalog = null;
     openRuns.clear();
+    summaries.clear();
     pruned.clear();
     added.clear();
   }
@@ -101,7 +109,7 @@ public final class IndexWriter {
    * @param changed stored entries as they are from now on, in any order
    */
   public void prune(EntryTable table, List<Entry> changed, @Nullable LogStart start) {
-    for (String stream : new LogPruner(table, known(table.em())).run(changed, start)) {
+    for (String stream : new LogPruner(table, known(table.em()), summaries).run(changed, start)) {
       pruned.put(stream, StreamCatalog.read(table.em(), stream));
     }
   }
@@ -130,7 +138,7 @@ public final class IndexWriter {
       updateTotals(table, "first_stamp = ? where first_id = ?", entry.timestamp(), id);
       updateTotals(table, "last_stamp = ? where last_id = ?", entry.timestamp(), id);
     }
-    new LogPruner(table, known(em)).repaired(entries);
+    new LogPruner(table, known(em), summaries).repaired(entries);
     load(em);
   }
 

@@ -3,9 +3,11 @@ package io.parley.persistence.index;
 import io.parley.persistence.log.EntryRow;
 import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.OriginKey;
+import io.parley.persistence.log.RecentSummaries;
 import io.parley.persistence.transaction.Statements;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryHeader;
+import io.parley.replica.EntrySummary;
 import io.parley.replica.Identity;
 import io.parley.replica.Limits;
 import io.parley.replica.LogStart;
@@ -30,16 +32,18 @@ final class LogPruner {
   private final EntryTable table;
   private final EntityManager em;
   private final StreamCatalog catalog;
+  private final RecentSummaries recent;
   private final Map<String, TotalsChange> totals = new HashMap<>();
   private final List<Key> droppedKeys = new ArrayList<>();
 
   /** The ids of damaged rows, whose keys are unknown. */
   private final List<Long> lostKeys = new ArrayList<>();
 
-  LogPruner(EntryTable table, StreamCatalog catalog) {
+  LogPruner(EntryTable table, StreamCatalog catalog, RecentSummaries recent) {
     this.table = table;
     this.em = table.em();
     this.catalog = catalog;
+    this.recent = recent;
   }
 
   /** Returns the streams whose totals have changed. */
@@ -103,7 +107,16 @@ final class LogPruner {
   }
 
   private EntryTable cut(LogStart start) {
-    dropBodiesBefore(start.size());
+    List<EntrySummary> known = recent.known(table.origin(), table.cutVersion(), start.version());
+    List<EntryHeader> bodies =
+        known.stream().filter(EntrySummary::hasBody).map(EntrySummary::header).toList();
+    // Only the rows have the keys.
+    if (known.size() == start.size() - table.first()
+        && bodies.stream().allMatch(one -> one.partition() == EntryHeader.NO_PARTITION)) {
+      bodies.forEach(header -> totals(header.stream()).drop(header));
+    } else {
+      dropBodiesBefore(start.size());
+    }
     long from = table.id(table.first());
     long to = table.id(start.size());
     for (long flag : new long[] {0, IdentityRow.KEPT}) {

@@ -1,0 +1,145 @@
+package io.parley.persistence.log;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.BodyChange;
+import io.parley.replica.Changes;
+import io.parley.replica.EntrySummary;
+import io.parley.replica.LogStart;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last results of {@link io.parley.replica.Store#summaries}. Retention reads each header to
+ * plan its expiry, and again in the next commit to apply it, while writes wait. Thread-safe.
+ */
+public final class RecentSummaries {
+  /** A few steps of the cleaner; about 4 MiB. */
+  private static final int MAX_ENTRIES = 16_384;
+
+  private static final int MAX_PAGES = 256;
+
+  /** Reads from the database. */
+  public interface Source {
+    List<EntrySummary> read(Origin origin, @Nullable String stream, long after, long upTo, int max);
+  }
+
+  /** All entries of a stream, or of all streams, after a version and up to the last of them. */
+  private record Page(
+      Origin origin, @Nullable String stream, long after, List<EntrySummary> entries) {
+    long end() {
+      return entries.get(entries.size() - 1).version();
+    }
+
+    List<EntrySummary> after(long version) {
+      return entries.subList(
+          (int) LogSearch.first(i -> entries.get((int) i).version() > version, 0, entries.size()),
+          entries.size());
+    }
+
+    /** Whether it has the next entries of a stream, or of all streams, after a version. */
+    boolean continues(@Nullable String wanted, long version) {
+      return version >= after
+          && version < end()
+          && (stream == null || stream.equals(wanted) || hasAllAfter(version));
+    }
+
+    private boolean hasAllAfter(long version) {
+      EntrySummary first = entries.get(0);
+      return first.version() <= version + 1
+          && entries.get(entries.size() - 1).header().sequence() - first.header().sequence()
+              < entries.size();
+    }
+  }
+
+  private final Deque<Page> pages = new ArrayDeque<>();
+
+  /** Keeps out a page that was read before a change. */
+  private long changes;
+
+  /** The first entries of all streams in a range of versions, as far as they need no query. */
+  public List<EntrySummary> known(Origin origin, long after, long upTo) {
+    return read((same, stream, from, to, max) -> List.of(), origin, null, after, upTo, MAX_ENTRIES);
+  }
+
+  /** As {@link io.parley.replica.Store#summaries}. */
+  public List<EntrySummary> read(
+      Source source, Origin origin, @Nullable String stream, long after, long upTo, int max) {
+    List<EntrySummary> found = new ArrayList<>();
+    long at = after;
+    while (found.size() < max && at < upTo) {
+      Page page = find(origin, stream, at);
+      if (page == null) {
+        long before = changes();
+        List<EntrySummary> rest = source.read(origin, stream, at, upTo, max - found.size());
+        add(new Page(origin, stream, at, rest), before);
+        found.addAll(rest);
+        break;
+      }
+      page.after(at).stream()
+          .takeWhile(one -> one.version() <= upTo)
+          .filter(one -> stream == null || stream.equals(one.header().stream()))
+          .limit(max - (long) found.size())
+          .forEach(found::add);
+      at = page.end();
+    }
+    return found;
+  }
+
+  private synchronized @Nullable Page find(Origin origin, @Nullable String stream, long after) {
+    return pages.stream()
+        .filter(page -> page.origin().equals(origin) && page.continues(stream, after))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private synchronized long changes() {
+    return changes;
+  }
+
+  private synchronized void add(Page page, long changesBefore) {
+    if (changes == changesBefore && !page.entries().isEmpty()) {
+      pages.add(page);
+      int size = pages.stream().mapToInt(one -> one.entries().size()).sum();
+      while (size > MAX_ENTRIES || pages.size() > MAX_PAGES) {
+        size -= pages.remove().entries().size();
+      }
+    }
+  }
+
+  /** Call it after a commit. Forgets each log up to its last changed entry. */
+  public void written(Changes commit) {
+    Map<Origin, Long> changed = new HashMap<>();
+    commit.attached(LogStart.class).forEach(start -> changed.put(start.origin(), start.version()));
+    commit
+        .attached(BodyChange.class)
+        .forEach(one -> changed.merge(one.entry().origin(), one.entry().version(), Math::max));
+    if (!changed.isEmpty()) {
+      forgetUpTo(changed);
+    }
+  }
+
+  private synchronized void forgetUpTo(Map<Origin, Long> versions) {
+    List<Page> old = List.copyOf(pages);
+    clear();
+    for (Page page : old) {
+      long version = versions.getOrDefault(page.origin(), 0L);
+      if (version <= page.after()) {
+        pages.add(page);
+      } else if (version < page.end()) {
+        pages.add(
+            new Page(page.origin(), page.stream(), version, List.copyOf(page.after(version))));
+      }
+    }
+  }
+
+  /** Call it after any other change of entries. */
+  public synchronized void clear() {
+    changes++;
+    pages.clear();
+  }
+}
