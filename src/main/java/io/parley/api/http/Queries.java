@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Treats an empty query parameter as absent, as a script sends it on its first call. */
 public final class Queries {
   /** The prefixes of a watch. An empty one selects every name. */
-  private static final Set<String> MEANINGFUL = Set.of("counters=", "registers=");
+  private static final Set<String> MEANINGFUL = Set.of("counters=", "maxima=", "registers=");
 
   private Queries() {}
 

@@ -198,7 +198,11 @@ class ApiInputIT extends ApiTest {
 
   @Test
   void streamsTellProxiesNotToBuffer() throws Exception {
-    for (String path : List.of("/log/events?after=", "/watch?counters=&after=&synced=True")) {
+    for (String path :
+        List.of(
+            "/log/events?after=",
+            "/watch?maxima=&synced=true",
+            "/watch?counters=&after=&synced=True")) {
       HttpResponse<InputStream> stream = api.stream(path);
       stream.body().close();
       assertEquals(200, stream.statusCode());
