@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.Tier;
 import io.parley.it.api.ApiTest;
-import io.parley.it.support.Admin;
 import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
@@ -179,17 +178,24 @@ class PageRetentionIT extends ApiTest {
   void aReaderGetsNoControls() {
     append(name, "readable");
     write("POST", "/counters/" + name + "/increments", "{}", 200);
-    page.logIn(server, Admin.READER, Admin.password());
-    openFiltered("storage", "largest first");
-    page.see(keyed(name), "For ever");
-    assertNoControls();
-    openFiltered("counters", "Maxima");
-    page.see(name);
-    assertNoControls();
-    search("stream=" + name);
-    page.click(NEWEST);
-    page.see(".details", "Download");
-    assertNoControls();
+    String password = "the password of a reader";
+    String user = "{\"password\":\"" + password + "\",\"roles\":[\"parley-reader\"]}";
+    write("PUT", "/users/" + name, user, 201);
+    try {
+      page.logIn(server, name, password);
+      openFiltered("storage", "largest first");
+      page.see(keyed(name), "For ever");
+      assertNoControls();
+      openFiltered("counters", "Maxima");
+      page.see(name);
+      assertNoControls();
+      search("stream=" + name);
+      page.click(NEWEST);
+      page.see(".details", "Download");
+      assertNoControls();
+    } finally {
+      api.call("DELETE", "/users/" + name, null).is(204);
+    }
   }
 
   private void assertNoControls() {
