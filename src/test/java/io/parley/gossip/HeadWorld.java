@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Nodes that sign through kills, power cuts, lost disks, new keys, restamping and an upgrade, on a
- * network that loses, doubles and delays messages (I17). It is apart from {@link SimulatedWorld},
- * whose history cannot follow a restamping.
+ * Nodes that sign through kills, power cuts, lost disks, new keys, restamping, and an upgrade or
+ * retention, on a network that loses, doubles and delays messages (I17). It is apart from {@link
+ * SimulatedWorld}, whose history cannot follow a restamping.
  */
 final class HeadWorld {
   static final List<String> REACHED =
@@ -31,6 +31,7 @@ final class HeadWorld {
           "wiped",
           "signed entries restamped",
           "upgraded",
+          "cut",
           "CUSTODIAN",
           "Proofs");
 
@@ -43,6 +44,7 @@ final class HeadWorld {
 
   private final Random random;
   private final double loss;
+  private final boolean retention;
   private final List<SigningMachine> machines = new ArrayList<>();
   private final List<Flight> flights = new ArrayList<>();
   private final Set<String> cutOff = new HashSet<>();
@@ -64,6 +66,7 @@ final class HeadWorld {
       machines.add(machine);
     }
     Server.connect(servers());
+    retention = seed % 3 != 0 && machines.stream().allMatch(SigningMachine::signs);
   }
 
   SimulatedWorld.Outcome run() {
@@ -114,7 +117,11 @@ final class HeadWorld {
       case 15 -> machine.flush();
       default -> {
         if (machine.process.server.gossip.writable() && random.nextBoolean()) {
-          machine.process.append(random.nextInt(60) == 0 ? 260 : 1, "step " + step);
+          machine.process.append(
+              random.nextInt(retention ? 12 : 60) == 0 ? 260 : 1, "step " + step);
+          if (retention) {
+            machine.process.keep(5);
+          }
         }
       }
     }
@@ -193,6 +200,9 @@ final class HeadWorld {
       int phase = step + 3 * machines.indexOf(machine);
       if (phase % (STEPS_PER_TICK / 2) == 0) {
         server.round();
+        if (retention) {
+          machine.process.clean();
+        }
       }
       while (!machine.tasks.isEmpty() && random.nextInt(8) > 0) {
         machine.tasks.remove().run();
@@ -274,6 +284,10 @@ final class HeadWorld {
 
   private void verify(SigningMachine machine) {
     HeadsState state = machine.process.heads.state();
+    if (machine.process.server.replica.state().origins().keySet().stream()
+        .anyMatch(origin -> machine.process.first(origin) > 0)) {
+      count("cut");
+    }
     for (Evidence evidence : state.evidence()) {
       Violation.unless(
           evidence.kind() == Evidence.Kind.WITHDRAWN,

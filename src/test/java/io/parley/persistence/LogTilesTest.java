@@ -1,5 +1,6 @@
 package io.parley.persistence;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,20 +8,27 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
 import io.parley.head.LogTiles;
+import io.parley.head.PrunedException;
 import io.parley.local.MemoryStore;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import io.parley.persistence.log.JpaLogTiles;
 import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.log.TileRow;
+import io.parley.persistence.log.TileWriter;
 import io.parley.released.Folders;
 import io.parley.released.Released;
+import io.parley.replica.Cell;
 import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
+import io.parley.replica.Delta;
 import io.parley.replica.Entry;
+import io.parley.replica.LogStart;
 import io.parley.replica.OriginState;
 import io.parley.replica.Replica;
 import io.parley.replica.Replicas;
+import io.parley.replica.Stamp;
+import io.parley.replica.Store;
 import io.parley.replica.StoreException;
 import io.parley.tlog.Tile;
 import io.parley.tlog.TiledTree;
@@ -28,6 +36,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -44,6 +53,7 @@ class LogTilesTest {
   private final List<Hash> leaves = new ArrayList<>();
   private RepairingNode node;
   private LogTiles tiles;
+  private int first;
 
   @BeforeEach
   void open() {
@@ -75,7 +85,8 @@ class LogTilesTest {
   private void assertProves(LogTiles source, int size) {
     Hash root = MerkleTree.root(leaves.subList(0, size));
     assertEquals(root, source.tree(A, size).root(), "size " + size);
-    for (int index : List.of(0, size / 2, size - 1)) {
+    for (int index :
+        size <= first ? List.<Integer>of() : List.of(first, (first + size) / 2, size - 1)) {
       assertTrue(
           source.tree(A, size).inclusion(index).verify(leaves.get(index), root),
           index + " of " + size);
@@ -98,6 +109,91 @@ class LogTilesTest {
     assertEquals(List.of(), node.rows.takeSuspects());
     damageTile(1, 0);
     assertProves(uncached(), leaves.size());
+  }
+
+  private static void cut(Replica replica, Store store, long at) {
+    long from = replica.state().of(A).pruning().firstSequence();
+    Replicas.write(
+        replica,
+        batch -> batch.pruner().cut(store.summaries(A, null, from, at, (int) (at - from))));
+  }
+
+  @Test
+  void aCutKeepsEarlierSizesProvableAndADamagedTileBelowItIsPruned() {
+    growTo(768);
+    cut(node.replica, node.store, 768);
+    List.of(7, 256, 700, 768).forEach(size -> assertProves(uncached(), size));
+    growTo(1100);
+    damageTile(0, 1);
+    assertThrows(PrunedException.class, () -> uncached().tree(A, 300).root());
+    assertProves(uncached(), 1100);
+    assertEquals(List.of(), node.rows.takeSuspects());
+    damageTile(0, 3);
+    assertProves(uncached(), 1100);
+    assertEquals(List.of(Damage.entry(A, 1023)), node.rows.takeSuspects());
+  }
+
+  /** Merges the log of another node that is cut at {@code at}. */
+  private void jump(int at, int size) {
+    first = at;
+    while (leaves.size() < at) {
+      leaves.add(Hash.sha256(new byte[] {(byte) (leaves.size() % 251)}));
+    }
+    List<Hash> edge = new ArrayList<>();
+    for (int from = 0, span; from < at; from += span) {
+      span = at - from >= 65_536 ? 65_536 : 256;
+      edge.add(MerkleTree.root(leaves.subList(from, from + span)));
+    }
+    List<Cell> entries = new ArrayList<>();
+    for (int i = at; i < size; i++) {
+      Entry entry = new Entry(new Stamp(A, i + 1, i + 1), i, "x", new byte[16], new byte[1]);
+      entries.add(entry);
+      leaves.add(entry.leaf());
+    }
+    Delta delta =
+        new Delta(
+            A,
+            node.replica.state().version(A),
+            size,
+            entries,
+            null,
+            new LogStart(A, at, at, at, edge, List.of()),
+            null);
+    Replicas.write(
+        node.replica,
+        batch ->
+            assertDoesNotThrow(
+                () -> batch.apply(List.of(delta), Set.of(), origin -> Long.MAX_VALUE)));
+  }
+
+  @Test
+  void aLogThatBeginsAtACutCompletesItsUpperTilesAndKeepsThemWhenItsLeavesGo() {
+    node.database.close();
+    node = new RepairingNode("b", Database.h2(folder.resolve("b")));
+    tiles = uncached();
+    jump(130_816, 131_328);
+    List.of(65_536, 65_792, 130_816, 130_817, 131_072, 131_328)
+        .forEach(size -> assertProves(tiles, size));
+    for (int size : List.of(1, 256, 130_815)) {
+      assertThrows(PrunedException.class, () -> tiles.tree(A, size).root());
+    }
+
+    cut(node.replica, node.store, 131_328);
+    int next = 131_072 + (int) TileWriter.KEPT_LEAVES;
+    jump(next, next + 3);
+    List.of(130_816, next, next + 3).forEach(size -> assertProves(uncached(), size));
+    assertThrows(PrunedException.class, () -> tiles.read(A, new Tile(0, 511, 256)));
+    int left =
+        node.store
+            .reads()
+            .read(
+                "tiles",
+                em ->
+                    em.createQuery("select t.id from TileRow t", Long.class)
+                        .getResultList()
+                        .size());
+    assertEquals(2, left, "tiles 0/512 and 1/001");
+    assertEquals(List.of(), node.rows.takeSuspects());
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.parley.access.Role;
 import io.parley.api.tlog.ReceiptRequest.Query;
 import io.parley.gossip.Peer;
 import io.parley.merkle.Hash;
+import io.parley.replica.Absence;
 import io.parley.tlog.ProvedEntry;
 import io.parley.tlog.Receipt;
 import java.time.Duration;
@@ -68,6 +69,20 @@ class ReceiptRequestTest {
     }
     assertRefused("not-signed", "/290 yet; retry", () -> proved(290, DEFAULTS));
     assertRefused("unknown-name", "from 0 to 299", () -> request(300, DEFAULTS));
+  }
+
+  @Test
+  void anEntryWithoutABodyIsProvedUntilItIsCut() {
+    node.publish(node.head(300, "n1"));
+    ReceiptRequest waiting = request(7, new Query(null, null, "false"));
+    node.cutFirstTile();
+    node.dropBody(256, new Absence(Absence.Cause.EXPIRED, 1, null));
+    node.dropBody(257, new Absence(Absence.Cause.ERASED, 1, "asked"));
+    assertNull(proved(256, DEFAULTS).payload());
+    assertNull(proved(257, new Query(null, null, "true")).key());
+    assertEquals("k", proved(258, DEFAULTS).key());
+    assertRefused("expired", "256", () -> request(255, DEFAULTS));
+    assertRefused("expired", "256", waiting::read);
   }
 
   @Test
