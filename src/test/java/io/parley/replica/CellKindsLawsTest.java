@@ -84,14 +84,11 @@ class CellKindsLawsTest {
     List<NamedCell> rivals = new ArrayList<>();
     while (rivals.size() < count) {
       Stamp stamp = stamp();
-      NamedCell next = cells.next(kind, stamp);
-      if (checkpoint) {
-        next = cells.next(stamp);
-      }
+      CellKind<?> any = checkpoint ? CellKinds.ALL.get(random.nextInt(CellKinds.ALL.size())) : kind;
+      if (checkpoint && !CheckpointCell.class.isAssignableFrom(any.type())) { continue; }
+      NamedCell next = cells.next(any, stamp);
       boolean competes =
-          checkpoint
-              ? next instanceof CheckpointCell
-              : next.name().equals("a") || next instanceof ErasureCell;
+          checkpoint || next.name().equals("a") || next instanceof ErasureCell;
       if (competes && stamps.add(stamp)) {
         rivals.add(next);
       }
