@@ -165,7 +165,7 @@ class SimulatorCanFailTest {
   @Test
   void aHeadOverEntriesThatAreNotOnDiskIsNoticed() throws Exception {
     core.replace(HeadSigner.class, "force", Breakages.NeverForces.class);
-    assertNoticed(HeadWorld.class, "I17 .* contradicts", 0);
+    assertNoticed(HeadWorld.class, "I17 .* contradicts", 11);
   }
 
   @Test

@@ -85,10 +85,11 @@ class CellKindsLawsTest {
     while (rivals.size() < count) {
       Stamp stamp = stamp();
       CellKind<?> any = checkpoint ? CellKinds.ALL.get(random.nextInt(CellKinds.ALL.size())) : kind;
-      if (checkpoint && !CheckpointCell.class.isAssignableFrom(any.type())) { continue; }
+      if (checkpoint && !CheckpointCell.class.isAssignableFrom(any.type())) {
+        continue;
+      }
       NamedCell next = cells.next(any, stamp);
-      boolean competes =
-          checkpoint || next.name().equals("a") || next instanceof ErasureCell;
+      boolean competes = checkpoint || next.name().equals("a") || next instanceof ErasureCell;
       if (competes && stamps.add(stamp)) {
         rivals.add(next);
       }
