@@ -6013,7 +6013,7 @@ components:
       properties:
         stream: {$ref: '#/components/schemas/StreamName'}
         kind: {type: string, enum: [peer, group, state, parked, stream, identity], description: With `stream` and `identity` only headers stay}
-        name: {type: string, description: 'The peer, group or other stream; `*` for nodes that are only configured. Absent if the caller may not read it'}
+        name: {type: string, description: 'The peer, group or other stream; `*` for nodes that this one has never met. Absent if the caller may not read it'}
         since: {$ref: '#/components/schemas/Time'}
     RetentionStatus:
       type: object

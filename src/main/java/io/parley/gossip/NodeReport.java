@@ -4,7 +4,7 @@ import io.parley.merkle.Hash;
 import java.util.Objects;
 
 /**
- * What a node says about itself, for display on other nodes. The protocol uses none of it.
+ * What a node says about itself, for display on other nodes. Replication uses none of it.
  *
  * @param release of Parley, at most {@link #MAX_RELEASE_CHARS}
  * @param started when it started, by its own clock, microseconds since the epoch
@@ -13,6 +13,7 @@ import java.util.Objects;
  * @param queued writes that wait
  * @param state the digest of its replica's state
  * @param damaged rows of its database that are damaged and not repaired yet
+ * @param peers how many it expects. A node that knows fewer must not drop what those may need
  */
 public record NodeReport(
     String release,
@@ -21,7 +22,8 @@ public record NodeReport(
     long writes,
     long queued,
     Hash state,
-    long damaged) {
+    long damaged,
+    long peers) {
   /** The longest name of a release. */
   public static final int MAX_RELEASE_CHARS = 64;
 
@@ -38,13 +40,14 @@ public record NodeReport(
     atLeastNone("writes", writes);
     atLeastNone("queued", queued);
     atLeastNone("damaged", damaged);
+    atLeastNone("peers", peers);
     Objects.requireNonNull(state, "state");
   }
 
   /** The report of a node without damage. */
   public NodeReport(
       String release, long started, String problem, long writes, long queued, Hash state) {
-    this(release, started, problem, writes, queued, state, 0);
+    this(release, started, problem, writes, queued, state, 0, 0);
   }
 
   /** An upper bound of its size in a message, in bytes. UTF-8 needs up to 3 per UTF-16 unit. */

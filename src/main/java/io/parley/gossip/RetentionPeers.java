@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /** What the peers allow this node to drop, as of one turn. */
 public final class RetentionPeers {
@@ -25,6 +26,7 @@ public final class RetentionPeers {
   private final Compatibility versions;
   private final MissingBodies bodies;
   private final List<Peer> peers;
+  private final int known;
 
   RetentionPeers(
       ReplicaState state,
@@ -36,6 +38,7 @@ public final class RetentionPeers {
     this.group = group;
     this.versions = versions;
     this.bodies = bodies;
+    this.known = all.size();
     this.peers =
         all.stream()
             .filter(
@@ -50,9 +53,17 @@ public final class RetentionPeers {
         : group.stability.stable().minimum(state.version());
   }
 
-  /** The number of nodes that stability covers, including this one. */
-  public int nodes() {
-    return 1 + peers.size();
+  /**
+   * Whether the cluster has nodes that this one has never met, as after a lost database.
+   *
+   * @param configured the number of nodes to assume while no peer is known
+   */
+  public boolean hasUnknownNodes(IntSupplier configured) {
+    return known == 0
+        ? configured.getAsInt() > 1
+        : peers.stream()
+            .flatMap(peer -> peer.report().stream())
+            .anyMatch(report -> report.peers() > known);
   }
 
   /** Whether every node speaks a protocol with pruning. */

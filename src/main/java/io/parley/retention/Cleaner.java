@@ -38,7 +38,7 @@ public final class Cleaner {
    *
    * @param tombstones how long a tombstone stays at least, for watchers that resume
    * @param identities how long a header with an identity stays at least
-   * @param minNodes nothing is stable while fewer nodes are known, as after a lost database
+   * @param minNodes the number of nodes to assume while no peer is known, as after a lost database
    */
   public record Options(Duration tombstones, Duration identities, IntSupplier minNodes) {
 
@@ -110,7 +110,7 @@ public final class Cleaner {
             replica,
             batch,
             peers,
-            peers.nodes() < options.minNodes().getAsInt() ? VersionVector.EMPTY : peers.stable(),
+            peers.hasUnknownNodes(options.minNodes()) ? VersionVector.EMPTY : peers.stable(),
             now);
     Jobs current = jobs();
     if (second != TimeUnit.MICROSECONDS.toSeconds(now)) {

@@ -10,7 +10,7 @@ public record Hold(String stream, Kind kind, String name, long since) {
 
   /** What needs the entry. */
   public enum Kind {
-    /** A peer has not confirmed it. The name is {@code *} for nodes that are only configured. */
+    /** A peer has not confirmed it. The name is {@code *} for nodes that this one has never met. */
     PEER,
     /** A group has not acknowledged it. */
     GROUP,

@@ -143,7 +143,8 @@ final class Decoding {
         report.getWrites(),
         report.getQueued(),
         hash(report.getState()),
-        report.getDamaged());
+        report.getDamaged(),
+        report.getPeers());
   }
 
   private BriefMessage brief(BriefBody body) {

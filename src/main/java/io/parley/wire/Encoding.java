@@ -183,6 +183,7 @@ final class Encoding {
         .setWrites(report.writes())
         .setQueued(report.queued())
         .setDamaged(report.damaged())
+        .setPeers(report.peers())
         .setState(hash(report.state()))
         .build();
   }

@@ -45,7 +45,6 @@ class CleanerTest {
   private final List<Server> all = Server.group(2);
   private final Server node = all.get(0);
   private final Map<Server, Cleaner> cleaners = new HashMap<>();
-  private int minNodes = 1;
 
   private Cleaner cleaner(Server server) {
     return cleaners.computeIfAbsent(
@@ -56,7 +55,7 @@ class CleanerTest {
                 server.gossip,
                 server.store.index(),
                 key -> Optional.empty(),
-                new Cleaner.Options(Duration.ofHours(1), Duration.ofHours(3), () -> minNodes)));
+                new Cleaner.Options(Duration.ofHours(1), Duration.ofHours(3), () -> 3)));
   }
 
   private void run(long micros) {
@@ -187,7 +186,7 @@ class CleanerTest {
   }
 
   @Test
-  void tombstonesWaitForTheirAgeAndForConfiguredNodes() {
+  void tombstonesWaitForTheirAgeAndForNodesThatOnlyAPeerKnows() {
     node.turn(
         batch -> {
           batch.increment("c", 5);
@@ -199,10 +198,10 @@ class CleanerTest {
     run(0);
     Origin origin = node.replica.state().current();
     Digest digest = node.replica.digest();
-    minNodes = 3;
+    all.get(1).gossip.report(new NodeReport("", 0, "", 0, 0, Hash.sha256(), 0, 2));
     run(HOUR);
     assertEquals(3, node.store.tombstones(origin, 0, node.version(), 10).size());
-    minNodes = 2;
+    node.gossip.remove("n2");
     run(0);
     for (Server server : all) {
       assertEquals(Usage.NONE, server.replica.state().usage());

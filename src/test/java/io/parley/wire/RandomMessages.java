@@ -127,6 +127,7 @@ public final class RandomMessages {
         atLeast(0),
         atLeast(0),
         hash(),
+        atLeast(0),
         atLeast(0));
   }
 

@@ -4,6 +4,7 @@ import io.parley.concurrent.SerialTask;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.GossipStatus;
 import io.parley.gossip.NodeReport;
+import io.parley.gossip.Peer;
 import io.parley.hazelcast.HazelcastTransport;
 import io.parley.merkle.Hash;
 import io.parley.node.writer.NodeClock;
@@ -105,7 +106,8 @@ public final class NodeMonitor {
             history.writes(),
             writer.queued(),
             stateDigest(state.digest()),
-            damaged());
+            damaged(),
+            status.peers().stream().filter(Peer::expected).count());
     writer.tell(gossip -> gossip.report(report));
     List<NodeView> all = new ArrayList<>(others);
     all.add(

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Both auditors against a node that cut its log, and one that began at the cut. */
 @ExtendWith(ArquillianExtension.class)
 @RunAsClient
+@Tag("cluster")
 @Tag(ClusterOperationSuite.TAG)
 @Tag(Tier.FULL)
 class CutLogAuditIT {
