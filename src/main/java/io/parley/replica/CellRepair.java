@@ -72,6 +72,8 @@ public final class CellRepair {
   public Optional<Rewrite> offer(String peer, Delta delta, VersionVector has, Hash hash) {
     // Such a peer may still have cells whose tombstones are gone here.
     if (replica.state().latestWritten().stream()
+        // Of many origins, it lists only the latest.
+        .filter(of -> has.get(of.origin()) > 0 || has.size() < ReplicaState.MAX_LATEST)
         .anyMatch(
             of -> has.get(of.origin()) < Math.min(of.version(), of.pruning().purgedVersion()))) {
       return Optional.empty();
