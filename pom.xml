@@ -33,6 +33,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <micrometer.version>1.18.0</micrometer.version>
+    <awssdk.version>2.59.7</awssdk.version>
     <picocli.version>4.7.7</picocli.version>
     <gson.version>2.13.2</gson.version>
     <h2.version>2.2.224</h2.version>
@@ -237,6 +238,31 @@
       <artifactId>prometheus-metrics-exposition-textformats</artifactId>
       <version>1.10.0</version>
       <scope>runtime</scope>
+    </dependency>
+    <!-- The archive in S3, with the JDK's HTTP client in place of the SDK's larger ones. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+      <version>${awssdk.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>url-connection-client</artifactId>
+      <version>${awssdk.version}</version>
     </dependency>
 
     <!-- What parley-cli.jar brings; not in the WAR. Also in src/cli/THIRD-PARTY.txt. -->
