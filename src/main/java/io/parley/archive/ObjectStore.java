@@ -1,0 +1,48 @@
+package io.parley.archive;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Port: a folder or bucket. Keys are paths of {@code A-Z a-z 0-9 . _ - ~} between slashes. A write
+ * is atomic, durable when it returns, and visible to the next read. Thread-safe. Every method
+ * throws an {@link ArchiveException} on failure, after which a write may or may not have happened.
+ */
+public interface ObjectStore {
+  /** No object is larger, and a larger one is refused before it is read. */
+  int MAX_BYTES = 8 << 20;
+
+  /**
+   * @param tag changes with the content, like an ETag
+   */
+  record Stored(byte[] bytes, String tag) {}
+
+  /** Its URL or path, for messages. It has no credentials. */
+  String name();
+
+  /** Throws if the store does not exist or refuses the credentials. */
+  void check();
+
+  /** Empty only if the store exists and lacks the key. */
+  Optional<Stored> get(String key);
+
+  /**
+   * Writes an object if a condition holds. After false, read it again: a retried request may have
+   * lost against itself.
+   *
+   * @param tag that the object must still have; null if it must not exist
+   */
+  boolean put(String key, byte[] bytes, @Nullable String tag);
+
+  /** Deleting a missing object is no error. */
+  void delete(String key);
+
+  /**
+   * The first keys at any depth below a prefix, ascending. Fewer than {@code max} only at the end.
+   *
+   * @param prefix empty, or ending with a slash
+   * @param after exclusive; any text
+   */
+  List<String> list(String prefix, String after, int max);
+}
