@@ -34,6 +34,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <micrometer.version>1.18.0</micrometer.version>
     <awssdk.version>2.59.7</awssdk.version>
+    <slf4j.version>1.7.36</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
     <gson.version>2.13.2</gson.version>
     <h2.version>2.2.224</h2.version>
@@ -80,6 +81,7 @@
     <release.file>io/parley/node/monitor/release.properties</release.file>
     <charts>${project.build.directory}/uplot/META-INF/resources/webjars/uplot/${uplot.version}</charts>
     <indexed.directory>${project.build.directory}/indexed</indexed.directory>
+    <awssdk.jar>${indexed.directory}/awssdk-${awssdk.version}-indexed.jar</awssdk.jar>
     <client.unshaded>${project.build.directory}/unshaded/client.jar</client.unshaded>
 
     <!-- The default tier of tests; the profile "full" changes all four. Surefire and Failsafe both read excludedGroups. -->
@@ -95,6 +97,8 @@
     <jazzer.hooks>false</jazzer.hooks>
 
     <skipITs>false</skipITs>
+    <!-- Keeps the libraries of the tests quiet. -->
+    <maven.test.dependency.excludes>org.slf4j:slf4j-jdk14</maven.test.dependency.excludes>
     <benchmark.classes>${project.build.directory}/jmh-classes</benchmark.classes>
   </properties>
 
@@ -263,6 +267,13 @@
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>url-connection-client</artifactId>
       <version>${awssdk.version}</version>
+    </dependency>
+    <!-- The SDK brings SLF4J, which Micrometer then uses too. Without a binding, Payara would drop their warnings. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-jdk14</artifactId>
+      <version>${slf4j.version}</version>
+      <scope>runtime</scope>
     </dependency>
 
     <!-- What parley-cli.jar brings; not in the WAR. Also in src/cli/THIRD-PARTY.txt. -->
@@ -720,7 +731,7 @@
           <attachClasses>true</attachClasses>
           <classesClassifier>classes</classesClassifier>
           <!-- Leaves out code that starts servers or runs without one. Trimmed, indexed jars replace the full ones. -->
-          <packagingExcludes>WEB-INF/classes/io/parley/cli/**,WEB-INF/classes/io/parley/client/**,WEB-INF/classes/io/parley/local/**,WEB-INF/classes/io/parley/run/**,WEB-INF/classes/io/parley/verify/**,WEB-INF/lib/hazelcast-${hazelcast.version}.jar,WEB-INF/lib/bc*-jdk18on-*.jar,WEB-INF/lib/uplot-*.jar</packagingExcludes>
+          <packagingExcludes>WEB-INF/classes/io/parley/cli/**,WEB-INF/classes/io/parley/client/**,WEB-INF/classes/io/parley/local/**,WEB-INF/classes/io/parley/run/**,WEB-INF/classes/io/parley/verify/**,WEB-INF/lib/hazelcast-${hazelcast.version}.jar,WEB-INF/lib/bc*-jdk18on-*.jar,WEB-INF/lib/*-${awssdk.version}.jar,WEB-INF/lib/uplot-*.jar</packagingExcludes>
           <webResources>
             <resource>
               <directory>${indexed.directory}</directory>
@@ -1072,6 +1083,21 @@
                   <zipfileset src="${org.bouncycastle:bcutil-jdk18on:jar}" excludes="META-INF/**"/>
                   <zipfileset src="${org.bouncycastle:bcpkix-jdk18on:jar}" excludes="META-INF/**"/>
                 </zip>
+                <!-- The SDK's thirty jars as one, without the inputs of its code generator. -->
+                <delete file="${awssdk.jar}"/>
+                <zip destfile="${awssdk.jar}" duplicate="preserve">
+                  <restrict>
+                    <archives>
+                      <zips>
+                        <restrict>
+                          <path refid="maven.runtime.classpath"/>
+                          <name name="*-${awssdk.version}.jar"/>
+                        </restrict>
+                      </zips>
+                    </archives>
+                    <not><name regex="^META-INF/(MANIFEST|native-image)|/endpoints\.json$|TestCases\.json$|\.java(\.vm)?$"/></not>
+                  </restrict>
+                </zip>
               </target>
             </configuration>
           </execution>
@@ -1089,6 +1115,7 @@
                   <compilerarg line="--release 17 --patch-module io.parley.core=${project.build.outputDirectory}"/>
                 </javac>
                 <patternset id="core.packages">
+                  <include name="io/parley/archive/*.*"/>
                   <include name="io/parley/checkpoint/**"/>
                   <include name="io/parley/crdt/**"/>
                   <include name="io/parley/gossip/**"/>
@@ -1159,6 +1186,7 @@
             <configuration>
               <target>
                 <patternset id="testing.packages" includes="io/parley/**">
+                  <exclude name="io/parley/archive/store/**"/>
                   <exclude name="io/parley/cli/**"/>
                   <exclude name="io/parley/client/*.*"/>
                   <exclude name="io/parley/client/cdi/**"/>
@@ -1196,10 +1224,14 @@
                   <filterchain><expandproperties/></filterchain>
                 </copy>
                 <jar destfile="${project.build.directory}/parley-cli.jar" update="false">
-                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/cli/**,io/parley/text/**,io/parley/verify/**"/>
+                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/archive/store/**,io/parley/cli/**,io/parley/text/**,io/parley/verify/**"/>
                   <zipfileset src="${project.build.directory}/parley-core.jar" includes="io/**"/>
                   <zipfileset src="${info.picocli:picocli:jar}" includes="picocli/**"/>
                   <zipfileset src="${com.google.code.gson:gson:jar}" includes="com/**,META-INF/maven/**"/>
+                  <zipfileset src="${awssdk.jar}" excludes="META-INF/jandex.idx,META-INF/LICENSE"/>
+                  <zipfileset src="${org.reactivestreams:reactive-streams:jar}" includes="org/**"/>
+                  <zipfileset src="${org.slf4j:slf4j-api:jar}" includes="org/**,META-INF/maven/**"/>
+                  <zipfileset src="${org.slf4j:slf4j-jdk14:jar}" includes="org/**,META-INF/maven/**"/>
                   <metainf file="LICENSE"/>
                   <metainf dir="${project.build.directory}/cli-notices"/>
                   <manifest>
@@ -1301,6 +1333,19 @@
               </includes>
             </configuration>
           </execution>
+          <execution>
+            <id>index-awssdk</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>jandex-jar</goal>
+            </goals>
+            <configuration>
+              <jar>${awssdk.jar}</jar>
+              <includes>
+                <include>software/amazon/awssdk/arns/**</include>
+              </includes>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
 
@@ -1354,6 +1399,9 @@
                   <exclude>io.parley.replica.ErasureLockCell</exclude>
                   <exclude>io.parley.replica.ErasureCell</exclude>
                   <exclude>io.parley.replica.ExpiryCell</exclude>
+                  <exclude>io.parley.replica.ArchiveCell</exclude>
+                  <exclude>io.parley.replica.ArchiveStartCell</exclude>
+                  <exclude>io.parley.replica.CopiesCell</exclude>
                   <!-- A default method, also reported as abstract. -->
                   <exclude>io.parley.replica.NamedCell#since()</exclude>
                 </excludes>
@@ -1585,6 +1633,7 @@
                 <include>io/parley/group/**</include>
                 <include>io/parley/head/**</include>
                 <include>io/parley/retention/**</include>
+                <include>io/parley/archive/*.java</include>
                 <include>io/parley/tlog/**</include>
               </includes>
               <testIncludes>
@@ -1598,6 +1647,7 @@
                 <testInclude>io/parley/group/**</testInclude>
                 <testInclude>io/parley/head/**</testInclude>
                 <testInclude>io/parley/retention/**</testInclude>
+                <testInclude>io/parley/archive/*.java</testInclude>
                 <testInclude>io/parley/tlog/**</testInclude>
               </testIncludes>
             </configuration>
@@ -1623,7 +1673,7 @@
       <id>mutation</id>
       <properties>
         <mutation.threads>2</mutation.threads>
-        <mutation.packages>io.parley.crdt.*,io.parley.merkle.*,io.parley.replica.*,io.parley.gossip.*,io.parley.checkpoint.*,io.parley.group.*,io.parley.head.*,io.parley.retention.*,io.parley.tlog.*</mutation.packages>
+        <mutation.packages>io.parley.crdt.*,io.parley.merkle.*,io.parley.replica.*,io.parley.gossip.*,io.parley.checkpoint.*,io.parley.group.*,io.parley.head.*,io.parley.retention.*,io.parley.archive.*,io.parley.tlog.*</mutation.packages>
       </properties>
       <build>
         <plugins>

@@ -235,7 +235,11 @@ class WarIT {
       JsonArray components = bom.getJsonArray("components");
       Set<String> named =
           components.getValuesAs(JsonObject.class).stream()
-              .map(component -> component.getString("name"))
+              .map(
+                  component ->
+                      component.getString("group").equals("software.amazon.awssdk")
+                          ? "awssdk"
+                          : component.getString("name"))
               .map(name -> name.replaceFirst("^bc[a-z]+-jdk18on$", "bouncycastle"))
               .collect(Collectors.toCollection(TreeSet::new));
       Set<String> carried = libraries();
