@@ -52,6 +52,7 @@ class ArchitectureTest {
           List.of("node"),
           List.of("persistence", "hazelcast"),
           List.of("access", "wire"),
+          List.of("archive"),
           List.of("identity", "concurrent"),
           List.of("retention"),
           List.of("checkpoint", "gossip", "group"),
@@ -65,7 +66,7 @@ class ArchitectureTest {
   private static final List<List<String>> NODE_ROWS =
       List.of(
           List.of("node.admin", "node.monitor"),
-          List.of("node.fork", "node.group", "node.head", "node.retention"),
+          List.of("node.archive", "node.fork", "node.group", "node.head", "node.retention"),
           List.of("node.checkpoint"),
           List.of("node.state"),
           List.of("node.writer"),
@@ -97,7 +98,8 @@ class ArchitectureTest {
           List.of("persistence.admin", "persistence.chunk", "persistence.h2", "persistence.log"),
           List.of("persistence.transaction"));
 
-  private static final String[] CORE = packages(ROWS.subList(5, ROWS.size()));
+  private static final String[] CORE =
+      packages(ROWS.subList(ROWS.indexOf(List.of("retention")), ROWS.size()));
 
   /** Shares a package with the core's limiter, but the core must not use it. */
   private static final DescribedPredicate<JavaClass> LOCKS = belongToAnyOf(FairShares.class);

@@ -9,6 +9,7 @@ import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.state.AppendCounts;
 import io.parley.node.writer.Writer;
 import io.parley.replica.Usage;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** The gauges that are read from a running node on each request for metrics. */
@@ -139,5 +140,14 @@ final class NodeGauges {
         checkpoints::transferred,
         transport::transferStatistics,
         checkpoints.counts());
+  }
+
+  static void registerDatabase(Metrics metrics, NodeDatabase database) {
+    metrics.watchLosses(database::losses);
+    metrics.gauge(
+        "parley.database.warnings",
+        "Warnings about this node's database, such as lost commits; the status has their text",
+        database::warnings,
+        List::size);
   }
 }

@@ -1,17 +1,11 @@
 package io.parley.node;
 
-import io.parley.concurrent.SerialTask;
 import io.parley.crdt.Origin;
-import io.parley.gossip.Committer;
-import io.parley.gossip.ForkResolver;
 import io.parley.gossip.Gossip;
 import io.parley.gossip.Heads;
-import io.parley.gossip.Peer;
-import io.parley.gossip.Repairs;
 import io.parley.hazelcast.HazelcastTransport;
 import io.parley.head.Evidence;
 import io.parley.head.LogTiles;
-import io.parley.head.NodeKeys;
 import io.parley.node.admin.Access;
 import io.parley.node.admin.Administration;
 import io.parley.node.admin.AuditTrail;
@@ -19,25 +13,18 @@ import io.parley.node.admin.ClusterUsers;
 import io.parley.node.admin.PeerRegistry;
 import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.LimitSettings;
-import io.parley.node.config.MemberCredentials;
 import io.parley.node.config.MemberSettings;
 import io.parley.node.config.ProtocolSettings;
 import io.parley.node.config.Settings;
-import io.parley.node.config.SigningSettings;
 import io.parley.node.fork.ForkService;
 import io.parley.node.group.PartitionStates;
 import io.parley.node.head.NodeHeads;
-import io.parley.node.head.SigningSeed;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.retention.CleanerTask;
-import io.parley.node.state.EventLog;
-import io.parley.node.state.IdExpiry;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.ReplicationWaits;
 import io.parley.node.writer.Writer;
-import io.parley.node.writer.WriterObserver;
 import io.parley.persistence.GlobalCheckpoints;
-import io.parley.persistence.JpaRepairStore;
 import io.parley.persistence.JpaStore;
 import io.parley.persistence.LocalRecords;
 import io.parley.persistence.admin.StoredAudit;
@@ -46,17 +33,12 @@ import io.parley.persistence.admin.StoredPeers;
 import io.parley.persistence.admin.StoredSettings;
 import io.parley.persistence.admin.StoredUsers;
 import io.parley.persistence.chunk.JpaChunkStore;
-import io.parley.persistence.head.JpaHeadStore;
 import io.parley.persistence.log.JpaLogTiles;
 import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.persistence.transaction.WipeMark;
-import io.parley.replica.Changes;
-import io.parley.replica.Entry;
-import io.parley.replica.RepairStore;
 import io.parley.replica.Replica;
-import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
 import io.parley.replica.UserCell;
 import io.parley.retention.Cleaner;
@@ -67,11 +49,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 
@@ -84,18 +62,8 @@ final class RunningNode implements AutoCloseable {
   /** The writer may be in a transaction. */
   private static final Duration STOP_DEADLINE = Transactions.TIMEOUT.plusSeconds(5);
 
-  /** How often expired idempotency keys and ids are deleted. */
-  private static final long FORGET_EVERY_BEATS = 60;
-
-  private static final long STORE_PEERS_EVERY_BEATS = 5;
-
-  private static final long RELOAD_USERS_EVERY_BEATS = 5;
-  private static final int FORGET_AT_ONCE = 1000;
-
   final Settings settings;
   final NodeClock clock;
-  private final Executor executor;
-  private final StoredSettings storedSettings;
   final LogReader logReader;
   final NamedCellReader cellReader;
   final Metrics metrics;
@@ -109,16 +77,10 @@ final class RunningNode implements AutoCloseable {
   final NodeCheckpoints checkpoints;
   final PartitionStates partitionStates;
   final Access access;
-  private final ClusterUsers clusterUsers;
-  private final SerialTask reloadingUsers;
   final AuditTrail audit;
-  private final List<Runnable> commitListeners = new CopyOnWriteArrayList<>();
-  private final AtomicLong beats = new AtomicLong();
-  private final PeerRegistry peers;
+  private final CommitObserver commits;
+  private final Housekeeping housekeeping;
   final NodeMonitor monitor;
-  private final SerialTask auditing;
-  private final SerialTask relieving;
-  private final SerialTask expiringUploads;
   final NodeHeads heads;
   final ForkService forks;
   final CleanerTask cleaner;
@@ -145,91 +107,35 @@ final class RunningNode implements AutoCloseable {
   private RunningNode(Settings settings, NodeClock clock, NodeDatabase database, Workers executor) {
     this.settings = settings;
     this.clock = clock;
-    this.executor = executor;
     this.database = database;
-    this.relieving = new SerialTask(executor, database::relieve);
     EntityManagerFactory factory = database.factory();
     Transactions beside = database.beside();
     this.store = database.store();
-    this.storedSettings = new StoredSettings(factory, beside);
+    StoredSettings storedSettings = new StoredSettings(factory, beside);
     this.cellReader = new NamedCellReader(store);
-    this.clusterUsers = new ClusterUsers(() -> cellReader.live(UserCell.KIND), this::writeUser);
-    this.reloadingUsers = new SerialTask(executor, clusterUsers::reload);
+    ClusterUsers clusterUsers =
+        new ClusterUsers(() -> cellReader.live(UserCell.KIND), this::writeUser);
     this.access =
         Access.open(settings, new StoredUsers(factory, beside), clusterUsers, clock::instant);
     this.audit = new AuditTrail(new StoredAudit(factory, beside), clock::time);
-    this.auditing = new SerialTask(executor, audit::flush);
-    this.peers = new PeerRegistry(new StoredPeers(factory, beside));
+    PeerRegistry peers = new PeerRegistry(new StoredPeers(factory, beside));
     this.logReader = new LogReader(store);
 
     this.metrics = new Metrics();
+    this.commits = new CommitObserver(this, clusterUsers, executor);
 
     SecureRandom entropy = new SecureRandom();
-    Replica replica =
-        Replica.open(
-            settings.get(MemberSettings.NODE_ID),
-            store,
-            entropy.nextLong(),
-            settings.get(ProtocolSettings.MAX_AHEAD),
-            entropy);
-    JpaHeadStore headStore = database.heads();
-    NodeKeys keys =
-        SigningSeed.open(
-            settings.get(MemberSettings.NODE_ID),
-            settings.get(SigningSettings.KEY_FILE),
-            headStore);
-
-    this.transport =
-        new HazelcastTransport(
-            settings.hazelcast(), MemberCredentials.identity(settings, clock::instant), executor);
     Map<String, String> changed = storedSettings.all();
-    Gossip gossip =
-        new Gossip(
-            replica,
-            transport,
-            new Random(entropy.nextLong()),
-            Administration.stored(settings.gossip(), changed));
-    peers.restore(gossip);
-    Committer committer = new Committer(replica, gossip);
-    this.writer =
-        new Writer(
-            gossip,
-            committer,
-            transport::drain,
-            settings.writer(),
-            clock,
-            executor,
-            executor,
-            database.failure(),
-            new Observer());
-    RepairStore rows = new JpaRepairStore(store);
-    Repairs repairs =
-        new Repairs(replica, rows, gossip, committer, transport, new Random(entropy.nextLong()));
-    this.forks =
-        new ForkService(
-            new ForkResolver(
-                replica,
-                rows,
-                new LocalRecords(store),
-                gossip,
-                committer,
-                clock::read,
-                this::hasForkEvidence),
-            writer,
-            executor);
-    gossip.onRepair(
-        message -> {
-          repairs.receive(message);
-          forks.receive(message);
-        });
-    this.integrity = new Integrity(rows, repairs, writer, executor);
+    NodeCore core =
+        new NodeCore(
+            settings, clock, database, peers, changed, commits, this::hasForkEvidence, executor);
+    Replica replica = core.replica;
+    Gossip gossip = core.gossip;
+    this.transport = core.transport;
+    this.writer = core.writer;
+    this.forks = core.forks;
+    this.integrity = core.integrity;
     integrity.register(metrics);
-    metrics.watchLosses(database::losses);
-    metrics.gauge(
-        "parley.database.warnings",
-        "Warnings about this node's database, such as lost commits; the status has their text",
-        database::warnings,
-        List::size);
     this.monitor =
         new NodeMonitor(
             writer,
@@ -247,8 +153,8 @@ final class RunningNode implements AutoCloseable {
         new NodeHeads(
             settings,
             new Heads(
-                keys,
-                headStore,
+                core.keys,
+                core.headStore,
                 tiles,
                 writer::state,
                 writer::status,
@@ -271,7 +177,7 @@ final class RunningNode implements AutoCloseable {
                 new Cleaner.Options(
                     settings.get(LimitSettings.TOMBSTONES),
                     settings.get(LimitSettings.EXPIRED_IDENTITIES),
-                    minNodes(gossip))),
+                    core.minNodes())),
             writer,
             clock::surelyPassed);
     this.verifier = new Verifier(store, writer, executor, integrity::verified);
@@ -297,11 +203,10 @@ final class RunningNode implements AutoCloseable {
             writer::state,
             checkpoints.storage(),
             clock::elapsed);
-    this.expiringUploads = new SerialTask(executor, partitionStates::expireUploads);
     this.replication =
         new ReplicationWaits(
             () -> writer.tell(one -> one.acknowledgements().request()),
-            minNodes(gossip),
+            core.minNodes(),
             clock::elapsed,
             executor);
     gossip.acknowledgements().listen(replication::confirmed);
@@ -309,35 +214,24 @@ final class RunningNode implements AutoCloseable {
     this.administration =
         new Administration(
             writer,
-            committer,
+            core.committer,
             storedSettings,
             peers,
             transport,
             checkpoints,
             clock,
             Administration.storedInterval(settings.get(ProtocolSettings.INTERVAL), changed));
+    this.housekeeping = new Housekeeping(this, database, peers, clusterUsers, executor);
     transport.subscribe(
         new Membership(writer, peers, monitor::beat), writer::mail, checkpoints::mail);
     NodeGauges.register(metrics, settings, writer, transport, checkpoints, monitor);
+    NodeGauges.registerDatabase(metrics, database);
     NodeGauges.registerLog(metrics, data);
     NodeGauges.registerHeads(metrics, heads, writer);
     // Nothing to write yet. This preloads classes, because Payara loads none during undeployment.
     audit.flush();
     transport.start();
     LOG.log(System.Logger.Level.INFO, "Parley node {0} has started", replica.state().current());
-  }
-
-  /** A database that remembers no peer may replace a lost one, so the configuration counts then. */
-  private IntSupplier minNodes(Gossip restored) {
-    if (!restored.peers().isEmpty()) {
-      return () -> 1;
-    }
-    return () ->
-        transport.configuredNodes()
-            - (int)
-                writer.status().peers().stream()
-                    .filter(peer -> peer.state() == Peer.State.REMOVED)
-                    .count();
   }
 
   private boolean hasForkEvidence(Origin origin) {
@@ -363,76 +257,22 @@ final class RunningNode implements AutoCloseable {
     transport.listen();
   }
 
-  private final class Observer implements WriterObserver {
-    @Override
-    public void committed(Changes changes, ReplicaState state, int writes, long commitNanos) {
-      // First, because the sweep must not miss a commit.
-      checkpoints.committed(changes);
-      clusterUsers.committed(changes);
-      data.log().counts().committed(changes);
-      data.retention().dropped().committed(changes);
-      metrics.committed(writes, commitNanos);
-      // Some writes share a cell, and some requests have many writes.
-      monitor.history().committed(Math.max(writes, changes.own()), commitNanos);
-      long now = clock.time();
-      for (Entry entry : changes.entries()) {
-        if (!entry.origin().equals(changes.current())) {
-          long micros = Math.max(0, now - entry.timestamp());
-          metrics.converged(micros);
-          monitor.history().converged(micros);
-        }
-      }
-      commitListeners.forEach(executor::execute);
-    }
-
-    @Override
-    public void answered(long nanos) {
-      metrics.answered(nanos);
-      monitor.history().answered(nanos);
-    }
-  }
-
   AutoCloseable onCommit(Runnable listener) {
-    commitListeners.add(listener);
-    return () -> commitListeners.remove(listener);
-  }
-
-  /** Deletes expired idempotency keys in steps, so that writes can run in between. */
-  private void forget(long before) {
-    if (store.answers().forget(before, FORGET_AT_ONCE) == FORGET_AT_ONCE) {
-      writer.tell(gossip -> forget(before));
-    }
+    return commits.onCommit(listener);
   }
 
   /** The beat that does not depend on the rounds' interval. */
   void beat() {
     transport.revive();
     writer.retryDue();
-    long beat = beats.incrementAndGet();
-    if (beat % STORE_PEERS_EVERY_BEATS == 0) {
-      writer.tell(peers::store);
-    }
-    if (beat % FORGET_EVERY_BEATS == 0) {
-      long before = clock.surelyPassed() - EventLog.REMEMBERED.toNanos() / 1000;
-      writer.tell(gossip -> forget(before));
-      new IdExpiry(writer, store.index(), settings.get(LimitSettings.IDENTITY_RETENTION))
-          .sweep(clock.surelyPassed());
-    }
-    if (beat % RELOAD_USERS_EVERY_BEATS == 0) {
-      reloadingUsers.ask();
-    }
+    housekeeping.tick();
     heads.tick();
     cleaner.tick();
     checkpoints.beat();
-    expiringUploads.ask();
     administration.drain().tick();
-    relieving.ask();
     integrity.tick();
     forks.tick();
     monitor.beat();
-    if (audit.isDue()) {
-      auditing.ask();
-    }
   }
 
   /** Leaves the cluster first, so that peers know at once. */
@@ -441,7 +281,7 @@ final class RunningNode implements AutoCloseable {
     end("checkpoints", () -> checkpoints.stop(STOP_DEADLINE));
     end("signing", () -> heads.stop(STOP_DEADLINE));
     end("the scrub", () -> integrity.stop(STOP_DEADLINE));
-    end("the users", () -> reloadingUsers.stop(STOP_DEADLINE));
+    end("the users", () -> housekeeping.stop(STOP_DEADLINE));
     end("the audit", audit::flush);
     end("the monitor", () -> monitor.stop(STOP_DEADLINE));
     end("the Hazelcast member", transport::close);

@@ -2,6 +2,7 @@ package io.parley.node.config;
 
 import io.parley.crdt.InvalidInputException;
 import io.parley.text.Durations;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -124,5 +125,14 @@ public record Setting<T>(
     if (!holds) {
       throw new IllegalArgumentException("want " + allowed);
     }
+  }
+
+  /** Parses the URL of a server. */
+  static URI httpUrl(String text) {
+    require(text.matches("(?i)https?://[^?#]+"), "an http or https URL without a query");
+    URI url = URI.create(text);
+    require(url.getHost() != null && url.getUserInfo() == null, "a host without a login");
+    require(url.getPort() != 0 && url.getPort() <= 65_535, "a port");
+    return url;
   }
 }

@@ -46,6 +46,7 @@ public final class Settings {
               MemberCredentials.ALL,
               SigningSettings.ALL,
               WitnessSettings.ALL,
+              ArchiveSettings.ALL,
               AccessSettings.ALL)
           .flatMap(List::stream)
           .toList();
@@ -79,6 +80,7 @@ public final class Settings {
       throw new IllegalArgumentException(wrong.toString());
     }
     Settings settings = new Settings(values);
+    ArchiveSettings.check(settings);
     if (settings.get(QueueSettings.INBOX_BYTES) < 2 * settings.get(ProtocolSettings.MAX_MESSAGE)) {
       throw new IllegalArgumentException(
           "%s: got \"%s\", want at least twice %s, which is %s"

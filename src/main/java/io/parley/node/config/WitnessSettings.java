@@ -55,10 +55,6 @@ public final class WitnessSettings {
   }
 
   private static URI url(String text) {
-    Setting.require(text.matches("(?i)https?://[^?#]+"), "an http or https URL without a query");
-    URI url = URI.create(text.replaceFirst("(/add-checkpoint)?/*$", ""));
-    Setting.require(url.getHost() != null && url.getUserInfo() == null, "a host without a login");
-    Setting.require(url.getPort() != 0 && url.getPort() <= 65_535, "a port");
-    return url;
+    return Setting.httpUrl(text.replaceFirst("(/add-checkpoint)?/*$", ""));
   }
 }

@@ -1,0 +1,59 @@
+package io.parley.node;
+
+import io.parley.node.admin.ClusterUsers;
+import io.parley.node.writer.WriterObserver;
+import io.parley.replica.Changes;
+import io.parley.replica.Entry;
+import io.parley.replica.ReplicaState;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+
+/** Tells the parts of a node, and any listeners, about the writer's commits. Thread-safe. */
+final class CommitObserver implements WriterObserver {
+  private final RunningNode node;
+  private final ClusterUsers clusterUsers;
+  private final Executor executor;
+  private final List<Runnable> commitListeners = new CopyOnWriteArrayList<>();
+
+  /**
+   * @param node need not be complete before the first commit
+   */
+  CommitObserver(RunningNode node, ClusterUsers clusterUsers, Executor executor) {
+    this.node = node;
+    this.clusterUsers = clusterUsers;
+    this.executor = executor;
+  }
+
+  @Override
+  public void committed(Changes changes, ReplicaState state, int writes, long commitNanos) {
+    // First, because the sweep must not miss a commit.
+    node.checkpoints.committed(changes);
+    clusterUsers.committed(changes);
+    node.data.log().counts().committed(changes);
+    node.data.retention().dropped().committed(changes);
+    node.metrics.committed(writes, commitNanos);
+    // Some writes share a cell, and some requests have many writes.
+    node.monitor.history().committed(Math.max(writes, changes.own()), commitNanos);
+    long now = node.clock.time();
+    for (Entry entry : changes.entries()) {
+      if (!entry.origin().equals(changes.current())) {
+        long micros = Math.max(0, now - entry.timestamp());
+        node.metrics.converged(micros);
+        node.monitor.history().converged(micros);
+      }
+    }
+    commitListeners.forEach(executor::execute);
+  }
+
+  @Override
+  public void answered(long nanos) {
+    node.metrics.answered(nanos);
+    node.monitor.history().answered(nanos);
+  }
+
+  AutoCloseable onCommit(Runnable listener) {
+    commitListeners.add(listener);
+    return () -> commitListeners.remove(listener);
+  }
+}

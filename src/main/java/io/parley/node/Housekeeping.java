@@ -1,0 +1,80 @@
+package io.parley.node;
+
+import io.parley.concurrent.SerialTask;
+import io.parley.node.admin.ClusterUsers;
+import io.parley.node.admin.PeerRegistry;
+import io.parley.node.config.LimitSettings;
+import io.parley.node.state.EventLog;
+import io.parley.node.state.IdExpiry;
+import io.parley.persistence.JpaStore;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Schedules a node's small periodic tasks. Thread-safe. */
+final class Housekeeping {
+  /** How often expired idempotency keys and ids are deleted. */
+  private static final long FORGET_EVERY_BEATS = 60;
+
+  private static final long STORE_PEERS_EVERY_BEATS = 5;
+
+  private static final long RELOAD_USERS_EVERY_BEATS = 5;
+  private static final int FORGET_AT_ONCE = 1000;
+
+  private final RunningNode node;
+  private final JpaStore store;
+  private final PeerRegistry peers;
+  private final SerialTask reloadingUsers;
+  private final SerialTask auditing;
+  private final SerialTask relieving;
+  private final SerialTask expiringUploads;
+  private final AtomicLong beats = new AtomicLong();
+
+  Housekeeping(
+      RunningNode node,
+      NodeDatabase database,
+      PeerRegistry peers,
+      ClusterUsers users,
+      Executor executor) {
+    this.node = node;
+    this.store = database.store();
+    this.peers = peers;
+    this.reloadingUsers = new SerialTask(executor, users::reload);
+    this.auditing = new SerialTask(executor, node.audit::flush);
+    this.relieving = new SerialTask(executor, database::relieve);
+    this.expiringUploads = new SerialTask(executor, node.partitionStates::expireUploads);
+  }
+
+  /** Call it once a second; never waits. */
+  void tick() {
+    long beat = beats.incrementAndGet();
+    if (beat % STORE_PEERS_EVERY_BEATS == 0) {
+      node.writer.tell(peers::store);
+    }
+    if (beat % FORGET_EVERY_BEATS == 0) {
+      long before = node.clock.surelyPassed() - EventLog.REMEMBERED.toNanos() / 1000;
+      node.writer.tell(gossip -> forget(before));
+      new IdExpiry(node.writer, store.index(), node.settings.get(LimitSettings.IDENTITY_RETENTION))
+          .sweep(node.clock.surelyPassed());
+    }
+    if (beat % RELOAD_USERS_EVERY_BEATS == 0) {
+      reloadingUsers.ask();
+    }
+    expiringUploads.ask();
+    relieving.ask();
+    if (node.audit.isDue()) {
+      auditing.ask();
+    }
+  }
+
+  /** Deletes expired idempotency keys in steps, so that writes can run in between. */
+  private void forget(long before) {
+    if (store.answers().forget(before, FORGET_AT_ONCE) == FORGET_AT_ONCE) {
+      node.writer.tell(gossip -> forget(before));
+    }
+  }
+
+  void stop(Duration deadline) {
+    reloadingUsers.stop(deadline);
+  }
+}

@@ -1,0 +1,133 @@
+package io.parley.node;
+
+import io.parley.crdt.Origin;
+import io.parley.gossip.Committer;
+import io.parley.gossip.ForkResolver;
+import io.parley.gossip.Gossip;
+import io.parley.gossip.Peer;
+import io.parley.gossip.Repairs;
+import io.parley.hazelcast.HazelcastTransport;
+import io.parley.head.NodeKeys;
+import io.parley.node.admin.Administration;
+import io.parley.node.admin.PeerRegistry;
+import io.parley.node.config.MemberCredentials;
+import io.parley.node.config.MemberSettings;
+import io.parley.node.config.ProtocolSettings;
+import io.parley.node.config.Settings;
+import io.parley.node.config.SigningSettings;
+import io.parley.node.fork.ForkService;
+import io.parley.node.head.SigningSeed;
+import io.parley.node.writer.NodeClock;
+import io.parley.node.writer.Writer;
+import io.parley.node.writer.WriterObserver;
+import io.parley.persistence.JpaRepairStore;
+import io.parley.persistence.JpaStore;
+import io.parley.persistence.LocalRecords;
+import io.parley.persistence.head.JpaHeadStore;
+import io.parley.replica.RepairStore;
+import io.parley.replica.Replica;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+
+/** A node's replica, wired to what writes, replicates and repairs it. Starts nothing. */
+final class NodeCore {
+  final Replica replica;
+  final JpaHeadStore headStore;
+  final NodeKeys keys;
+  final HazelcastTransport transport;
+  final Gossip gossip;
+  final Committer committer;
+  final Writer writer;
+  final ForkService forks;
+  final Integrity integrity;
+
+  /**
+   * @param changed the settings that administrators have stored
+   */
+  NodeCore(
+      Settings settings,
+      NodeClock clock,
+      NodeDatabase database,
+      PeerRegistry peers,
+      Map<String, String> changed,
+      WriterObserver commits,
+      Predicate<Origin> hasForkEvidence,
+      Executor executor) {
+    JpaStore store = database.store();
+    SecureRandom entropy = new SecureRandom();
+    this.replica =
+        Replica.open(
+            settings.get(MemberSettings.NODE_ID),
+            store,
+            entropy.nextLong(),
+            settings.get(ProtocolSettings.MAX_AHEAD),
+            entropy);
+    this.headStore = database.heads();
+    this.keys =
+        SigningSeed.open(
+            settings.get(MemberSettings.NODE_ID),
+            settings.get(SigningSettings.KEY_FILE),
+            headStore);
+
+    this.transport =
+        new HazelcastTransport(
+            settings.hazelcast(), MemberCredentials.identity(settings, clock::instant), executor);
+    this.gossip =
+        new Gossip(
+            replica,
+            transport,
+            new Random(entropy.nextLong()),
+            Administration.stored(settings.gossip(), changed));
+    peers.restore(gossip);
+    this.committer = new Committer(replica, gossip);
+    this.writer =
+        new Writer(
+            gossip,
+            committer,
+            transport::drain,
+            settings.writer(),
+            clock,
+            executor,
+            executor,
+            database.failure(),
+            commits);
+    RepairStore rows = new JpaRepairStore(store);
+    Repairs repairs =
+        new Repairs(replica, rows, gossip, committer, transport, new Random(entropy.nextLong()));
+    this.forks =
+        new ForkService(
+            new ForkResolver(
+                replica,
+                rows,
+                new LocalRecords(store),
+                gossip,
+                committer,
+                clock::read,
+                hasForkEvidence),
+            writer,
+            executor);
+    gossip.onRepair(
+        message -> {
+          repairs.receive(message);
+          forks.receive(message);
+        });
+    this.integrity = new Integrity(rows, repairs, writer, executor);
+  }
+
+  /** A database that remembers no peer may replace a lost one, so the configuration counts then. */
+  IntSupplier minNodes() {
+    if (!gossip.peers().isEmpty()) {
+      return () -> 1;
+    }
+    return () ->
+        transport.configuredNodes()
+            - (int)
+                writer.status().peers().stream()
+                    .filter(peer -> peer.state() == Peer.State.REMOVED)
+                    .count();
+  }
+}

@@ -1,0 +1,28 @@
+package io.parley.node.config;
+
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+
+/** Where the archive is. Its text has no credentials. */
+@NullMarked
+public sealed interface ArchiveLocation {
+  /**
+   * @param path absolute
+   */
+  record Folder(Path path) implements ArchiveLocation {
+    @Override
+    public String toString() {
+      return path.toString();
+    }
+  }
+
+  /**
+   * @param prefix without a slash at either end; may be empty
+   */
+  record Bucket(String name, String prefix) implements ArchiveLocation {
+    @Override
+    public String toString() {
+      return "s3://" + name + (prefix.isEmpty() ? "" : "/" + prefix);
+    }
+  }
+}

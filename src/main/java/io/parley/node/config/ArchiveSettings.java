@@ -1,0 +1,116 @@
+package io.parley.node.config;
+
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** The archive. URLs and the key are not quoted in errors, because they may contain a secret. */
+@NullMarked
+public final class ArchiveSettings {
+  private static final Pattern S3 =
+      Pattern.compile("(?i)s3://([a-z0-9][\\w.-]{2,254})(/[^?#\\p{Cntrl}]{0,512})?");
+
+  public static final Setting<Optional<ArchiveLocation>> URL =
+      new Setting<>(
+          "parley.archive.url",
+          "",
+          "an absolute folder path, a file: URL, or s3://bucket/prefix without login or query",
+          "The archive that all nodes share. The folder or bucket must exist. Left out: nothing is archived.",
+          optional(ArchiveSettings::location),
+          true);
+
+  public static final Setting<Optional<URI>> ENDPOINT =
+      new Setting<>(
+          "parley.archive.s3.endpoint",
+          "",
+          "an http or https URL without login or query",
+          "The S3-compatible server. Left out: Amazon S3.",
+          optional(Setting::httpUrl),
+          true);
+
+  public static final Setting<String> REGION =
+      new Setting<>(
+          "parley.archive.s3.region",
+          "us-east-1",
+          "letters, digits, hyphens and underscores",
+          "The bucket's region.",
+          text -> matching("[\\w-]+", text));
+
+  public static final Setting<Optional<String>> ACCESS_KEY =
+      new Setting<>(
+          "parley.archive.s3.access-key",
+          "",
+          "an access key id without blanks",
+          "Left out: the AWS SDK's default credentials.",
+          optional(text -> matching("\\p{Graph}+", text)),
+          true);
+
+  public static final Setting<Optional<Path>> SECRET_KEY_FILE =
+      Setting.file(
+          "parley.archive.s3.secret-key-file",
+          "A file with the secret of the access key, which others may not read.");
+
+  public static final Setting<Optional<Boolean>> PATH_STYLE =
+      new Setting<>(
+          "parley.archive.s3.path-style",
+          "",
+          "true or false",
+          "Whether the bucket is in the path instead of the host name. Left out: true if an endpoint is set.",
+          optional(text -> Boolean.valueOf(matching("(?i)true|false", text))));
+
+  public static final Setting<Duration> TIMEOUT =
+      Setting.duration(
+          "parley.archive.timeout",
+          Duration.ofSeconds(20),
+          Duration.ofSeconds(1),
+          Duration.ofMinutes(10),
+          "The time limit of one request to the archive, which carries up to 8 MiB.");
+
+  static final List<Setting<?>> ALL =
+      List.of(URL, ENDPOINT, REGION, ACCESS_KEY, SECRET_KEY_FILE, PATH_STYLE, TIMEOUT);
+
+  private ArchiveSettings() {}
+
+  /** Refuses settings that contradict each other. */
+  static void check(Settings settings) {
+    boolean bucket = settings.get(URL).orElse(null) instanceof ArchiveLocation.Bucket;
+    for (Setting<? extends Optional<?>> setting :
+        List.of(ENDPOINT, ACCESS_KEY, SECRET_KEY_FILE, PATH_STYLE)) {
+      if (!bucket && settings.get(setting).isPresent()) {
+        throw new IllegalArgumentException(
+            setting.name() + " is set, but " + URL.name() + " is not an s3:// URL");
+      }
+    }
+    if (settings.get(ACCESS_KEY).isPresent() != settings.get(SECRET_KEY_FILE).isPresent()) {
+      throw new IllegalArgumentException(
+          "Set both " + ACCESS_KEY.name() + " and " + SECRET_KEY_FILE.name() + ", or neither");
+    }
+  }
+
+  private static <T> Setting.Parser<Optional<T>> optional(Setting.Parser<T> parser) {
+    return text -> text.isEmpty() ? Optional.empty() : Optional.of(parser.parse(text));
+  }
+
+  private static String matching(String pattern, String text) {
+    Setting.require(text.matches(pattern), pattern);
+    return text;
+  }
+
+  private static ArchiveLocation location(String text) {
+    Matcher s3 = S3.matcher(text);
+    if (s3.matches()) {
+      String prefix = s3.group(2) == null ? "" : s3.group(2).replaceAll("^/+|/+$", "");
+      return new ArchiveLocation.Bucket(s3.group(1), prefix);
+    }
+    Path path = text.matches("(?i)file:.*") ? Path.of(URI.create(text)) : Path.of(text);
+    // Servers differ in their working directory. This also refuses all other URLs.
+    Setting.require(path.isAbsolute(), "an absolute path");
+    return new ArchiveLocation.Folder(path);
+  }
+}
