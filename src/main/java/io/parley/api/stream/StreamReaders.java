@@ -1,5 +1,6 @@
 package io.parley.api.stream;
 
+import io.parley.concurrent.LongWaits;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
@@ -16,7 +17,8 @@ import java.util.function.Supplier;
 /**
  * A pool of two threads that reads for all event streams. A heavy watcher delays only other
  * watchers, not the node's own work. On Payara a thread waits for a client that does not read, and
- * {@link #replaceWaiting} adds another for that time. Thread-safe.
+ * {@link #replaceWaiting} adds another for that time. A thread that waits for the archive is
+ * replaced too. Thread-safe.
  */
 @ApplicationScoped
 public class StreamReaders implements Executor {
@@ -28,6 +30,7 @@ public class StreamReaders implements Executor {
   private final Set<Thread> senders = ConcurrentHashMap.newKeySet();
 
   private ThreadPoolExecutor executor;
+  private int longWaits;
 
   @PostConstruct
   void start() {
@@ -43,7 +46,7 @@ public class StreamReaders implements Executor {
   }
 
   private Thread thread(Runnable work) {
-    Thread thread = threads.newThread(work);
+    Thread thread = threads.newThread(() -> LongWaits.observe(this::addLongWaits, work));
     thread.setName("parley-stream-reader");
     return thread;
   }
@@ -68,7 +71,7 @@ public class StreamReaders implements Executor {
    * event at a time. Call it several times a second.
    */
   synchronized void replaceWaiting() {
-    int size = THREADS + (int) senders.stream().filter(StreamReaders::waits).count();
+    int size = THREADS + longWaits + (int) senders.stream().filter(StreamReaders::waits).count();
     // The pool refuses a core size above its maximum.
     if (size > executor.getMaximumPoolSize()) {
       executor.setMaximumPoolSize(size);
@@ -77,6 +80,11 @@ public class StreamReaders implements Executor {
       executor.setCorePoolSize(size);
       executor.setMaximumPoolSize(size);
     }
+  }
+
+  private synchronized void addLongWaits(int change) {
+    longWaits += change;
+    replaceWaiting();
   }
 
   private static boolean waits(Thread thread) {

@@ -2,6 +2,7 @@ package io.parley.api.stream;
 
 import static io.parley.it.support.Eventually.eventually;
 
+import io.parley.concurrent.LongWaits;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
@@ -41,6 +42,24 @@ class StreamReadersTest {
           done -> done);
     } finally {
       clientsRead.complete(null);
+      readers.stop();
+    }
+  }
+
+  @Test
+  void streamsThatWaitForTheArchiveHoldUpNoOther() {
+    StreamReaders readers = new StreamReaders();
+    readers.threads = new PlainThreads();
+    readers.start();
+    CompletableFuture<Void> archive = new CompletableFuture<>();
+    try {
+      for (int i = 0; i < 7; i++) {
+        readers.execute(() -> LongWaits.during(archive::join));
+      }
+      CompletableFuture<Void> other = CompletableFuture.runAsync(() -> {}, readers);
+      eventually("the other stream is served", other::isDone, done -> done);
+    } finally {
+      archive.complete(null);
       readers.stop();
     }
   }

@@ -1,0 +1,256 @@
+package io.parley.node.archive;
+
+import io.parley.archive.ArchiveException;
+import io.parley.archive.ObjectStore;
+import io.parley.concurrent.LongWaits;
+import io.parley.node.config.ArchiveSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Protects callers from a store that is slow or down. Calls run on other threads and have a
+ * timeout, and only a few of the server's threads may wait for them. Once a {@link #check} cannot
+ * read, calls fail at once until one can. Other failures only ask for a check, because a store that
+ * is full can still be read. Thread-safe.
+ */
+final class GuardedStore implements ObjectStore {
+  private static final long SLOW_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final long REMEMBER_SLOW_NANOS = Duration.ofMinutes(1).toNanos();
+
+  private final String name;
+  private final Supplier<ObjectStore> store;
+  private final ArchiveThreads threads;
+  private final Duration timeout;
+  private final int maxReaders;
+  private final Semaphore readers;
+  private final LongSupplier nanos;
+
+  /** Created in advance, because Payara loads no classes during undeployment. */
+  private final ArchiveException stopping;
+
+  /** The calls in progress, and when each began. */
+  private final Map<CompletableFuture<?>, Long> pending = new ConcurrentHashMap<>();
+
+  private final LongAdder requests = new LongAdder();
+  private final LongAdder failures = new LongAdder();
+  private volatile @Nullable ArchiveException outage;
+  private volatile boolean checkDue = true;
+  private volatile boolean closed;
+  private volatile long slowUntil;
+
+  /**
+   * @param store may block or fail like a call
+   * @param maxReaders how many threads other than the archive's may wait at once
+   */
+  GuardedStore(
+      String name,
+      Supplier<ObjectStore> store,
+      ArchiveThreads threads,
+      Duration timeout,
+      int maxReaders,
+      LongSupplier nanos) {
+    this.name = name;
+    this.store = store;
+    this.threads = threads;
+    this.timeout = timeout;
+    this.maxReaders = maxReaders;
+    this.readers = new Semaphore(maxReaders);
+    this.nanos = nanos;
+    this.slowUntil = nanos.getAsLong();
+    this.stopping = unavailable("this node is stopping", null);
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public void check() {
+    checkDue = false;
+    try {
+      send(objects -> objects.list("", "", 1));
+      outage = null;
+    } catch (ArchiveException e) {
+      outage = e;
+      failPending(e);
+      throw e;
+    }
+    // This also writes, so its failure says nothing about reads.
+    send(
+        objects -> {
+          objects.check();
+          return true;
+        });
+  }
+
+  @Override
+  public Optional<Stored> get(String key) {
+    return call(objects -> objects.get(key));
+  }
+
+  @Override
+  public boolean put(String key, byte[] bytes, @Nullable String tag) {
+    return call(objects -> objects.put(key, bytes, tag));
+  }
+
+  @Override
+  public void delete(String key) {
+    call(
+        objects -> {
+          objects.delete(key);
+          return true;
+        });
+  }
+
+  @Override
+  public List<String> list(String prefix, String after, int max) {
+    return call(objects -> objects.list(prefix, after, max));
+  }
+
+  private <T> T call(Function<ObjectStore, T> request) {
+    ArchiveException known = outage;
+    if (known != null) {
+      throw known;
+    }
+    return waitFor(() -> send(request));
+  }
+
+  private <T> T waitFor(Supplier<T> result) {
+    if (threads.ownsCurrentThread()) {
+      return result.get();
+    }
+    if (!readers.tryAcquire()) {
+      throw unavailable(maxReaders + " reads are already waiting for it; retry later", null);
+    }
+    try {
+      return LongWaits.during(result);
+    } finally {
+      readers.release();
+    }
+  }
+
+  private <T> T send(Function<ObjectStore, T> request) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    long start = nanos.getAsLong();
+    pending.put(result, start);
+    requests.increment();
+    try {
+      T value = execute(request, result);
+      if (nanos.getAsLong() - start > SLOW_NANOS) {
+        slowUntil = nanos.getAsLong() + REMEMBER_SLOW_NANOS;
+      }
+      return value;
+    } catch (ArchiveException e) {
+      failures.increment();
+      checkDue = true;
+      throw e;
+    } finally {
+      pending.remove(result);
+    }
+  }
+
+  private <T> T execute(Function<ObjectStore, T> request, CompletableFuture<T> result) {
+    if (closed) {
+      throw stopping;
+    }
+    Future<?> task;
+    try {
+      task =
+          threads.calls.submit(
+              () -> {
+                try {
+                  result.complete(request.apply(store.get()));
+                } catch (RuntimeException | Error e) {
+                  result.completeExceptionally(e);
+                }
+              });
+    } catch (RejectedExecutionException e) {
+      throw closed ? stopping : unavailable("too many earlier requests still hang", e);
+    }
+    try {
+      return resultOf(result);
+    } catch (ArchiveException e) {
+      task.cancel(true);
+      throw e;
+    }
+  }
+
+  private <T> T resultOf(Future<T> result) {
+    try {
+      return result.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      throw unavailable("no response within " + ArchiveSettings.TIMEOUT.name(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw unavailable("the request was interrupted", e);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof ArchiveException known
+          ? known
+          : unavailable(String.valueOf(e.getCause()), e);
+    }
+  }
+
+  /** Why the last check could not read; empty if it could. */
+  Optional<String> outage() {
+    return Optional.ofNullable(outage).map(Throwable::getMessage);
+  }
+
+  boolean isCheckDue() {
+    return checkDue || isStalled();
+  }
+
+  /** A warning, if a current or recent request is slow. */
+  Optional<String> slowness() {
+    return isStalled() || nanos.getAsLong() - slowUntil < 0
+        ? Optional.of(
+            "Archive "
+                + name
+                + ": requests take more than "
+                + TimeUnit.NANOSECONDS.toSeconds(SLOW_NANOS)
+                + " s")
+        : Optional.empty();
+  }
+
+  private boolean isStalled() {
+    long now = nanos.getAsLong();
+    return pending.values().stream().anyMatch(start -> now - start > SLOW_NANOS);
+  }
+
+  long requests() {
+    return requests.sum();
+  }
+
+  long failures() {
+    return failures.sum();
+  }
+
+  /** Fails all current and later calls. */
+  void close() {
+    closed = true;
+    failPending(stopping);
+  }
+
+  private void failPending(ArchiveException cause) {
+    pending.keySet().forEach(call -> call.completeExceptionally(cause));
+  }
+
+  private ArchiveException unavailable(String problem, @Nullable Throwable cause) {
+    return new ArchiveException(ArchiveException.Kind.UNAVAILABLE, name, problem, cause);
+  }
+}
