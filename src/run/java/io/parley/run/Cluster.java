@@ -50,6 +50,10 @@ public final class Cluster {
       shared.put(
           "parley.cluster.secret-file", Secrets.file(directory.resolve("secret")).toString());
     }
+    if (!shared.containsKey("parley.archive.url")) {
+      shared.put(
+          "parley.archive.url", Files.createDirectories(curlHome.resolve("archive")).toString());
+    }
     Path databasePassword = directory.resolve("database-password");
     // H2 fixes the password when it creates a database, so an existing one keeps its own.
     if (!shared.containsKey("parley.db.password")

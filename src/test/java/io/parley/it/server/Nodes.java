@@ -18,8 +18,13 @@ public final class Nodes {
 
   /** Returns the folder, which always exists. */
   public static Path folder() {
+    return folder("");
+  }
+
+  /** Returns a subfolder, which always exists. */
+  static Path folder(String name) {
     try {
-      return Files.createDirectories(folder);
+      return Files.createDirectories(folder.resolve(name).toAbsolutePath());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -56,6 +56,7 @@ public final class Server {
             .map(member -> "http://127.0.0.1:" + Ports.of(member, "http").number())
             .collect(joining(",")));
     settings.putIfAbsent("parley.cluster.secret-file", linkToSecret(name).toString());
+    settings.putIfAbsent("parley.archive.url", archive().toString());
     if (!settings.containsKey("parley.admin-password-file")) {
       // Otherwise each start would hash the password at full cost.
       settings.putIfAbsent("parley.users-file", Admin.users().toString());
@@ -83,6 +84,13 @@ public final class Server {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /**
+   * The folder that all servers of this JVM archive to, unless their setup names another archive.
+   */
+  public static Path archive() {
+    return Nodes.folder("archive");
   }
 
   /** The file from which this node reads the secret. A test may replace it. */
@@ -170,6 +178,7 @@ public final class Server {
     if (!war.equals(Deployments.WAR)) {
       // A released node refuses a setting that it does not know.
       settings.remove("parley.http.advertised");
+      settings.keySet().removeIf(key -> key.matches("parley\\.(archive|backup)\\..*"));
     }
     return new NodeContainer.Launch(
         setup.server(),
