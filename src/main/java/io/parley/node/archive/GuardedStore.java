@@ -2,12 +2,13 @@ package io.parley.node.archive;
 
 import io.parley.archive.ArchiveException;
 import io.parley.archive.ObjectStore;
+import io.parley.client.Stored;
 import io.parley.concurrent.LongWaits;
 import io.parley.node.config.ArchiveSettings;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -32,6 +33,8 @@ final class GuardedStore implements ObjectStore {
   private static final long SLOW_NANOS = Duration.ofSeconds(5).toNanos();
   private static final long REMEMBER_SLOW_NANOS = Duration.ofMinutes(1).toNanos();
 
+  private record Pending(CompletableFuture<?> result, long start) {}
+
   private final String name;
   private final Supplier<ObjectStore> store;
   private final ArchiveThreads threads;
@@ -43,8 +46,7 @@ final class GuardedStore implements ObjectStore {
   /** Created in advance, because Payara loads no classes during undeployment. */
   private final ArchiveException stopping;
 
-  /** The calls in progress, and when each began. */
-  private final Map<CompletableFuture<?>, Long> pending = new ConcurrentHashMap<>();
+  private final Set<Pending> pending = ConcurrentHashMap.newKeySet();
 
   private final LongAdder requests = new LongAdder();
   private final LongAdder failures = new LongAdder();
@@ -148,7 +150,8 @@ final class GuardedStore implements ObjectStore {
   private <T> T send(Function<ObjectStore, T> request) {
     CompletableFuture<T> result = new CompletableFuture<>();
     long start = nanos.getAsLong();
-    pending.put(result, start);
+    Pending call = new Pending(result, start);
+    pending.add(call);
     requests.increment();
     try {
       T value = execute(request, result);
@@ -161,7 +164,7 @@ final class GuardedStore implements ObjectStore {
       checkDue = true;
       throw e;
     } finally {
-      pending.remove(result);
+      pending.remove(call);
     }
   }
 
@@ -229,7 +232,7 @@ final class GuardedStore implements ObjectStore {
 
   private boolean isStalled() {
     long now = nanos.getAsLong();
-    return pending.values().stream().anyMatch(start -> now - start > SLOW_NANOS);
+    return pending.stream().anyMatch(call -> now - call.start() > SLOW_NANOS);
   }
 
   long requests() {
@@ -247,7 +250,7 @@ final class GuardedStore implements ObjectStore {
   }
 
   private void failPending(ArchiveException cause) {
-    pending.keySet().forEach(call -> call.completeExceptionally(cause));
+    pending.forEach(call -> call.result().completeExceptionally(cause));
   }
 
   private ArchiveException unavailable(String problem, @Nullable Throwable cause) {

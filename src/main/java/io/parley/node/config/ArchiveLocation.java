@@ -6,9 +6,7 @@ import org.jspecify.annotations.NullMarked;
 /** Where the archive is. Its text has no credentials. */
 @NullMarked
 public sealed interface ArchiveLocation {
-  /**
-   * @param path absolute
-   */
+  /** An absolute path. */
   record Folder(Path path) implements ArchiveLocation {
     @Override
     public String toString() {
@@ -16,9 +14,7 @@ public sealed interface ArchiveLocation {
     }
   }
 
-  /**
-   * @param prefix without a slash at either end; may be empty
-   */
+  /** The prefix is without a slash at either end; may be empty */
   record Bucket(String name, String prefix) implements ArchiveLocation {
     @Override
     public String toString() {
