@@ -2,6 +2,7 @@ package io.parley.archive;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,9 +14,7 @@ public interface ObjectStore {
   /** No object is larger, and a larger one is refused before it is read. */
   int MAX_BYTES = 8 << 20;
 
-  /**
-   * @param tag changes with the content, like an ETag
-   */
+  /** An object, whose tag changes with the content, like an ETag */
   record Stored(byte[] bytes, String tag) {}
 
   /** Its URL or path, for messages. It has no credentials. */
@@ -45,4 +44,9 @@ public interface ObjectStore {
    * @param after exclusive; any text
    */
   List<String> list(String prefix, String after, int max);
+
+  /** Waits for another thread's request, under the same limits as for an own one. */
+  default <T> T await(CompletableFuture<T> request) {
+    return Transfers.join(request);
+  }
 }

@@ -15,12 +15,17 @@ public record Absence(Cause cause, long time, @Nullable String reason) {
 
   public static final int MAX_REASON_CHARS = 500;
 
+  /** Of every archived entry. */
+  public static final Absence ARCHIVED = new Absence(Cause.ARCHIVED, 0, null);
+
   /** The order is part of the encoding. */
   public enum Cause {
     ERASED,
     EXPIRED,
     /** No record covers the entry, and no peer has its body. */
-    LOST
+    LOST,
+    /** The archive has the body. */
+    ARCHIVED
   }
 
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
@@ -38,6 +43,7 @@ public record Absence(Cause cause, long time, @Nullable String reason) {
           case ERASED -> 1;
           case EXPIRED -> 2;
           case LOST -> 3;
+          case ARCHIVED -> 4;
         };
     return new CanonicalWriter(tag).number(time).text(reason).toByteArray();
   }

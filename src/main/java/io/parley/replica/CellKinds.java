@@ -27,7 +27,10 @@ public final class CellKinds {
           RetentionCell.KIND,
           ErasureLockCell.KIND,
           ErasureCell.KIND,
-          ExpiryCell.KIND);
+          ExpiryCell.KIND,
+          ArchiveCell.KIND,
+          ArchiveStartCell.KIND,
+          CopiesCell.KIND);
 
   private static final Map<Long, CellKind<?>> BY_TAG =
       ALL.stream().collect(Collectors.toMap(kind -> (long) kind.tag(), Function.identity()));

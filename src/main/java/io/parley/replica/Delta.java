@@ -155,8 +155,9 @@ public record Delta(
 
   /** The first protocol version that understands all of it; 0: all do. */
   public int since() {
-    return start != null || purged != null
-        ? Absence.SINCE
-        : cells.stream().mapToInt(Cell::since).max().orElse(0);
+    int pruning = start != null || purged != null ? Absence.SINCE : 0;
+    return cells.stream()
+        .mapToInt(Cell::since)
+        .reduce(start != null && start.archived() != null ? ArchiveCell.SINCE : pruning, Math::max);
   }
 }

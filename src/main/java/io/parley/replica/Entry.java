@@ -1,7 +1,9 @@
 package io.parley.replica;
 
+import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
+import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +82,23 @@ public final class Entry implements Cell {
   /** Why the body is gone; null if it is here, or was merely not read. */
   public @Nullable Absence absence() {
     return absence;
+  }
+
+  /** Whether the body has moved to the archive. */
+  public boolean isArchived() {
+    return absence != null && absence.cause() == Absence.Cause.ARCHIVED;
+  }
+
+  /**
+   * Reads {@link #canonical} bytes, which have no body, or throws an {@link
+   * IllegalArgumentException}.
+   */
+  public static Entry decode(byte[] canonical) {
+    CanonicalReader in = new CanonicalReader(canonical);
+    Stamp stamp = new Stamp(new Origin(in.name(), in.number()), in.natural(), in.natural());
+    int header = CanonicalWriter.cell(stamp, new byte[0]).length;
+    return new Entry(
+        stamp, EntryHeader.decode(Arrays.copyOfRange(canonical, header, canonical.length)), null);
   }
 
   /** The same header and body under another stamp. */
@@ -169,7 +188,7 @@ public final class Entry implements Cell {
   @Override
   public int since() {
     if (absence != null) {
-      return Absence.SINCE;
+      return isArchived() ? ArchiveCell.SINCE : Absence.SINCE;
     }
     return header.isPlain() && attributeBytes() == 0 ? 0 : STREAMS_SINCE;
   }

@@ -51,7 +51,7 @@ public record EntryAttributes(
     return new EntryAttributes(key, identity, name, fingerprint, copyOf);
   }
 
-  int partition() {
+  public int partition() {
     return key == null ? EntryHeader.NO_PARTITION : partition(ErasureCell.hashOf(key));
   }
 

@@ -99,7 +99,8 @@ public record ErasureCell(
     return entry == null ? nameOf(partition()) : entry.toString();
   }
 
-  static String nameOf(int partition) {
+  /** The name of the erasures of keys in a partition. */
+  public static String nameOf(int partition) {
     return "key/" + partition;
   }
 

@@ -43,7 +43,7 @@ public record Feed(
    */
   public static Feed read(
       Store store, ReplicaState state, VersionVector after, int max, long bytes) {
-    return new FeedReader(store, state, after, max, bytes).read(store::entries, null);
+    return new FeedReader(store, state, after, max, bytes).read();
   }
 
   /**

@@ -3,8 +3,12 @@ package io.parley.replica;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -27,6 +31,7 @@ final class FeedDuplicates {
   private final EntryFilter filter;
   private final LostWrites lost;
   private final IdentityCache identities = new IdentityCache();
+  private final Map<String, List<CopiesCell.Copy>> archived = new HashMap<>();
 
   /** The cursors of which this node has all. By identity, since a hash reads every origin. */
   private final Set<VersionVector> caughtUp = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -43,6 +48,7 @@ final class FeedDuplicates {
     Hash identity = entry.header().identity();
     if (identity != null) {
       identities.expect(identity);
+      archived.clear();
     }
   }
 
@@ -60,7 +66,7 @@ final class FeedDuplicates {
     }
     caughtUp.add(after);
     Verdict verdict = Verdict.NEW;
-    for (LogIndex.Location location : identities.locate(index, identity)) {
+    for (LogIndex.Location location : locate(entry, identity)) {
       Origin origin = location.origin();
       boolean itself = origin.equals(entry.origin()) && location.version() == entry.version();
       // The index shows a commit before the state does.
@@ -78,6 +84,18 @@ final class FeedDuplicates {
       }
     }
     return verdict;
+  }
+
+  private Collection<LogIndex.Location> locate(Entry entry, Hash identity) {
+    Set<LogIndex.Location> all = new LinkedHashSet<>(identities.locate(index, identity));
+    for (CopiesCell.Copy copy :
+        archived.computeIfAbsent(
+            CopiesCell.nameOf(entry.origin(), entry.sequence()), index::archivedCopies)) {
+      if (copy.sequence() == entry.sequence()) {
+        all.add(copy.other());
+      }
+    }
+    return all;
   }
 
   /** Whether the consumer has passed the copy by the time that it reaches the entry. */

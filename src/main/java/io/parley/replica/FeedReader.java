@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one page of a {@link Feed}. */
@@ -30,11 +31,13 @@ final class FeedReader {
 
   private final Store store;
   private final ReplicaState state;
-  private final VersionVector after;
+
   private final Position position;
   private final int max;
   private final long bytes;
   private final Map<Origin, Long> passed = new HashMap<>();
+  private VersionVector after;
+  private EntryFilter filter = EntryFilter.ALL;
   private int skipped;
   private int ignored;
 
@@ -54,7 +57,7 @@ final class FeedReader {
       long bytes) {
     this.store = store;
     this.state = state;
-    this.after = after.merge(state.cuts());
+    this.after = after;
     this.position = position;
     this.max = max;
     this.bytes = bytes;
@@ -62,17 +65,29 @@ final class FeedReader {
 
   /** The selected entries, with each identity once. */
   Feed read(LogIndex index, EntryFilter filter, LostWrites lost) {
+    this.filter = filter;
+    after = after.merge(index.cuts(state, filter));
     return read(
         (origin, from, upTo, count, weight) ->
-            index.entries(filter, origin, from, upTo, count, weight),
+            index.search(filter, origin, from, upTo, count, weight),
+        origin -> index.earliest(store, origin, after.get(origin)),
         new FeedDuplicates(index, state, filter, lost));
+  }
+
+  /** Every stored entry. */
+  Feed read() {
+    after = after.merge(state.cuts());
+    return read(store::entries, origin -> store.earliest(origin, after.get(origin)), null);
   }
 
   /**
    * @param duplicates null: deliver every copy
    */
-  Feed read(CellMerge.Source<Entry> source, @Nullable FeedDuplicates duplicates) {
-    CellMerge<Entry> merge = merge(source, duplicates);
+  private Feed read(
+      CellMerge.Source<Entry> source,
+      ToLongFunction<Origin> earliest,
+      @Nullable FeedDuplicates duplicates) {
+    CellMerge<Entry> merge = merge(source, earliest, duplicates);
     List<Entry> entries = new ArrayList<>();
     Set<Stamp> conflicts = new HashSet<>();
     boolean behind = false;
@@ -97,7 +112,7 @@ final class FeedReader {
         break;
       }
       if (cursor == null) {
-        ignored++;
+        ignored += endsSearch(entry) ? MAX_IGNORED : 1;
       } else if (verdict == FeedDuplicates.Verdict.DUPLICATE) {
         skipped++;
       } else {
@@ -117,14 +132,21 @@ final class FeedReader {
     return new Feed(entries, after.merge(VersionVector.of(passed)), true, behind, conflicts);
   }
 
+  /** See {@link LogIndex#search}. */
+  private boolean endsSearch(Entry entry) {
+    return !entry.hasBody() && !filter.matches(entry);
+  }
+
   /** The cursor that has yet to pass an entry; null if the consumer has none. */
   private @Nullable VersionVector cursorBefore(Entry entry) {
-    VersionVector cursor = position.cursorFor(entry);
+    VersionVector cursor = endsSearch(entry) ? null : position.cursorFor(entry);
     return cursor != null && cursor.get(entry.origin()) < entry.version() ? cursor : null;
   }
 
   private CellMerge<Entry> merge(
-      CellMerge.Source<Entry> source, @Nullable FeedDuplicates duplicates) {
+      CellMerge.Source<Entry> source,
+      ToLongFunction<Origin> earliest,
+      @Nullable FeedDuplicates duplicates) {
     Map<Origin, Long> ahead = state.version().above(after);
     CellMerge<Entry> merge =
         new CellMerge<>(
@@ -143,8 +165,7 @@ final class FeedReader {
             Math.max(CellMerge.MIN_READ_BYTES, bytes / Math.max(1, ahead.size())));
     ahead.forEach(
         (origin, version) ->
-            merge.add(
-                origin, after.get(origin), version, store.earliest(origin, after.get(origin))));
+            merge.add(origin, after.get(origin), version, earliest.applyAsLong(origin)));
     return merge;
   }
 }

@@ -408,6 +408,9 @@ public final class ForkComparison {
     if (superseded.contains(cell.version())) {
       return ForkedWrite.of(cell, true);
     }
+    if (cell instanceof ArchiveCell archived && isForked(archived.upTo())) {
+      return ForkedWrite.dropped(cell);
+    }
     if (cell instanceof ExpiryCell expiry && isForked(expiry.upTo())) {
       return common == 0
           ? ForkedWrite.dropped(cell)

@@ -78,4 +78,34 @@ public interface LogIndex {
   default long generation() {
     return 0;
   }
+
+  /**
+   * The first position from which it reads the filter's streams. With an archive, that is before
+   * the local cuts.
+   */
+  default VersionVector cuts(ReplicaState state, EntryFilter filter) {
+    return state.cuts();
+  }
+
+  /** As {@link Store#earliest}, for the entries that this index reads. */
+  default long earliest(Store store, Origin origin, long after) {
+    return store.earliest(origin, after);
+  }
+
+  /**
+   * As {@link #entries}, but a long search may return only the last entry that it has passed, which
+   * the filter does not select.
+   */
+  default List<Entry> search(
+      EntryFilter filter, Origin origin, long after, long upTo, int max, long bytes) {
+    return entries(filter, origin, after, upTo, max, bytes);
+  }
+
+  /**
+   * The copies that {@link #locate} may have forgotten, by {@link CopiesCell#nameOf}. Ask for them
+   * after it.
+   */
+  default List<CopiesCell.Copy> archivedCopies(String block) {
+    return List.of();
+  }
 }

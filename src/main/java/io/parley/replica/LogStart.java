@@ -22,9 +22,16 @@ import org.jspecify.annotations.Nullable;
  * @param timestamp of the last cut entry
  * @param edge the hashes of the tiles that are partial at this size, from the highest level to 1
  * @param streams of the cut entries, ascending; none if they are too many, or unknown
+ * @param archived null if all cut entries have expired
  */
 public record LogStart(
-    Origin origin, long size, long version, long timestamp, List<Hash> edge, List<String> streams)
+    Origin origin,
+    long size,
+    long version,
+    long timestamp,
+    List<Hash> edge,
+    List<String> streams,
+    @Nullable ArchivedRange archived)
     implements Attachment {
 
   /** The width of a tile. */
@@ -33,7 +40,7 @@ public record LogStart(
   private static final int LEVEL_BITS = 8;
   private static final int LEVELS = Limits.VERSION_BITS / LEVEL_BITS;
   private static final int TAG = 1;
-  private static final int MAX_STREAMS = 32;
+  static final int MAX_STREAMS = 32;
 
   /** Refuses inconsistent values with an {@link IllegalArgumentException}. */
   public LogStart {
@@ -46,6 +53,36 @@ public record LogStart(
     }
     Checks.version(version, size);
     Checks.range("hashes of a cut", edge.size(), above(size, 0), above(size, 0));
+  }
+
+  /** A cut of expired entries. */
+  public LogStart(
+      Origin origin,
+      long size,
+      long version,
+      long timestamp,
+      List<Hash> edge,
+      List<String> streams) {
+    this(origin, size, version, timestamp, edge, streams, null);
+  }
+
+  /** This cut with an archived part, unless that begins at or after it. */
+  public LogStart with(@Nullable ArchivedRange range) {
+    return new LogStart(
+        origin,
+        size,
+        version,
+        timestamp,
+        edge,
+        streams,
+        range != null && range.from().size() < size ? range : null);
+  }
+
+  /** Whether an entry before this cut can be in the archive. Otherwise it has expired. */
+  public boolean mayHaveArchived(EntryHeader entry) {
+    return archived != null
+        && entry.sequence() >= archived.from().size()
+        && archived.mayInclude(entry.stream()::equals);
   }
 
   /**
@@ -126,7 +163,7 @@ public record LogStart(
 
   /** An upper bound of the bytes that the start at this size takes in a message. */
   static int weight(long size) {
-    return 128 + MAX_STREAMS * (StreamPattern.MAX_CHARS + 2) + (Hash.SIZE + 8) * above(size, 0);
+    return 256 + 2 * MAX_STREAMS * (StreamPattern.MAX_CHARS + 2) + (Hash.SIZE + 8) * above(size, 0);
   }
 
   @Override
@@ -134,7 +171,7 @@ public record LogStart(
     return origin.toString();
   }
 
-  /** The canonical bytes; at most 45,000. */
+  /** The canonical bytes; at most 50,000. */
   public byte[] encode() {
     CanonicalWriter out = new CanonicalWriter(TAG);
     out.text(origin.node())
@@ -143,7 +180,11 @@ public record LogStart(
         .number(version)
         .number(timestamp)
         .records(edge, (hash, to) -> to.hash(hash))
-        .texts(streams);
+        .texts(streams)
+        .flag(archived != null);
+    if (archived != null) {
+      archived.write(out);
+    }
     return out.toByteArray();
   }
 
@@ -158,7 +199,8 @@ public record LogStart(
             in.natural(),
             in.natural(),
             in.records(LEVELS * BLOCK, FieldReader::hash),
-            in.texts(MAX_STREAMS));
+            in.texts(MAX_STREAMS),
+            in.flag() ? ArchivedRange.read(in) : null);
     in.end();
     return start;
   }

@@ -3,6 +3,7 @@ package io.parley.replica;
 import io.parley.crdt.Origin;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stages the removal of bodies, entries and cells in a batch. None of it gets a version or is sent
@@ -63,9 +64,15 @@ public final class Pruner {
 
   /** Cuts a log's first committed entries, which must be whole blocks. */
   public void cut(List<EntrySummary> entries) {
+    cut(entries, null);
+  }
+
+  /** The same, where the archive has some of all that is cut by then. */
+  public void cut(List<EntrySummary> entries, @Nullable ArchivedRange archived) {
     cut(
         LogStart.after(
-            writeSet.store().start(entries.get(0).stamp().origin()).orElse(null), entries),
+                writeSet.store().start(entries.get(0).stamp().origin()).orElse(null), entries)
+            .with(archived),
         entries);
   }
 

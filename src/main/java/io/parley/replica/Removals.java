@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The committed records of retention and erasure, loaded when first needed. Only the writer may use
@@ -23,6 +25,7 @@ public final class Removals {
   private final Store store;
   private final SortedMap<String, RetentionCell> policies = new TreeMap<>();
   private final SortedMap<Origin, SortedMap<String, ExpiryCell>> expiries = new TreeMap<>();
+  private final SortedMap<Origin, SortedMap<String, ArchiveCell>> archived = new TreeMap<>();
   private final Map<Stamp, ErasureCell> pending = new LinkedHashMap<>();
 
   /** By partition, the time of the latest erasure of a key. Later entries need no lookup. */
@@ -38,6 +41,7 @@ public final class Removals {
     if (!loaded) {
       load(RetentionCell.KIND);
       load(ExpiryCell.KIND);
+      load(ArchiveCell.KIND);
       load(ErasureCell.KIND);
       loaded = true;
     }
@@ -60,6 +64,10 @@ public final class Removals {
       expiries
           .computeIfAbsent(expiry.upTo().origin(), origin -> new TreeMap<>())
           .put(expiry.name(), expiry);
+    } else if (cell instanceof ArchiveCell moved) {
+      archived
+          .computeIfAbsent(moved.upTo().origin(), origin -> new TreeMap<>())
+          .put(moved.name(), moved);
     } else if (cell instanceof ErasureCell erasure) {
       pending.put(erasure.stamp(), erasure);
       if (erasure.entry() == null) {
@@ -85,6 +93,19 @@ public final class Removals {
     load();
     return Collections.unmodifiableSortedMap(
         expiries.getOrDefault(origin, Collections.emptySortedMap()));
+  }
+
+  /** The origins that have archived entries, ascending. */
+  public Set<Origin> archiving() {
+    load();
+    return Collections.unmodifiableSet(archived.keySet());
+  }
+
+  /** What the archive has of an origin, by stream. */
+  public SortedMap<String, ArchiveCell> archived(Origin origin) {
+    load();
+    return Collections.unmodifiableSortedMap(
+        archived.getOrDefault(origin, Collections.emptySortedMap()));
   }
 
   /** The version up to which an origin's entries of a stream have expired. */
@@ -118,18 +139,35 @@ public final class Removals {
 
   /** Why an entry must have no body; empty if no record covers it. Its own absence is preferred. */
   public Optional<Absence> absence(Entry entry) {
+    ArchiveCell moved = entry.isArchived() ? archived(entry.origin()).get(entry.stream()) : null;
+    if (moved != null && moved.covers(entry.stamp())) {
+      return Optional.of(Absence.ARCHIVED);
+    }
+    return absence(
+        entry,
+        expiries(entry.origin()).get(entry.stream()),
+        () -> {
+          List<ErasureCell> found = new ArrayList<>(erasures(EntryRef.of(entry).toString()));
+          if (mayHaveErasedKey(entry)) {
+            found.addAll(erasures(ErasureCell.nameOf(entry.header().partition())));
+          }
+          return found;
+        });
+  }
+
+  /**
+   * Why an entry must have no body anywhere, given its stream's expiry and the erasures that may
+   * cover it.
+   */
+  public static Optional<Absence> absence(
+      Entry entry, @Nullable ExpiryCell expired, Supplier<List<ErasureCell>> candidates) {
     Absence own = entry.absence();
     Optional<ExpiryCell> expiry =
-        Optional.ofNullable(expiries(entry.origin()).get(entry.stream()))
-            .filter(one -> one.covers(entry.stamp()));
+        Optional.ofNullable(expired).filter(one -> one.covers(entry.stamp()));
     if (own != null && own.cause() == Absence.Cause.EXPIRED && expiry.isPresent()) {
       return Optional.of(own);
     }
-    List<ErasureCell> candidates = new ArrayList<>(erasures(EntryRef.of(entry).toString()));
-    if (mayHaveErasedKey(entry)) {
-      candidates.addAll(erasures(ErasureCell.nameOf(entry.header().partition())));
-    }
-    return candidates.stream()
+    return candidates.get().stream()
         .filter(one -> one.covers(entry))
         .map(ErasureCell::absence)
         .min(Comparator.comparing((Absence one) -> !one.equals(own)).thenComparing(Absence::time))

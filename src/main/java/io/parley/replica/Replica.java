@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -25,6 +26,7 @@ public final class Replica {
   private ReplicaState state;
   private CounterCache counters;
   private Removals removals;
+  private Consumer<CellKind<?>> listener = kind -> {};
 
   /** The versions down to which origins may go at the next reload. */
   private final Map<Origin, Long> truncated = new HashMap<>();
@@ -100,6 +102,7 @@ public final class Replica {
     removals = new Removals(store);
     counters = new CounterCache(store);
     clock = new HybridClock(Math.max(issued, latest(state)));
+    CellKinds.ALL.forEach(listener);
   }
 
   /** Whether the store lacks a version, names an earlier incarnation, or has ended this one. */
@@ -199,6 +202,15 @@ public final class Replica {
     List<NamedCell> put = batch.changes().put();
     counters.committed(put, batch.dropped());
     removals.committed(put);
+    put.forEach(cell -> listener.accept(cell.kind()));
+  }
+
+  /**
+   * Adds a listener that the writer calls when the store may have new cells of a kind, before it
+   * acknowledges them.
+   */
+  public void onChange(Consumer<CellKind<?>> added) {
+    listener = listener.andThen(added);
   }
 
   /**

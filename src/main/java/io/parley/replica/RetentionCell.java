@@ -5,9 +5,14 @@ package io.parley.replica;
  *
  * @param name the stream
  * @param hardLimit applies even to entries that a peer or group still needs
+ * @param archive entries beyond these limits move to the archive
  */
 public record RetentionCell(
-    Stamp stamp, String name, RetentionLimits retention, RetentionLimits hardLimit)
+    Stamp stamp,
+    String name,
+    RetentionLimits retention,
+    RetentionLimits hardLimit,
+    RetentionLimits archive)
     implements NamedCell {
 
   public static final CellKind<RetentionCell> KIND =
@@ -18,11 +23,26 @@ public record RetentionCell(
           false,
           (stamp, in) ->
               new RetentionCell(
-                  stamp, in.name(), RetentionLimits.read(in), RetentionLimits.read(in)));
+                  stamp,
+                  in.name(),
+                  RetentionLimits.read(in),
+                  RetentionLimits.read(in),
+                  RetentionLimits.read(in)));
 
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public RetentionCell {
     StreamPattern.requireName(name);
+  }
+
+  /** A policy without an archive. */
+  public RetentionCell(
+      Stamp stamp, String name, RetentionLimits retention, RetentionLimits hardLimit) {
+    this(stamp, name, retention, hardLimit, RetentionLimits.NONE);
+  }
+
+  @Override
+  public int since() {
+    return archive.equals(RetentionLimits.NONE) ? KIND.since() : ArchiveCell.SINCE;
   }
 
   @Override
@@ -32,7 +52,7 @@ public record RetentionCell(
 
   @Override
   public void write(FieldWriter to) {
-    hardLimit.write(retention.write(to.text(name)));
+    archive.write(hardLimit.write(retention.write(to.text(name))));
   }
 
   @Override

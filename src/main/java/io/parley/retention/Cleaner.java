@@ -7,7 +7,6 @@ import io.parley.gossip.RetentionPeers;
 import io.parley.replica.CopyErasures;
 import io.parley.replica.DamagedException;
 import io.parley.replica.ErasureCell;
-import io.parley.replica.ExpiryCell;
 import io.parley.replica.LocalRecord;
 import io.parley.replica.LogIndex;
 import io.parley.replica.Removals;
@@ -53,6 +52,7 @@ public final class Cleaner {
   /** What the jobs remember holds only until the replica is reloaded. */
   private record Jobs(
       Removals loaded,
+      ArchiveProgress progress,
       ExpiryPlanner planner,
       LogCutter cutter,
       BodyExpiry bodies,
@@ -64,6 +64,8 @@ public final class Cleaner {
   private final LocalRecord.Source records;
   private final Options options;
   private @Nullable Jobs jobs;
+  private long loads;
+  private @Nullable ArchiveLink archive;
   private CleanerStatus status = CleanerStatus.IDLE;
 
   /**
@@ -85,6 +87,11 @@ public final class Cleaner {
     this.index = index;
     this.records = records;
     this.options = options;
+  }
+
+  /** Call it before the first step. The local records must then be those of the store. */
+  public void archiveWith(Archiving archiving) {
+    archive = new ArchiveLink(archiving);
   }
 
   /** As of the last step. */
@@ -120,7 +127,8 @@ public final class Cleaner {
     boolean more = erase(step);
     more |= attempt(step, () -> CopyErasures.step(replica, records, step.stable(), batch));
     more |= attempt(step, () -> peers.checkBodies(batch));
-    more |= retain(step, current);
+    Set<String> busy = new HashSet<>();
+    more |= retain(step, current, busy);
     more |= attempt(step, () -> Tombstones.expireRegisters(step));
     // An older peer could not tell a new node that tombstones are absent.
     if (peers.allKnowPruning()) {
@@ -132,24 +140,56 @@ public final class Cleaner {
     }
     status =
         new CleanerStatus(
-            Stream.concat(current.planner().holds(), current.cutter().holds(step).stream())
+            Stream.of(
+                    current.planner().holds(),
+                    current.cutter().holds(step).stream(),
+                    Stream.ofNullable(archive).flatMap(link -> link.holds(step)))
+                .flatMap(holds -> holds)
+                .distinct()
                 .toList(),
             step.removals().pendingErasures().size(),
             peers.missingBodies(),
             !step.state().isReconciled());
+    more |= archive(step, current, busy, !more);
     if (!more) {
       planned.clear();
     }
     return more;
   }
 
+  private boolean archive(Step step, Jobs current, Set<String> busy, boolean settled) {
+    ArchiveLink link = archive;
+    return link != null
+        && attempt(
+            step,
+            () -> {
+              link.begin(
+                  step,
+                  settled,
+                  () ->
+                      new Archiving.Input(
+                          loads,
+                          step.state(),
+                          step.stable(),
+                          step.now(),
+                          List.copyOf(step.removals().policies().values()),
+                          Map.copyOf(index.streams()),
+                          busy,
+                          current.cutter().blocked()));
+              return link.finish(step, loads, current.planner(), current.progress());
+            });
+  }
+
   private Jobs jobs() {
     if (jobs == null || !jobs.loaded().equals(replica.removals())) {
+      loads++;
+      ArchiveProgress progress = new ArchiveProgress(records);
       jobs =
           new Jobs(
               replica.removals(),
+              progress,
               new ExpiryPlanner(index),
-              new LogCutter(TimeUnit.MICROSECONDS.convert(options.identities())),
+              new LogCutter(progress, TimeUnit.MICROSECONDS.convert(options.identities())),
               new BodyExpiry(records),
               new Tombstones(TimeUnit.MICROSECONDS.convert(options.tombstones())));
     }
@@ -165,26 +205,30 @@ public final class Cleaner {
     return more && !pending.isEmpty();
   }
 
-  /** Applies the committed expiries. Streams that have none left get their next ones. */
-  private boolean retain(Step step, Jobs current) {
+  /**
+   * Drops what has expired or is archived. Streams that are not busy with that get their next
+   * expiries.
+   */
+  private boolean retain(Step step, Jobs current, Set<String> busy) {
     Map<Origin, RetentionPeers.Cut> ahead = step.peers().cuts();
     Set<Origin> origins = new TreeSet<>(step.removals().expiring());
+    origins.addAll(step.removals().archiving());
     origins.addAll(ahead.keySet());
-    Set<String> busy = new HashSet<>();
     boolean more = false;
     for (Origin origin : origins) {
       // A row that the cut deletes need not be updated first.
       boolean cutting = attempt(step, () -> current.cutter().cut(step, origin, ahead.get(origin)));
       more |= cutting;
-      for (ExpiryCell expiry : step.removals().expiries(origin).values()) {
-        if (current.bodies().isPending(step, expiry)) {
-          busy.add(expiry.name());
+      for (Cutoff cutoff : Cutoff.all(step.removals(), current.progress(), origin)) {
+        if (current.bodies().isPending(step, cutoff)) {
+          busy.add(cutoff.stream());
           more |=
               !cutting
                   && attempt(
                       step,
                       () ->
-                          current.bodies().apply(step, expiry) || !planned.contains(expiry.name()));
+                          current.bodies().apply(step, cutoff)
+                              || !planned.contains(cutoff.stream()));
         }
       }
     }

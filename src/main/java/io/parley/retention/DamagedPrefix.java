@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.gossip.CutDamage;
 import io.parley.gossip.RetentionPeers;
 import io.parley.merkle.Hash;
+import io.parley.replica.Absence;
 import io.parley.replica.Entry;
 import io.parley.replica.EntrySummary;
 import io.parley.replica.ExpiryCell;
@@ -12,7 +13,6 @@ import io.parley.replica.OriginState;
 import io.parley.replica.Stamp;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +32,8 @@ final class DamagedPrefix {
   }
 
   /**
-   * Does so once all intact entries in it have expired. Takes further blocks until one ends with a
-   * known stamp.
+   * Does so once all intact entries in it have expired or are archived. Takes further blocks until
+   * one ends with a known stamp.
    */
   void cut(RetentionPeers.@Nullable Cut ahead) {
     OriginState log = step.state().of(origin);
@@ -57,7 +57,8 @@ final class DamagedPrefix {
             .pruner()
             .cutDamaged(
                 LogStart.after(
-                    step.store().start(origin).orElse(null), leaves, last, theirs.streams()),
+                        step.store().start(origin).orElse(null), leaves, last, theirs.streams())
+                    .with(theirs.archived()),
                 intact);
         return;
       }
@@ -75,7 +76,10 @@ final class DamagedPrefix {
         : null;
   }
 
-  /** Returns whether all intact entries of the range have expired, and are without bodies now. */
+  /**
+   * Returns whether all intact entries of the range have expired or are archived, and are without
+   * bodies now.
+   */
   private boolean dropBodies(long from, long to, RetentionPeers.@Nullable Cut ahead) {
     for (long next = from; next < to; ) {
       List<Optional<Entry>> rows = damage.rows().entries(origin, next, READ_BYTES);
@@ -86,13 +90,22 @@ final class DamagedPrefix {
       }
       if (rows.isEmpty()
           || step.batch().pruner().isFull()
-          || !page.stream().allMatch(one -> LogCutter.hasExpired(step, one))) {
+          || !page.stream()
+              .allMatch(
+                  one ->
+                      LogCutter.hasExpired(step, one)
+                          || damage.start().mayHaveArchived(one.header()))) {
         return false;
       }
       for (EntrySummary entry : page) {
-        ExpiryCell expiry =
-            Objects.requireNonNull(step.removals().expiries(origin).get(entry.header().stream()));
-        step.batch().pruner().dropBody(entry, expiry.absence());
+        ExpiryCell expiry = step.removals().expiries(origin).get(entry.header().stream());
+        step.batch()
+            .pruner()
+            .dropBody(
+                entry,
+                expiry != null && expiry.covers(entry.stamp())
+                    ? expiry.absence()
+                    : Absence.ARCHIVED);
       }
       intact.addAll(page);
       next += rows.size();

@@ -1,11 +1,15 @@
 package io.parley.retention;
 
 import io.parley.crdt.Origin;
+import io.parley.replica.ArchiveCell;
 import io.parley.replica.EntryRef;
+import io.parley.replica.EntrySummary;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.LogIndex;
+import io.parley.replica.Removals;
 import io.parley.replica.RetentionCell;
 import io.parley.replica.Stamp;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,13 +26,14 @@ final class ExpiryPlanner {
   private final LogIndex index;
   private final Map<String, Long> scanned = new HashMap<>();
   private final SortedMap<String, List<Hold>> holds = new TreeMap<>();
+  private final List<Hold> archivedHolds = new ArrayList<>();
 
   ExpiryPlanner(LogIndex index) {
     this.index = index;
   }
 
   Stream<Hold> holds() {
-    return holds.values().stream().flatMap(List::stream);
+    return Stream.concat(holds.values().stream().flatMap(List::stream), archivedHolds.stream());
   }
 
   /**
@@ -40,9 +45,7 @@ final class ExpiryPlanner {
     String stream = policy.name();
     holds.remove(stream);
     LogIndex.StreamSummary totals = index.streams().get(stream);
-    if (totals == null
-        || !isDue(policy, totals, step.now())
-        || !step.batch().named(RetentionCell.KIND, stream).contains(policy)) {
+    if (totals == null || !isDue(policy, totals, step.now()) || !isCurrent(step, policy)) {
       return 0;
     }
     // A node that is catching up may hold a limit that was lifted since.
@@ -55,11 +58,17 @@ final class ExpiryPlanner {
             totals,
             origin -> step.removals().expiredUpTo(origin, stream),
             step.now());
+    // Holds on archived entries cannot be checked here. A hard limit needs no such check.
+    boolean archived = hasArchived(step.removals(), stream);
+    if (archived && !forces) {
+      return 0;
+    }
     SortedMap<Origin, Stamp> expired = new TreeMap<>();
     int count = 0;
     for (;
         count < Step.ROWS
-            && (oldest.exceeds(policy.retention()) || oldest.exceeds(policy.hardLimit()));
+            && ((!archived && oldest.exceeds(policy.retention()))
+                || oldest.exceeds(policy.hardLimit()));
         count++) {
       List<Hold> found =
           forces && oldest.exceeds(policy.hardLimit())
@@ -72,6 +81,41 @@ final class ExpiryPlanner {
       Stamp stamp = oldest.take().stamp();
       expired.put(stamp.origin(), stamp);
     }
+    write(step, stream, expired);
+    if (count < Step.ROWS && !holds.containsKey(stream)) {
+      scanned.put(stream, step.now());
+    }
+    return count;
+  }
+
+  /**
+   * Expires entries of archived streams up to the first that is held, and returns whether there
+   * were any.
+   */
+  boolean accept(Step step, List<Archiving.Due> all) {
+    archivedHolds.clear();
+    Holds needs = new Holds(step);
+    boolean any = false;
+    for (Archiving.Due due : all.stream().filter(one -> isCurrent(step, one.policy())).toList()) {
+      int forced = step.peers().isCaughtUp() ? due.forced() : 0;
+      SortedMap<Origin, Stamp> expired = new TreeMap<>();
+      for (EntrySummary entry : due.entries()) {
+        if (forced-- <= 0 && archivedHolds.addAll(needs.on(entry.entry()))) {
+          break;
+        }
+        expired.put(entry.stamp().origin(), entry.stamp());
+      }
+      String stream = due.policy().name();
+      expired
+          .values()
+          .removeIf(last -> last.version() <= step.removals().expiredUpTo(last.origin(), stream));
+      write(step, stream, expired);
+      any |= !expired.isEmpty();
+    }
+    return any;
+  }
+
+  private static void write(Step step, String stream, SortedMap<Origin, Stamp> expired) {
     expired.forEach(
         (origin, last) ->
             step.batch()
@@ -83,10 +127,17 @@ final class ExpiryPlanner {
                             new EntryRef(origin, last.version()),
                             null,
                             last.timestamp())));
-    if (count < Step.ROWS && !holds.containsKey(stream)) {
-      scanned.put(stream, step.now());
-    }
-    return count;
+  }
+
+  private static boolean isCurrent(Step step, RetentionCell policy) {
+    return step.batch().named(RetentionCell.KIND, policy.name()).contains(policy);
+  }
+
+  private static boolean hasArchived(Removals removals, String stream) {
+    return removals.archiving().stream()
+        .flatMap(origin -> Stream.ofNullable(removals.archived(origin).get(stream)))
+        .map(ArchiveCell::upTo)
+        .anyMatch(last -> last.version() > removals.expiredUpTo(last.origin(), stream));
   }
 
   private boolean isDue(RetentionCell policy, LogIndex.StreamSummary totals, long now) {

@@ -8,6 +8,7 @@ import io.parley.replica.EntryRef;
 import io.parley.replica.GroupCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Partitions;
+import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,14 +28,19 @@ final class Holds {
     this.step = step;
   }
 
-  List<Hold> on(Entry entry) {
+  List<Hold> ofPeers(String stream, Stamp write) {
     List<Hold> holds = new ArrayList<>();
-    if (!EntryRef.of(entry).isCoveredBy(step.stable())) {
-      List<String> lagging = step.peers().lagging(entry.stamp());
+    if (write.version() > step.stable().get(write.origin())) {
+      List<String> lagging = step.peers().lagging(write);
       for (String peer : lagging.isEmpty() ? List.of("*") : lagging) {
-        holds.add(new Hold(entry.stream(), Hold.Kind.PEER, peer, entry.timestamp()));
+        holds.add(new Hold(stream, Hold.Kind.PEER, peer, write.timestamp()));
       }
     }
+    return holds;
+  }
+
+  List<Hold> on(Entry entry) {
+    List<Hold> holds = ofPeers(entry.stream(), entry.stamp());
     for (Reader reader : readers()) {
       if (reader.filter().matches(entry)) {
         need(reader.group(), entry)

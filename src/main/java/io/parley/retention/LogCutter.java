@@ -3,27 +3,37 @@ package io.parley.retention;
 import io.parley.crdt.Origin;
 import io.parley.gossip.CutDamage;
 import io.parley.gossip.RetentionPeers;
+import io.parley.replica.Absence;
+import io.parley.replica.ArchiveCell;
+import io.parley.replica.ArchiveStartCell;
+import io.parley.replica.ArchivedRange;
 import io.parley.replica.EntryRef;
 import io.parley.replica.EntrySummary;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.Limits;
+import io.parley.replica.LogMark;
 import io.parley.replica.LogStart;
 import io.parley.replica.OriginState;
+import io.parley.replica.Pruner;
 import io.parley.replica.RetentionCell;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.Stamp;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Cuts the prefix of each log in which all entries have expired. */
+/** Cuts the prefix of each log in which all entries have expired or are archived. */
 final class LogCutter {
 
   private final long identityMicros;
@@ -31,7 +41,11 @@ final class LogCutter {
   /** By origin, the entry at which the last cut stopped. While it stays, no query is needed. */
   private final SortedMap<Origin, EntrySummary> blockers = new TreeMap<>();
 
-  LogCutter(long identityMicros) {
+  private final Set<Origin> blocked = new HashSet<>();
+  private final ArchiveProgress progress;
+
+  LogCutter(ArchiveProgress progress, long identityMicros) {
+    this.progress = progress;
     this.identityMicros = identityMicros;
   }
 
@@ -56,6 +70,7 @@ final class LogCutter {
       return false;
     }
     blockers.remove(origin);
+    blocked.remove(origin);
     if (log.log().size() - first < (ahead == null ? LogStart.BLOCK : 1)
         || step.batch().result().of(origin).pruning().firstSequence() != first) {
       return false;
@@ -63,6 +78,8 @@ final class LogCutter {
     List<EntrySummary> entries = new ArrayList<>();
     long bytes = step.batch().replacedBytes();
     boolean more = true;
+    LogStart start = step.store().start(origin).orElse(null);
+    ArchivedRange archived = ahead == null ? archivedBefore(step, start) : ahead.start().archived();
     while (more && entries.size() < Step.ROWS) {
       long after =
           entries.isEmpty()
@@ -83,18 +100,87 @@ final class LogCutter {
       // Large bodies are dropped first, in smaller transactions.
       bytes += block.stream().mapToLong(EntrySummary::weight).sum();
       more = block.size() == LogStart.BLOCK && !blockers.containsKey(origin);
-      if (bytes > Limits.MAX_REPLACED_BYTES) {
+      if (!more || bytes > Limits.MAX_REPLACED_BYTES) {
+        if (ahead != null && entries.isEmpty()) {
+          return dropArchived(step, block, ahead.start());
+        }
         break;
       }
-      if (more) {
-        entries.addAll(block);
+      if (ahead == null) {
+        LogMark before =
+            entries.isEmpty()
+                ? LogMark.of(start)
+                : LogMark.after(entries.get(entries.size() - 1).entry());
+        ArchivedRange next = extended(step, archived, before, block);
+        // Once the archive continues a log, it needs the expired headers too.
+        if (next != null && before.size() >= progress.headers(origin).size()) {
+          blocked.add(origin);
+          break;
+        }
+        archived = next;
       }
+      entries.addAll(block);
     }
     if (entries.isEmpty()) {
       return false;
     }
-    step.batch().pruner().cut(entries);
+    step.batch().pruner().cut(entries, archived);
     return more;
+  }
+
+  /** The logs whose cut waits for the archive to have more headers. */
+  Set<Origin> blocked() {
+    return Set.copyOf(blocked);
+  }
+
+  private static @Nullable ArchivedRange archivedBefore(Step step, @Nullable LogStart start) {
+    if (start == null || start.archived() == null) {
+      return null;
+    }
+    boolean expired =
+        step.store()
+            .only(ArchiveStartCell.KIND, start.origin().toString())
+            .filter(cell -> cell.start().size() >= start.size())
+            .isPresent();
+    return expired ? null : start.archived();
+  }
+
+  private static @Nullable ArchivedRange extended(
+      Step step, @Nullable ArchivedRange range, LogMark before, List<EntrySummary> block) {
+    ArchivedRange next = range;
+    for (String stream :
+        block.stream()
+            .filter(one -> !hasExpired(step, one))
+            .map(one -> one.header().stream())
+            .distinct()
+            .toList()) {
+      ArchiveCell latest =
+          Collections.max(
+              step.removals().archived(block.get(0).stamp().origin()).values(),
+              Comparator.comparingLong(ArchiveCell::timestamp));
+      EntryRef record = new EntryRef(latest.origin(), latest.version());
+      next =
+          next == null
+              ? new ArchivedRange(before, List.of(stream), record)
+              : next.with(stream, record);
+    }
+    return next;
+  }
+
+  /**
+   * Drops bodies that a peer has verified and cut, so that replication never waits for the archive.
+   * Returns whether there were any.
+   */
+  private static boolean dropArchived(Step step, List<EntrySummary> entries, LogStart theirs) {
+    Pruner pruner = step.batch().pruner();
+    boolean any = false;
+    for (EntrySummary entry : entries) {
+      any |=
+          theirs.mayHaveArchived(entry.header())
+              && !pruner.isFull()
+              && pruner.dropBody(entry, Absence.ARCHIVED);
+    }
+    return any;
   }
 
   /**
@@ -108,7 +194,7 @@ final class LogCutter {
     }
     SortedMap<String, Stamp> last = new TreeMap<>();
     entries.stream()
-        .filter(one -> !hasExpired(step, one))
+        .filter(one -> !hasExpired(step, one) && !ahead.start().mayHaveArchived(one.header()))
         .forEach(one -> last.put(one.header().stream(), one.stamp()));
     last.forEach(
         (stream, entry) -> {
@@ -130,8 +216,17 @@ final class LogCutter {
     return expiry != null && expiry.covers(entry.stamp());
   }
 
+  private boolean isReleased(Step step, EntrySummary entry) {
+    return hasExpired(step, entry)
+        || Optional.ofNullable(
+                step.removals().archived(entry.stamp().origin()).get(entry.header().stream()))
+            .flatMap(cell -> Cutoff.of(cell, progress))
+            .filter(cutoff -> cutoff.covers().test(entry.stamp()))
+            .isPresent();
+  }
+
   private boolean stays(Step step, EntrySummary entry) {
-    if (!hasExpired(step, entry)) {
+    if (!isReleased(step, entry)) {
       return true;
     }
     RetentionCell policy = step.removals().policies().get(entry.header().stream());
@@ -145,13 +240,13 @@ final class LogCutter {
     Map<Hold, Hold> holds = new LinkedHashMap<>();
     blockers.forEach(
         (origin, entry) -> {
-          Hold.Kind kind = hasExpired(step, entry) ? Hold.Kind.IDENTITY : Hold.Kind.STREAM;
+          Hold.Kind kind = isReleased(step, entry) ? Hold.Kind.IDENTITY : Hold.Kind.STREAM;
           String name = entry.header().stream();
-          for (ExpiryCell expiry : step.removals().expiries(origin).values()) {
-            if (expiry.upTo().version() - entry.version() >= LogStart.BLOCK) {
+          for (Cutoff cutoff : Cutoff.all(step.removals(), progress, origin)) {
+            if (cutoff.upTo().version() - entry.version() >= LogStart.BLOCK) {
               holds.merge(
-                  new Hold(expiry.name(), kind, name, 0),
-                  new Hold(expiry.name(), kind, name, entry.stamp().timestamp()),
+                  new Hold(cutoff.stream(), kind, name, 0),
+                  new Hold(cutoff.stream(), kind, name, entry.stamp().timestamp()),
                   BinaryOperator.minBy(Comparator.comparingLong(Hold::since)));
             }
           }

@@ -3,6 +3,7 @@ package io.parley.retention;
 import io.parley.crdt.Origin;
 import io.parley.replica.EntrySummary;
 import io.parley.replica.LogIndex;
+import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.Stamp;
@@ -17,14 +18,17 @@ import java.util.function.ToLongFunction;
 /**
  * Reads a stream's entries that have not expired, oldest first, and keeps the totals of the rest.
  */
-final class OldestEntries {
+public final class OldestEntries {
+
+  /** Reads the stream's next entries of one origin: at least one, unless none is left. */
+  public interface Source {
+    List<EntrySummary> read(Origin origin, long after, int max);
+  }
 
   private static final int FIRST_CHUNK = 4;
   private static final int MAX_CHUNK = 2048;
 
-  private final Store store;
-  private final ReplicaState state;
-  private final String stream;
+  private final Source source;
   private final long now;
   private final PriorityQueue<Deque<EntrySummary>> chunks =
       new PriorityQueue<>(
@@ -45,34 +49,46 @@ final class OldestEntries {
       LogIndex.StreamSummary totals,
       ToLongFunction<Origin> expired,
       long now) {
-    this.store = store;
-    this.state = state;
-    this.stream = stream;
+    this(local(store, state, stream), state, totals.entries(), totals.bytes(), expired, now);
+  }
+
+  /**
+   * The totals count the source's entries that have a body, after each origin's version in {@code
+   * from}.
+   */
+  public OldestEntries(
+      Source source,
+      ReplicaState state,
+      long entries,
+      long bytes,
+      ToLongFunction<Origin> from,
+      long now) {
+    this.source = source;
     this.now = now;
-    this.entries = totals.entries();
-    this.bytes = totals.bytes();
-    state
-        .states()
-        .forEach(
-            (origin, of) -> {
-              if (of.log().size() > of.pruning().firstSequence()) {
-                read(origin, expired.applyAsLong(origin));
-              }
-            });
+    this.entries = entries;
+    this.bytes = bytes;
+    state.states().forEach((origin, of) -> read(origin, from.applyAsLong(origin)));
+  }
+
+  /** A stream's entries in the store. */
+  public static Source local(Store store, ReplicaState state, String stream) {
+    return (origin, after, max) -> {
+      OriginState log = state.of(origin);
+      return after < log.version() && log.log().size() > log.pruning().firstSequence()
+          ? store.summaries(origin, stream, after, log.version(), max)
+          : List.of();
+    };
   }
 
   private void read(Origin origin, long after) {
-    List<EntrySummary> chunk =
-        after < state.version(origin)
-            ? store.summaries(origin, stream, after, state.version(origin), chunkSize)
-            : List.of();
+    List<EntrySummary> chunk = source.read(origin, after, chunkSize);
     if (!chunk.isEmpty()) {
       chunks.add(new ArrayDeque<>(chunk));
     }
   }
 
   /** Whether there is a next entry, and it is beyond these limits. */
-  boolean exceeds(RetentionLimits limits) {
+  public boolean exceeds(RetentionLimits limits) {
     return !chunks.isEmpty() && limits.isExceeded(now - peek().stamp().timestamp(), entries, bytes);
   }
 
@@ -80,7 +96,8 @@ final class OldestEntries {
     return chunks.element().element();
   }
 
-  EntrySummary take() {
+  /** Returns the next entry, and takes it out of the totals. */
+  public EntrySummary take() {
     Deque<EntrySummary> chunk = chunks.remove();
     EntrySummary entry = chunk.remove();
     if (entry.hasBody()) {

@@ -8,9 +8,23 @@ import io.parley.replica.StreamPattern;
 import io.parley.replica.WriteBatch;
 import java.util.Optional;
 
-/** What a stream keeps. */
+/**
+ * What a stream keeps.
+ *
+ * @param archive entries beyond these limits move to the archive
+ */
 public record StreamPolicy(
-    String stream, RetentionLimits retention, RetentionLimits hardLimit, boolean erasable) {
+    String stream,
+    RetentionLimits retention,
+    RetentionLimits hardLimit,
+    boolean erasable,
+    RetentionLimits archive) {
+
+  /** A policy without an archive. */
+  public StreamPolicy(
+      String stream, RetentionLimits retention, RetentionLimits hardLimit, boolean erasable) {
+    this(stream, retention, hardLimit, erasable, RetentionLimits.NONE);
+  }
 
   /** The policy at this node, through {@code store::named} or {@code batch::named}. */
   public static StreamPolicy read(Group.Cells cells, String stream) {
@@ -20,7 +34,8 @@ public record StreamPolicy(
         stream,
         cell.map(RetentionCell::retention).orElse(RetentionLimits.NONE),
         cell.map(RetentionCell::hardLimit).orElse(RetentionLimits.NONE),
-        cells.named(ErasureLockCell.KIND, stream).isEmpty());
+        cells.named(ErasureLockCell.KIND, stream).isEmpty(),
+        cell.map(RetentionCell::archive).orElse(RetentionLimits.NONE));
   }
 
   /**
@@ -33,8 +48,10 @@ public record StreamPolicy(
     if (erasable && !present.erasable) {
       throw new ErasureForbiddenException(stream);
     }
-    if (!retention.equals(present.retention) || !hardLimit.equals(present.hardLimit)) {
-      batch.write(stamp -> new RetentionCell(stamp, stream, retention, hardLimit));
+    if (!retention.equals(present.retention)
+        || !hardLimit.equals(present.hardLimit)
+        || !archive.equals(present.archive)) {
+      batch.write(stamp -> new RetentionCell(stamp, stream, retention, hardLimit, archive));
     }
     if (erasable != present.erasable) {
       batch.write(stamp -> new ErasureLockCell(stamp, stream));

@@ -82,6 +82,7 @@ public final class EntryAccess {
           case ERASED -> ProblemKind.ERASED;
           case EXPIRED -> ProblemKind.EXPIRED;
           case LOST -> ProblemKind.LOST;
+          case ARCHIVED -> throw new IllegalStateException("An archived entry was not resolved");
         },
         "Entry %s/%d has no payload: %s at %s%s"
             .formatted(

@@ -1,0 +1,272 @@
+package io.parley.archive;
+
+import io.parley.client.StreamSummary;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.merkle.Hash;
+import io.parley.replica.Absence;
+import io.parley.replica.CopiesCell;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.LogIndex;
+import io.parley.replica.LogMark;
+import io.parley.replica.LogStart;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.Store;
+import io.parley.tlog.Tile;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * A node's index, extended by the archive. The archive has no index of its own, so a filter scans
+ * its headers.
+ */
+final class ArchiveIndex implements LogIndex {
+  /** A {@link #search} returns after this many blocks without a match (I8). */
+  private static final int SEARCH_BLOCKS = 32;
+
+  private record Query(EntryFilter filter, Origin origin, int max, long bytes, long blocks) {}
+
+  private final Store store;
+  private final LogIndex local;
+  private final RemovalRecords records;
+  private final CheckedObjects checked;
+  private final WholeLogs logs;
+  private final ReadAhead readAhead;
+
+  ArchiveIndex(
+      Store store,
+      LogIndex local,
+      RemovalRecords records,
+      CheckedObjects checked,
+      WholeLogs logs,
+      ReadAhead readAhead) {
+    this.store = store;
+    this.local = local;
+    this.records = records;
+    this.checked = checked;
+    this.logs = logs;
+    this.readAhead = readAhead;
+  }
+
+  @Override
+  public VersionVector cuts(ReplicaState state, EntryFilter filter) {
+    Map<Origin, Long> first = new HashMap<>(state.cuts().asMap());
+    first.replaceAll(
+        (origin, cut) -> Math.min(cut, logs.first(logs.cut(state, origin), filter).version()));
+    first.values().removeIf(version -> version == 0);
+    return VersionVector.of(first);
+  }
+
+  @Override
+  public long earliest(Store from, Origin origin, long after) {
+    long earliest = from.earliest(origin, after);
+    return after < logs.published().of(origin).pruning().cutVersion() ? 0 : earliest;
+  }
+
+  @Override
+  public List<Entry> entries(
+      EntryFilter filter, Origin origin, long after, long upTo, int max, long bytes) {
+    return read(new Query(filter, origin, max, bytes, Long.MAX_VALUE), after, upTo);
+  }
+
+  @Override
+  public List<Entry> search(
+      EntryFilter filter, Origin origin, long after, long upTo, int max, long bytes) {
+    return read(new Query(filter, origin, max, bytes, SEARCH_BLOCKS), after, upTo);
+  }
+
+  private List<Entry> read(Query query, long after, long upTo) {
+    long unindexed = unindexed(query, logs.published());
+    for (long at = after; at < upTo; ) {
+      if (at < unindexed) {
+        List<Entry> found = scan(query, at, Math.min(unindexed, upTo));
+        if (!found.isEmpty()) {
+          return found;
+        }
+        at = unindexed;
+      } else {
+        List<Entry> found =
+            local.entries(query.filter(), query.origin(), at, upTo, query.max(), query.bytes());
+        // Entries may have moved during the read.
+        unindexed = unindexed(query, logs.visible());
+        if (at >= unindexed) {
+          return found.stream().anyMatch(Entry::isArchived)
+              ? take(query, found, one -> Optional.of(checked.resolve(one)))
+              : found;
+        }
+      }
+    }
+    return List.of();
+  }
+
+  /**
+   * The version up to which the local index may miss entries. It loses a key together with the
+   * body.
+   */
+  private long unindexed(Query query, ReplicaState state) {
+    EntryFilter filter = query.filter();
+    LogStart cut = logs.cut(state, query.origin());
+    long end =
+        cut != null
+                && cut.timestamp() >= filter.from()
+                && logs.first(cut, filter).size() < cut.size()
+            ? cut.version()
+            : 0;
+    if (filter.key() == null) {
+      return end;
+    }
+    if (state.of(query.origin()).pruning().unverified() > 0) {
+      return Long.MAX_VALUE;
+    }
+    return RemovalRecords.of(records.archived(), query.origin()).stream()
+        .filter(cell -> filter.matchesStream(cell.name()) && cell.latest() >= filter.from())
+        .mapToLong(cell -> cell.upTo().version())
+        .reduce(end, Math::max);
+  }
+
+  private List<Entry> scan(Query query, long after, long upTo) {
+    EntryFilter filter = query.filter();
+    Predicate<Entry> candidate = byHeader(filter);
+    LogStart cut = logs.cut(logs.published(), query.origin());
+    long at =
+        Math.max(
+            after,
+            (LogMark.of(cut).timestamp() < filter.from()
+                    ? LogMark.of(cut)
+                    : logs.first(cut, filter))
+                .version());
+    for (long blocks = 1; ; blocks++) {
+      List<Entry> page = logs.headers(query.origin(), at, upTo);
+      if (page.isEmpty() || page.get(0).timestamp() >= filter.to()) {
+        return List.of();
+      }
+      Entry last = WholeLogs.last(page);
+      at = last.version();
+      if (cut != null && at < Math.min(upTo, cut.version())) {
+        long block = last.sequence() / Tile.WIDTH;
+        if (last.timestamp() < filter.from()) {
+          at =
+              logs.search(cut, block + 1, one -> one.timestamp() >= filter.from()).get(0).version()
+                  - 1;
+          continue;
+        }
+        readAhead.after(cut, block, candidate);
+      }
+      List<Entry> found =
+          take(
+              query,
+              page,
+              one ->
+                  candidate.test(one)
+                      ? load(one).filter(entry -> filter.key() == null || filter.matches(entry))
+                      : Optional.empty());
+      if (!found.isEmpty()) {
+        return found;
+      }
+      if (blocks >= query.blocks()) {
+        return List.of(last.without(Absence.ARCHIVED));
+      }
+    }
+  }
+
+  private static Predicate<Entry> byHeader(EntryFilter filter) {
+    EntryFilter anyKey = new EntryFilter(filter.streams(), null, filter.from(), filter.to());
+    int partition = new EntryAttributes(filter.key(), null, null).partition();
+    return entry ->
+        (filter.key() == null || entry.header().partition() == partition) && anyKey.matches(entry);
+  }
+
+  private Optional<Entry> load(Entry header) {
+    return header.absence() == null
+        ? find(new Location(header.origin(), header.sequence(), header.version()))
+        : Optional.of(checked.resolve(header));
+  }
+
+  private static List<Entry> take(
+      Query query, List<Entry> headers, Function<Entry, Optional<Entry>> load) {
+    List<Entry> found = new ArrayList<>();
+    long weight = 0;
+    for (Entry header : headers) {
+      Entry entry = load.apply(header).orElse(null);
+      if (entry != null) {
+        found.add(entry);
+        weight += entry.weight();
+        if (found.size() >= query.max() || weight >= query.bytes()) {
+          break;
+        }
+      }
+    }
+    return found;
+  }
+
+  @Override
+  public Optional<Entry> find(Location at) {
+    return local
+        .find(at)
+        .or(
+            () ->
+                logs.cutHeaders(at.origin(), at.sequence(), at.sequence() + 1).stream().findFirst())
+        .map(checked::resolve);
+  }
+
+  @Override
+  public Entry entry(Location location) {
+    return find(location).orElseThrow();
+  }
+
+  @Override
+  public List<CopiesCell.Copy> archivedCopies(String block) {
+    ReplicaState state = logs.visible();
+    List<LogStart> archived =
+        state.cuts().asMap().keySet().stream()
+            .flatMap(origin -> Stream.ofNullable(logs.cut(state, origin)))
+            .filter(cut -> cut.archived() != null)
+            .toList();
+    archived.forEach(logs::requireRecords);
+    return archived.isEmpty()
+        ? List.of()
+        : store.named(CopiesCell.KIND, block).stream()
+            .flatMap(cell -> cell.copies().stream())
+            .toList();
+  }
+
+  @Override
+  public List<Entry> headers(EntryFilter filter, Origin origin, long after, long upTo, int max) {
+    return local.headers(filter, origin, after, upTo, max);
+  }
+
+  @Override
+  public Map<Hash, List<Location>> locate(Set<Hash> identities) {
+    return local.locate(identities);
+  }
+
+  @Override
+  public SortedMap<String, StreamSummary> streams() {
+    return local.streams();
+  }
+
+  @Override
+  public List<SequenceRange> sequences(String source, int max) {
+    return local.sequences(source, max);
+  }
+
+  @Override
+  public boolean expire(VersionVector stable, long before, int max) {
+    return local.expire(stable, before, max);
+  }
+
+  @Override
+  public long generation() {
+    return local.generation();
+  }
+}

@@ -1,0 +1,117 @@
+package io.parley.archive;
+
+import io.parley.crdt.Origin;
+import io.parley.head.LogTiles;
+import io.parley.head.PrunedException;
+import io.parley.merkle.Hash;
+import io.parley.replica.ArchiveCell;
+import io.parley.replica.Entry;
+import io.parley.replica.LogIndex;
+import io.parley.replica.LogStart;
+import io.parley.replica.LostWrites;
+import io.parley.replica.Replica;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.Store;
+import io.parley.tlog.Tile;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/**
+ * Reads through to the archive. Thread-safe. It may block or throw an {@link ArchiveException}, so
+ * the writer must not use it.
+ */
+public final class ArchiveReader {
+  final Store store;
+  final LogIndex localIndex;
+  final LogTiles localTiles;
+  final RemovalRecords records;
+  final WholeLogs logs;
+  private final CheckedObjects checked;
+  private final LogIndex index;
+
+  /**
+   * Create it before the writer runs.
+   *
+   * @param state as the writer has published it
+   * @param readAhead may reject tasks, but must run those that it accepts
+   */
+  public ArchiveReader(
+      ObjectStore objects,
+      Replica replica,
+      LogIndex index,
+      LogTiles tiles,
+      Supplier<ReplicaState> state,
+      Supplier<LostWrites> lost,
+      Executor readAhead) {
+    this.store = replica.store();
+    this.localIndex = index;
+    this.localTiles = tiles;
+    this.records = new RemovalRecords(replica);
+    this.checked = new CheckedObjects(objects, records);
+    this.logs = new WholeLogs(objects, store, records, checked, state, lost);
+    this.index =
+        new ArchiveIndex(store, index, records, checked, logs, new ReadAhead(checked, readAhead));
+  }
+
+  /**
+   * For feeds. A read may return fewer entries than there are, but none only at the end. Its
+   * headers and totals are the local ones.
+   */
+  public LogIndex index() {
+    return index;
+  }
+
+  /** The node's tiles, and the archive's where those are pruned. */
+  public LogTiles tiles() {
+    return this::tile;
+  }
+
+  private List<Hash> tile(Origin origin, Tile tile) {
+    try {
+      return localTiles.read(origin, tile);
+    } catch (PrunedException e) {
+      LogStart cut = logs.cut(logs.visible(), origin);
+      Tile full = new Tile(tile.level(), tile.index(), Tile.WIDTH);
+      if (cut == null || !full.existsAt(cut.size()) || full.existsAt(firstSequence(origin))) {
+        throw e;
+      }
+      return checked.tile(cut, tile.level(), tile.index()).subList(0, tile.width());
+    }
+  }
+
+  /** Where a log begins, with its archived part. It does not read the archive. */
+  public long firstSequence(Origin origin) {
+    return logs.first(origin).size();
+  }
+
+  /** An entry between {@link #firstSequence} and the local cut. */
+  public Optional<Entry> entry(Origin origin, long sequence) {
+    return headers(origin, sequence, sequence + 1).stream().findFirst().map(this::resolve);
+  }
+
+  /**
+   * The entries in [{@code from}, {@code to}), all marked as archived. None unless all are between
+   * {@link #firstSequence} and the local cut.
+   */
+  public List<Entry> headers(Origin origin, long from, long to) {
+    return logs.cutHeaders(origin, from, to);
+  }
+
+  /**
+   * Gives an archived entry its body, or the reason why it has none any more. Returns others
+   * unchanged.
+   */
+  public Entry resolve(Entry entry) {
+    return checked.resolve(entry);
+  }
+
+  /**
+   * The totals for each stream and origin. It does not read the archive. They follow an expiry
+   * within seconds.
+   */
+  public List<ArchiveCell> archived() {
+    return List.copyOf(records.archived().values());
+  }
+}

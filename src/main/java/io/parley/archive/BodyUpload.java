@@ -1,0 +1,232 @@
+package io.parley.archive;
+
+import io.parley.merkle.Hash;
+import io.parley.replica.CopiesCell;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntrySummary;
+import io.parley.replica.LogIndex;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.StreamPattern;
+import io.parley.retention.ArchiveProgress;
+import io.parley.retention.OldestEntries;
+import io.parley.tlog.Tile;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Verifies the bodies that are due or that a peer has archived, and uploads the missing ones. Every
+ * node does the same, so none has to lead.
+ */
+final class BodyUpload {
+  private static final long PAGE_BYTES = 1 << 20;
+  private static final long MAX_BYTES = 128 << 20;
+  private static final int MAX_BLOCKS = 256;
+
+  private final Uploads uploads;
+  private final ArchiveReader node;
+  private final HeaderUpload headers;
+  private final UploadPlanner planner;
+
+  BodyUpload(Uploads uploads, ArchiveReader node, HeaderUpload headers) {
+    this.uploads = uploads;
+    this.node = node;
+    this.headers = headers;
+    this.planner = new UploadPlanner(node.store);
+  }
+
+  void run(Run run) {
+    SortedMap<Part, Long> due = new TreeMap<>();
+    run.each(run.input.policies(), policy -> due.putAll(planner.plan(run, policy)));
+    run.tallies.forEach((part, tally) -> due.merge(part, tally.upTo(), Math::max));
+    run.each(
+        due.entrySet(),
+        one -> upload(run, one.getKey(), blocks(run, one.getKey(), one.getValue())));
+  }
+
+  /** The next blocks in which all of a part's entries are due. */
+  private List<List<EntrySummary>> blocks(Run run, Part part, long upTo) {
+    ReplicaState state = run.input.state();
+    OldestEntries.Source source = OldestEntries.local(node.store, state, part.stream());
+    List<List<EntrySummary>> blocks = new ArrayList<>();
+    long bytes = 0;
+    int entries = 0;
+    for (long at = run.done(part);
+        at < upTo && blocks.size() < MAX_BLOCKS && entries < Run.ENTRIES && bytes < MAX_BYTES; ) {
+      List<EntrySummary> next = source.read(part.origin(), at, Tile.WIDTH);
+      List<EntrySummary> block =
+          next.stream()
+              .takeWhile(
+                  one ->
+                      one.header().sequence() / Tile.WIDTH
+                          == next.get(0).header().sequence() / Tile.WIDTH)
+              .toList();
+      if (block.isEmpty()
+          || WholeLogs.last(block).version() > upTo
+          || !UploadPlanner.isInWholeBlock(state, block.get(0))
+          || !run.requireHeader(block.get(0))) {
+        break;
+      }
+      blocks.add(block);
+      entries += block.size();
+      bytes += block.stream().mapToLong(one -> one.header().size()).sum();
+      at = WholeLogs.last(block).version();
+    }
+    return blocks;
+  }
+
+  private void upload(Run run, Part part, List<List<EntrySummary>> blocks) {
+    if (blocks.isEmpty()) {
+      return;
+    }
+    headers.check(run, part.origin());
+    try (Transfers transfers = uploads.transfers()) {
+      for (List<EntrySummary> block : blocks) {
+        long end = WholeLogs.last(block).version();
+        upload(transfers, part, block.get(0).version() - 1, end);
+        transfers.then(
+            () -> {
+              noteCopies(run, block);
+              Tally tally = run.tally(part);
+              for (EntrySummary entry : block) {
+                tally = tally.plus(entry.entry());
+              }
+              run.tallies.put(part, tally);
+              run.record(ArchiveProgress.ofBodies(part.origin(), part.stream(), end));
+            });
+      }
+    }
+  }
+
+  private void upload(Transfers transfers, Part part, long after, long upTo) {
+    EntryFilter filter = EntryFilter.ALL.inStreams(List.of(new StreamPattern(part.stream())));
+    List<Entry> shared = new ArrayList<>();
+    for (long at = after; at < upTo; ) {
+      List<Entry> page =
+          node.localIndex.entries(filter, part.origin(), at, upTo, Tile.WIDTH, PAGE_BYTES);
+      if (page.isEmpty()) {
+        throw ArchiveException.behind(
+            uploads.objects, "the log of " + part.origin() + " was cut during its upload");
+      }
+      for (Entry entry : page) {
+        if (Layout.isShared(entry)) {
+          shared.add(entry);
+        } else {
+          transfers.add(() -> ensure(List.of(entry)));
+        }
+      }
+      at = WholeLogs.last(page).version();
+    }
+    if (!shared.isEmpty()) {
+      transfers.add(() -> ensure(shared));
+    }
+  }
+
+  private void ensure(List<Entry> entries) {
+    uploads.update(
+        Layout.body(entries.get(0)),
+        present -> {
+          SortedMap<Long, BodyObject.Item> items = intact(present);
+          boolean changed = false;
+          for (Entry entry : entries) {
+            Entry stored =
+                Optional.ofNullable(items.get(entry.sequence()))
+                    .flatMap(item -> item.complete(entry))
+                    .orElse(null);
+            Entry wanted = wanted(entry, stored);
+            if (stored == null || stored.hasBody() != wanted.hasBody()) {
+              items.put(entry.sequence(), BodyObject.Item.of(wanted));
+              changed = true;
+            }
+          }
+          return changed ? BodyObject.encode(items.values()) : null;
+        });
+  }
+
+  /** A damaged object is written again, if this node still has all its bodies. */
+  private static SortedMap<Long, BodyObject.Item> intact(byte @Nullable [] present) {
+    try {
+      return present == null ? new TreeMap<>() : BodyObject.decode(present);
+    } catch (IllegalArgumentException e) {
+      return new TreeMap<>();
+    }
+  }
+
+  /** Never puts back a body that a peer has erased, nor drops one on the archive's word. */
+  private Entry wanted(Entry local, @Nullable Entry stored) {
+    if (stored != null && !(local.hasBody() && CheckedObjects.isLost(stored))) {
+      return node.records
+          .removed(local.hasBody() ? local : stored)
+          .orElseGet(() -> CheckedObjects.requireKept(uploads.objects, stored));
+    }
+    boolean lost =
+        CheckedObjects.isLost(local)
+            && !node.logs.published().of(local.origin()).pruning().isUnverified(local);
+    return node.records
+        .removed(local)
+        .or(() -> Optional.of(local).filter(one -> one.hasBody() || lost))
+        .orElseThrow(
+            () ->
+                ArchiveException.behind(
+                    uploads.objects,
+                    Layout.body(local)
+                        + " lacks the body of entry "
+                        + local.sequence()
+                        + ", and so does this node"));
+  }
+
+  /**
+   * The block is stable, so all its copies are here. Each side of a pair gets a note, because
+   * either may be cut first.
+   */
+  private void noteCopies(Run run, List<EntrySummary> block) {
+    Set<Hash> identities =
+        block.stream()
+            .flatMap(one -> Stream.ofNullable(one.header().identity()))
+            .collect(Collectors.toSet());
+    Map<Hash, List<LogIndex.Location>> found =
+        identities.isEmpty() ? Map.of() : node.localIndex.locate(identities);
+    SortedMap<String, Set<CopiesCell.Copy>> notes = new TreeMap<>();
+    BiConsumer<LogIndex.Location, LogIndex.Location> note =
+        (one, other) ->
+            notes
+                .computeIfAbsent(
+                    CopiesCell.nameOf(one.origin(), one.sequence()), name -> new LinkedHashSet<>())
+                .add(new CopiesCell.Copy(one.sequence(), other));
+    for (EntrySummary entry : block) {
+      if (entry.header().identity() != null) {
+        LogIndex.Location own =
+            new LogIndex.Location(
+                entry.stamp().origin(), entry.header().sequence(), entry.version());
+        for (LogIndex.Location other : found.getOrDefault(entry.header().identity(), List.of())) {
+          if (!other.equals(own)) {
+            note.accept(own, other);
+            note.accept(other, own);
+          }
+        }
+      }
+    }
+    notes.forEach(
+        (name, copies) -> {
+          node.store
+              .named(CopiesCell.KIND, name)
+              .forEach(known -> known.copies().forEach(copies::remove));
+          List<CopiesCell.Copy> added = List.copyOf(copies);
+          for (int i = 0; i < added.size(); i += CopiesCell.MAX_COPIES) {
+            List<CopiesCell.Copy> some =
+                added.subList(i, Math.min(added.size(), i + CopiesCell.MAX_COPIES));
+            run.cells.add(stamp -> new CopiesCell(stamp, name, some));
+          }
+        });
+  }
+}

@@ -1,0 +1,120 @@
+package io.parley.archive;
+
+import io.parley.merkle.Hash;
+import io.parley.merkle.MerkleTree;
+import io.parley.replica.Absence;
+import io.parley.replica.Entry;
+import io.parley.replica.LogStart;
+import io.parley.tlog.Bundle;
+import io.parley.tlog.Tile;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Reads the archive without trusting it. A body must match its header, a header its tile, and each
+ * tile the one above, up to the hashes that the local cut keeps of the signed tree. Thread-safe.
+ */
+final class CheckedObjects {
+  private final ObjectStore objects;
+  private final RemovalRecords records;
+  private final ObjectCache<List<Hash>> tiles;
+  private final ObjectCache<List<Entry>> bundles;
+  private final ObjectCache<SortedMap<Long, BodyObject.Item>> bodies;
+
+  CheckedObjects(ObjectStore objects, RemovalRecords records) {
+    this.objects = objects;
+    this.records = records;
+    this.tiles = new ObjectCache<>(objects, 1 << 20);
+    this.bundles = new ObjectCache<>(objects, 2 << 20);
+    this.bodies = new ObjectCache<>(objects, 10 << 20);
+  }
+
+  /** A full tile before the cut. */
+  List<Hash> tile(LogStart cut, int level, long index) {
+    String key = Layout.tile(cut.origin(), new Tile(level, index, Tile.WIDTH));
+    return tiles.get(
+        key,
+        bytes -> checked(key, () -> Tile.decode(bytes), hash -> hash, hash(cut, level + 1, index)));
+  }
+
+  /** The headers of a block before the cut. */
+  List<Entry> block(LogStart cut, long index) {
+    String key = Layout.bundle(cut.origin(), new Tile(0, index, Tile.WIDTH));
+    return bundles.get(
+        key,
+        bytes ->
+            checked(key, () -> Bundle.decode(bytes), MerkleTree::leafHash, hash(cut, 1, index))
+                .stream()
+                .map(leaf -> Entry.decode(leaf).without(Absence.ARCHIVED))
+                .toList());
+  }
+
+  private Hash hash(LogStart cut, int level, long position) {
+    return cut.hash(level, position)
+        .orElseGet(
+            () -> tile(cut, level, position / Tile.WIDTH).get((int) (position % Tile.WIDTH)));
+  }
+
+  private <T> List<T> checked(
+      String key, Supplier<List<T>> decode, Function<T, Hash> hash, Hash root) {
+    List<T> items;
+    try {
+      items = decode.get();
+    } catch (IllegalArgumentException e) {
+      throw ArchiveException.damaged(objects, key, "is damaged: " + e.getMessage());
+    }
+    if (items.size() != Tile.WIDTH
+        || !MerkleTree.root(items.stream().map(hash).toList()).equals(root)) {
+      throw ArchiveException.damaged(objects, key, "does not match the signed tree");
+    }
+    return items;
+  }
+
+  /**
+   * See {@link ArchiveReader#resolve}. Records apply at once, although the objects change later.
+   */
+  Entry resolve(Entry entry) {
+    return entry.isArchived() ? records.removed(entry).orElseGet(() -> fetch(entry)) : entry;
+  }
+
+  private Entry fetch(Entry header) {
+    String key = Layout.body(header);
+    try {
+      Entry found =
+          Optional.ofNullable(
+                  bodies
+                      .get(key, bytes -> BodyObject.decode(objects, key, bytes))
+                      .get(header.sequence()))
+              .flatMap(item -> item.complete(header))
+              .orElseThrow(
+                  () ->
+                      ArchiveException.damaged(
+                          objects, key, "has no body that matches entry " + header.sequence()));
+      return records.removed(found).orElseGet(() -> requireKept(objects, found));
+    } catch (ArchiveException e) {
+      bodies.remove(key);
+      // It may have expired during the request.
+      return records.removed(header).orElseThrow(() -> e);
+    }
+  }
+
+  /** For an entry that no record removes: refuses the archive's claim that one does. */
+  static Entry requireKept(ObjectStore objects, Entry found) {
+    if (found.hasBody() || isLost(found)) {
+      return found;
+    }
+    throw ArchiveException.behind(
+        objects,
+        Layout.body(found)
+            + " marks entry "
+            + found.sequence()
+            + " as removed, and this node has no record of that");
+  }
+
+  static boolean isLost(Entry entry) {
+    return entry.absence() != null && entry.absence().cause() == Absence.Cause.LOST;
+  }
+}

@@ -1,0 +1,136 @@
+package io.parley.archive;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.Entry;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.Stamp;
+import io.parley.retention.ArchiveProgress;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Rewrites the objects that have erased bodies. A key can be anywhere, so one pass over all headers
+ * serves every erasure that is waiting. Later uploads need no pass, because each node applies its
+ * erasures when it verifies them.
+ */
+final class ErasureSweep {
+  private static final int BLOCKS = 128;
+
+  private record Range(Origin origin, long after, long upTo) {}
+
+  private final Uploads uploads;
+  private final ArchiveReader node;
+  private final Deque<Range> ranges = new ArrayDeque<>();
+  private Set<Stamp> applying = Set.of();
+  private int pending;
+
+  ErasureSweep(Uploads uploads, ArchiveReader node) {
+    this.uploads = uploads;
+    this.node = node;
+  }
+
+  int pending() {
+    return pending;
+  }
+
+  void run(Run run) {
+    SortedSet<Origin> logs = run.logs();
+    if (logs.isEmpty()) {
+      return;
+    }
+    List<ErasureCell> waiting =
+        node.records
+            .erasures()
+            .filter(
+                one ->
+                    one.version() > run.progress.erasures(one.origin())
+                        && one.version() <= run.input.state().version(one.origin()))
+            .toList();
+    pending = waiting.size();
+    if (ranges.isEmpty()) {
+      begin(run, logs, waiting);
+    }
+    run.each(
+        List.of(ranges),
+        rest -> {
+          for (int blocks = 0; blocks < BLOCKS && !rest.isEmpty(); blocks++) {
+            step();
+          }
+          run.more |= !rest.isEmpty();
+        });
+    if (ranges.isEmpty()) {
+      applying.stream()
+          .collect(Collectors.toMap(Stamp::origin, Stamp::version, Math::max, TreeMap::new))
+          .forEach((writer, version) -> run.record(ArchiveProgress.ofErasures(writer, version)));
+    }
+  }
+
+  private void begin(Run run, SortedSet<Origin> logs, List<ErasureCell> waiting) {
+    applying = waiting.stream().map(ErasureCell::stamp).collect(Collectors.toSet());
+    if (waiting.stream().anyMatch(one -> one.entry() == null)) {
+      for (Origin origin : logs) {
+        long end =
+            RemovalRecords.of(run.tallies, origin).stream()
+                .mapToLong(Tally::upTo)
+                .reduce(run.progress.headers(origin).verified().version(), Math::max);
+        ranges.add(new Range(origin, 0, Math.min(end, run.input.state().version(origin))));
+      }
+    } else {
+      waiting.stream()
+          .flatMap(one -> Stream.ofNullable(one.entry()))
+          .filter(
+              entry ->
+                  logs.contains(entry.origin()) && entry.isCoveredBy(run.input.state().version()))
+          .sorted()
+          .forEach(
+              entry -> ranges.add(new Range(entry.origin(), entry.version() - 1, entry.version())));
+    }
+  }
+
+  private void step() {
+    Range range = ranges.element();
+    List<Entry> page = node.logs.headers(range.origin(), range.after(), range.upTo());
+    page.stream()
+        .filter(
+            entry ->
+                node.records.erasures(entry).stream()
+                    .anyMatch(one -> applying.contains(one.stamp())))
+        .collect(Collectors.groupingBy(Layout::body, TreeMap::new, Collectors.toList()))
+        .forEach(this::erase);
+    ranges.remove();
+    if (!page.isEmpty()) {
+      ranges.addFirst(new Range(range.origin(), WholeLogs.last(page).version(), range.upTo()));
+    }
+  }
+
+  private void erase(String key, List<Entry> headers) {
+    uploads.update(
+        key,
+        present -> {
+          if (present == null) {
+            return null;
+          }
+          SortedMap<Long, BodyObject.Item> items = BodyObject.decode(uploads.objects, key, present);
+          List<Entry> erased =
+              headers.stream()
+                  .flatMap(
+                      header ->
+                          Optional.ofNullable(items.get(header.sequence()))
+                              .flatMap(item -> item.complete(header))
+                              .filter(Entry::hasBody)
+                              .flatMap(node.records::removed)
+                              .stream())
+                  .toList();
+          erased.forEach(entry -> items.put(entry.sequence(), BodyObject.Item.of(entry)));
+          return erased.isEmpty() ? null : BodyObject.encode(items.values());
+        });
+  }
+}

@@ -1,0 +1,223 @@
+package io.parley.archive;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.ArchiveStartCell;
+import io.parley.replica.Entry;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.LogMark;
+import io.parley.replica.RetentionLimits;
+import io.parley.replica.Stamp;
+import io.parley.tlog.Tile;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Deletes expired bodies from the archive, and the headers of each log's expired prefix. */
+final class ExpirySweep {
+  /** A node that was behind may have uploaded something again, and stopped before its own sweep. */
+  private static final Duration REPEAT = Duration.ofHours(1);
+
+  private static final int MAX_PAGE = 128;
+  private static final Pattern BODY = Pattern.compile(".*/([0-9]{10})(-[0-9]{3})?");
+
+  private record BodiesSwept(ExpiryCell expiry, long uploaded, long verified) {}
+
+  private record HeadersSwept(
+      List<ExpiryCell> expiries, List<Tally> tallies, LogMark start, long uploaded) {}
+
+  private final Uploads uploads;
+  private final ObjectStore objects;
+  private final ArchiveReader node;
+  private final HeaderUpload headers;
+  private final Map<Part, BodiesSwept> sweptBodies = new HashMap<>();
+  private final Map<Origin, HeadersSwept> sweptHeaders = new HashMap<>();
+  private long began;
+
+  ExpirySweep(Uploads uploads, ArchiveReader node, HeaderUpload headers) {
+    this.uploads = uploads;
+    this.objects = uploads.objects;
+    this.node = node;
+    this.headers = headers;
+  }
+
+  void run(Run run) {
+    if (run.hasPassed(REPEAT, began)) {
+      began = run.input.now();
+      sweptBodies.clear();
+      sweptHeaders.clear();
+    }
+    SortedSet<Origin> logs = run.logs();
+    logs.removeIf(origin -> RemovalRecords.of(run.expiries, origin).isEmpty());
+    run.each(
+        logs.stream().flatMap(origin -> RemovalRecords.of(run.expiries, origin).stream()).toList(),
+        expiry -> bodies(run, expiry));
+    run.each(logs, origin -> headers(run, origin));
+  }
+
+  private void bodies(Run run, ExpiryCell expiry) {
+    Part part = new Part(expiry.upTo().origin(), expiry.name());
+    BodiesSwept now =
+        new BodiesSwept(
+            expiry, run.tally(part).upTo(), run.progress.bodies(part.origin(), part.stream()));
+    BodiesSwept last = sweptBodies.get(part);
+    boolean archived =
+        now.uploaded() > 0
+            || run.input.policies().stream()
+                .anyMatch(
+                    one ->
+                        one.name().equals(part.stream())
+                            && !one.archive().equals(RetentionLimits.NONE));
+    if (now.equals(last) || (last != null && !archived)) {
+      return;
+    }
+    headers.check(run, part.origin());
+    Set<String> kept = ConcurrentHashMap.newKeySet();
+    String after = "";
+    for (int max = 2; max <= MAX_PAGE; max *= 2) {
+      List<String> keys = objects.list(Layout.bodies(part.origin(), part.stream()), after, max);
+      try (Transfers transfers = uploads.transfers()) {
+        keys.stream()
+            .filter(BODY.asMatchPredicate())
+            .forEach(
+                key ->
+                    transfers.add(
+                        () -> {
+                          if (!expire(key, expiry)) {
+                            kept.add(key);
+                          }
+                        }));
+      }
+      // A block's large bodies follow its shared object, so one kept object does not end the
+      // search.
+      if (keys.size() < max || kept.size() > 1) {
+        sweptBodies.put(part, now);
+        return;
+      }
+      after = WholeLogs.last(keys);
+    }
+    run.more = true;
+  }
+
+  /** Returns whether the whole object is gone. */
+  private boolean expire(String key, ExpiryCell expiry) {
+    AtomicBoolean all = new AtomicBoolean();
+    uploads.update(
+        key,
+        present -> {
+          Collection<BodyObject.Item> items =
+              present == null
+                  ? new ArrayList<>()
+                  : BodyObject.decode(objects, key, present).values();
+          boolean any =
+              items.removeIf(
+                  item ->
+                      expiry.covers(
+                          new Stamp(expiry.upTo().origin(), item.version(), item.timestamp())));
+          all.set(items.isEmpty());
+          if (any && items.isEmpty()) {
+            objects.delete(key);
+          }
+          return any && !items.isEmpty() ? BodyObject.encode(items) : null;
+        });
+    return all.get();
+  }
+
+  private void headers(Run run, Origin origin) {
+    HeadersSwept now =
+        new HeadersSwept(
+            List.copyOf(RemovalRecords.of(run.expiries, origin)),
+            List.copyOf(RemovalRecords.of(run.tallies, origin)),
+            node.records.start(origin),
+            run.progress.headers(origin).size());
+    if (now.equals(sweptHeaders.get(origin))) {
+      return;
+    }
+    long signed = headers.check(run, origin);
+    // The last block stays, so that the signed head can still be checked.
+    long before = Math.min(now.start().size(), signed - 1) / Tile.WIDTH;
+    boolean more =
+        before > 0
+            && (delete(origin, "tile/entries/", Tile::parseBundle, before)
+                || delete(origin, "tile/0/", Tile::parse, before));
+    LogMark start =
+        now.start().size() + Tile.WIDTH <= signed
+            ? expiredPrefix(run, origin, now, signed)
+            : now.start();
+    if (start.size() > now.start().size()) {
+      run.cells.add(stamp -> new ArchiveStartCell(stamp, origin.toString(), start));
+    } else if (!more) {
+      sweptHeaders.put(origin, now);
+    }
+    run.more |= more;
+  }
+
+  /** Stops before headers that a count still needs. */
+  private LogMark expiredPrefix(Run run, Origin origin, HeadersSwept now, long signed) {
+    long upTo =
+        now.tallies().stream()
+            .filter(one -> !one.isEmpty())
+            .mapToLong(one -> one.from() - 1)
+            .reduce(run.input.state().version(origin), Math::min);
+    LogMark start = now.start().max(node.logs.first(origin));
+    for (int blocks = 0; blocks < MAX_PAGE && start.size() + Tile.WIDTH <= signed; blocks++) {
+      List<Entry> block = node.logs.headers(origin, start.version(), upTo);
+      if (block.size() < Tile.WIDTH
+          || !block.stream()
+              .allMatch(
+                  entry ->
+                      now.expiries().stream()
+                          .anyMatch(
+                              one ->
+                                  one.name().equals(entry.stream())
+                                      && one.covers(entry.stamp())))) {
+        break;
+      }
+      start = LogMark.after(WholeLogs.last(block));
+    }
+    return start;
+  }
+
+  /** Deletes some tiles before an index, and returns whether more may be left. */
+  private boolean delete(Origin origin, String folder, Function<String, Tile> parse, long before) {
+    String prefix = origin + "/" + folder;
+    String after = "";
+    while (true) {
+      List<String> keys = objects.list(prefix, after, MAX_PAGE);
+      List<String> expired =
+          keys.stream()
+              .filter(key -> isBefore(parse, folder + key.substring(prefix.length()), before))
+              .toList();
+      try (Transfers transfers = uploads.transfers()) {
+        expired.forEach(key -> transfers.add(() -> objects.delete(key)));
+      }
+      if (keys.size() < MAX_PAGE || !expired.isEmpty()) {
+        return keys.size() == MAX_PAGE;
+      }
+      // From a million tiles on, longer paths sort between shorter ones: x001/x000/000 before
+      // x002/000.
+      String last = WholeLogs.last(keys);
+      int deeper = last.indexOf("/x", prefix.length());
+      if (deeper < 0) {
+        return false;
+      }
+      after = last.substring(0, deeper) + "/y";
+    }
+  }
+
+  private static boolean isBefore(Function<String, Tile> parse, String path, long index) {
+    try {
+      return parse.apply(path).index() < index;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,321 @@
+package io.parley.archive;
+
+import io.parley.crdt.Origin;
+import io.parley.head.Head;
+import io.parley.head.HeadsState;
+import io.parley.merkle.MerkleTree;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntrySummary;
+import io.parley.replica.LogMark;
+import io.parley.replica.LogStart;
+import io.parley.replica.OriginState;
+import io.parley.replica.Stamp;
+import io.parley.retention.ArchiveProgress;
+import io.parley.tlog.Bundle;
+import io.parley.tlog.SignedNote;
+import io.parley.tlog.Tile;
+import io.parley.tlog.TreeHead;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings each log's headers and tiles into the archive, and then the signed head that covers them.
+ */
+final class HeaderUpload {
+  /** How often an idle log's head is read, to notice an archive that has lost it. */
+  private static final Duration RECHECK = Duration.ofMinutes(10);
+
+  /** A head stays the goal until it is uploaded, because a busy log's latest is never stable. */
+  private record Goal(Head head, Stamp stable) {}
+
+  /** The archive's signed head; size 0 if it has none. */
+  private record Published(long size, int signatures, long read) {}
+
+  private static final Published NONE = new Published(0, 0, 0);
+
+  private final Uploads uploads;
+  private final ObjectStore objects;
+  private final ArchiveReader node;
+  private final Supplier<HeadsState> heads;
+  private final Map<Origin, Goal> goals = new HashMap<>();
+  private final Map<Origin, Published> published = new HashMap<>();
+
+  HeaderUpload(Uploads uploads, ArchiveReader node, Supplier<HeadsState> heads) {
+    this.uploads = uploads;
+    this.objects = uploads.objects;
+    this.node = node;
+    this.heads = heads;
+  }
+
+  /**
+   * Throws unless the archive has this node's history of a log, and all that was uploaded of it.
+   * Returns the size of its head.
+   */
+  long check(Run run, Origin origin) {
+    published.remove(origin);
+    LogStart cut = node.logs.cut(node.logs.published(), origin);
+    long needed =
+        node.logs.first(cut, EntryFilter.ALL).size() < LogMark.of(cut).size()
+            ? LogMark.of(cut).size()
+            : 0;
+    if (!RemovalRecords.of(run.tallies, origin).stream().allMatch(Tally::isEmpty)) {
+      needed = Math.max(needed, run.progress.headers(origin).signed());
+    }
+    String key = Layout.checkpoint(origin);
+    Published head =
+        parse(run, origin, objects.get(key).map(ObjectStore.Stored::bytes).orElse(null));
+    if (head.size() < needed) {
+      throw ArchiveException.damaged(
+          objects,
+          key,
+          "covers %s entries, but %s were uploaded. It has lost objects, or is not the archive of this cluster"
+              .formatted(head.size(), needed));
+    }
+    if (head.size() < run.progress.headers(origin).signed()) {
+      run.record(ArchiveProgress.ofHeaders(origin, ArchiveProgress.Headers.NONE));
+      throw ArchiveException.behind(objects, key + " is uploaded again");
+    }
+    published.put(origin, head);
+    return head.size();
+  }
+
+  private Published parse(Run run, Origin origin, byte @Nullable [] bytes) {
+    if (bytes == null) {
+      return new Published(0, 0, run.input.now());
+    }
+    String key = Layout.checkpoint(origin);
+    SignedNote note;
+    TreeHead head;
+    try {
+      note = SignedNote.parse(new String(bytes, StandardCharsets.UTF_8));
+      head = TreeHead.parse(note.text());
+    } catch (IllegalArgumentException e) {
+      throw ArchiveException.damaged(objects, key, "is damaged: " + e.getMessage());
+    }
+    OriginState log = node.logs.published().of(origin);
+    if (head.size() > log.log().size()) {
+      throw ArchiveException.behind(objects, key + " covers entries that this node does not have");
+    }
+    if (head.size() >= log.pruning().firstSequence()
+        && !node.localTiles.tree(origin, head.size()).root().equals(head.root())) {
+      throw ArchiveException.damaged(
+          objects,
+          key,
+          "does not match this node's log. A copy of this cluster may use the same archive");
+    }
+    return new Published(head.size(), note.signatures().size(), run.input.now());
+  }
+
+  void run(Run run) {
+    SortedSet<Origin> logs = run.logs();
+    logs.addAll(run.wanted.keySet());
+    logs.addAll(goals.keySet());
+    run.each(logs, origin -> run(run, origin));
+  }
+
+  private void run(Run run, Origin origin) {
+    ArchiveProgress.Headers done = run.progress.headers(origin);
+    boolean wanted = run.wanted.containsKey(origin);
+    if (wanted || run.hasPassed(RECHECK, published.getOrDefault(origin, NONE).read())) {
+      long signed = check(run, origin);
+      if (wanted && signed - signed % Tile.WIDTH > Math.max(done.size(), first(origin).size())) {
+        blocks(run, origin, signed, signed);
+        return;
+      }
+    }
+    Goal goal = goal(origin, done, wanted);
+    if (goal == null) {
+      return;
+    }
+    if (goal.stable().version() > run.input.stable().get(origin)) {
+      run.wanted
+          .getOrDefault(origin, Set.of())
+          .forEach(stream -> run.unstable.putIfAbsent(stream, goal.stable()));
+      return;
+    }
+    long signed = check(run, origin);
+    long size = goal.head().size();
+    LogMark verified = blocks(run, origin, size, signed);
+    if (verified.size() + Tile.WIDTH > size) {
+      goals.remove(origin);
+      if (verified.size() <= size && signed <= size) {
+        publish(run, goal.head(), verified);
+        run.record(
+            ArchiveProgress.ofHeaders(
+                origin, new ArchiveProgress.Headers(verified, check(run, origin))));
+        deletePartialTiles(origin, signed, size);
+      }
+    }
+  }
+
+  /**
+   * A head with a further block if one is wanted, or else one with more cosignatures for the
+   * auditor.
+   */
+  private @Nullable Goal goal(Origin origin, ArchiveProgress.Headers done, boolean wanted) {
+    Published present = published.getOrDefault(origin, NONE);
+    long first = first(origin).size();
+    if (!goals.containsKey(origin) && (wanted || present.size() >= Math.max(1, first))) {
+      long size =
+          Math.max(
+              done.verified().size(),
+              wanted ? Math.max(done.size(), first) + Tile.WIDTH : present.size());
+      heads
+          .get()
+          .log(origin)
+          .covering(size - 1)
+          .filter(head -> wanted || head.signatures().size() > present.signatures())
+          .ifPresent(
+              head -> {
+                OriginState log = node.logs.published().of(origin);
+                if (head.size() <= log.log().size() && !log.isBeforeCut()) {
+                  goals.put(
+                      origin, new Goal(head, new Stamp(origin, log.version(), log.timestamp())));
+                }
+              });
+    }
+    return goals.get(origin);
+  }
+
+  /** Earlier headers have expired, or the node that cut them has verified them. */
+  private LogMark first(Origin origin) {
+    return LogMark.of(node.logs.cut(node.logs.published(), origin)).max(node.records.start(origin));
+  }
+
+  /**
+   * Verifies the next whole blocks before {@code size}, uploads the missing ones, and returns where
+   * they end.
+   */
+  private LogMark blocks(Run run, Origin origin, long size, long signed) {
+    ArchiveProgress.Headers before = run.progress.headers(origin);
+    Consumer<LogMark> save =
+        mark -> {
+          ArchiveProgress.Headers now = new ArchiveProgress.Headers(mark, signed);
+          if (!now.equals(before)) {
+            run.record(ArchiveProgress.ofHeaders(origin, now));
+          }
+        };
+    LogMark at = before.verified().max(first(origin));
+    save.accept(at);
+    // More than the bodies of one run, so that the goal is reached while the log grows.
+    long limit = Math.min(size, at.size() + 4L * Run.ENTRIES);
+    try (Transfers transfers = uploads.transfers()) {
+      while (at.size() + Tile.WIDTH <= limit) {
+        LogMark end = bundle(transfers, origin, at, Tile.WIDTH, signed);
+        int level = 0;
+        for (long hashes = end.size(); hashes % Tile.WIDTH == 0; hashes /= Tile.WIDTH) {
+          tile(transfers, origin, new Tile(level++, hashes / Tile.WIDTH - 1, Tile.WIDTH), signed);
+        }
+        transfers.then(() -> save.accept(end));
+        at = end;
+      }
+    }
+    return at;
+  }
+
+  private LogMark bundle(Transfers transfers, Origin origin, LogMark from, int width, long signed) {
+    Tile tile = new Tile(0, from.size() / Tile.WIDTH, width);
+    List<EntrySummary> entries =
+        node.store.summaries(
+            origin, null, from.version(), node.logs.published().version(origin), width);
+    List<byte[]> leaves = entries.stream().map(one -> one.header().canonical(one.stamp())).toList();
+    if (!leaves.stream()
+        .map(MerkleTree::leafHash)
+        .toList()
+        .equals(node.localTiles.read(origin, tile))) {
+      throw ArchiveException.behind(
+          objects, "this node no longer has the headers for " + Layout.bundle(origin, tile));
+    }
+    transfers.add(
+        () -> ensure(Layout.bundle(origin, tile), Bundle.encode(leaves), tile.existsAt(signed)));
+    return LogMark.after(WholeLogs.last(entries).entry());
+  }
+
+  private void tile(Transfers transfers, Origin origin, Tile tile, long signed) {
+    byte[] hashes = Tile.encode(node.localTiles.read(origin, tile));
+    transfers.add(() -> ensure(Layout.tile(origin, tile), hashes, tile.existsAt(signed)));
+  }
+
+  /**
+   * Beyond the signed head, other content may be another history, so only this node's own upload is
+   * replaced there.
+   */
+  private void ensure(String key, byte[] content, boolean signed) {
+    AtomicBoolean replaceable = new AtomicBoolean(signed);
+    uploads.update(
+        key,
+        present -> {
+          if (Arrays.equals(present, content)) {
+            return null;
+          }
+          if (!replaceable.getAndSet(true) && present != null) {
+            throw ArchiveException.damaged(
+                objects,
+                key,
+                "does not match this node's log. Delete it, unless a copy of this cluster uses the same archive");
+          }
+          return content;
+        });
+  }
+
+  private void publish(Run run, Head head, LogMark verified) {
+    Origin origin = head.origin();
+    try (Transfers transfers = uploads.transfers()) {
+      for (Tile tile : partialTiles(head.size())) {
+        if (tile.level() == 0) {
+          bundle(transfers, origin, verified, tile.width(), head.size());
+        }
+        tile(transfers, origin, tile, head.size());
+      }
+    }
+    byte[] note = head.note().toString().getBytes(StandardCharsets.UTF_8);
+    Published mine = parse(run, origin, note);
+    uploads.update(
+        Layout.checkpoint(origin),
+        present -> {
+          Published theirs = parse(run, origin, present);
+          return theirs.size() < mine.size()
+                  || (theirs.size() == mine.size() && theirs.signatures() < mine.signatures())
+              ? note
+              : null;
+        });
+  }
+
+  private static List<Tile> partialTiles(long size) {
+    List<Tile> tiles = new ArrayList<>();
+    int level = 0;
+    for (long hashes = size; hashes > 0; hashes /= Tile.WIDTH, level++) {
+      if (hashes % Tile.WIDTH > 0) {
+        tiles.add(new Tile(level, hashes / Tile.WIDTH, (int) (hashes % Tile.WIDTH)));
+      }
+    }
+    return tiles;
+  }
+
+  /** A client of an earlier head falls back to the full tile. */
+  private void deletePartialTiles(Origin origin, long before, long size) {
+    try (Transfers transfers = uploads.transfers()) {
+      for (Tile tile : partialTiles(before)) {
+        Tile full = new Tile(tile.level(), tile.index(), Tile.WIDTH);
+        if (full.existsAt(size)) {
+          Stream.of(Layout.tile(origin, full), Layout.bundle(origin, full))
+              .limit(tile.level() == 0 ? 2 : 1)
+              .flatMap(key -> objects.list(key + ".p/", "", Tile.WIDTH).stream())
+              .forEach(key -> transfers.add(() -> objects.delete(key)));
+        }
+      }
+    }
+  }
+}

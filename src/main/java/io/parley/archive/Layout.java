@@ -1,0 +1,53 @@
+package io.parley.archive;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.Entry;
+import io.parley.tlog.Tile;
+
+/**
+ * The keys of the archive's objects. Below its origin, each log has the paths of C2SP tlog-tiles.
+ */
+public final class Layout {
+  /** A larger payload gets its own object, so that a block's object stays small. */
+  private static final int SHARED_BYTES = 8192;
+
+  private static final int BLOCK_DIGITS = 10;
+  private static final int INDEX_DIGITS = 3;
+
+  private Layout() {}
+
+  /** The signed head. */
+  public static String checkpoint(Origin origin) {
+    return origin + "/checkpoint";
+  }
+
+  public static String tile(Origin origin, Tile tile) {
+    return origin + "/" + tile.path();
+  }
+
+  /** The headers whose hashes are in a tile of level 0. */
+  public static String bundle(Origin origin, Tile tile) {
+    return origin + "/" + tile.bundlePath();
+  }
+
+  /** The prefix of a stream's {@link BodyObject}s, whose keys ascend with their blocks. */
+  public static String bodies(Origin origin, String stream) {
+    return origin + "/bodies/" + stream + "/";
+  }
+
+  /** The {@link BodyObject} of an entry. */
+  public static String body(Entry entry) {
+    return bodies(entry.origin(), entry.stream())
+        + padded(entry.sequence() / Tile.WIDTH, BLOCK_DIGITS)
+        + (isShared(entry) ? "" : "-" + padded(entry.sequence() % Tile.WIDTH, INDEX_DIGITS));
+  }
+
+  static boolean isShared(Entry entry) {
+    return entry.header().size() <= SHARED_BYTES;
+  }
+
+  private static String padded(long number, int digits) {
+    String text = Long.toString(number);
+    return "0".repeat(digits - text.length()) + text;
+  }
+}

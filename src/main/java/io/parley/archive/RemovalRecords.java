@@ -1,0 +1,126 @@
+package io.parley.archive;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.ArchiveCell;
+import io.parley.replica.ArchiveStartCell;
+import io.parley.replica.CellKind;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.LogMark;
+import io.parley.replica.NamedCell;
+import io.parley.replica.Removals;
+import io.parley.replica.Replica;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collector;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The committed records of archiving, expiry and erasure, for any thread. Each kind is read when
+ * needed, and kept until it changes.
+ */
+final class RemovalRecords {
+  private record Loaded<T>(long changes, T cells) {}
+
+  private static final class Cached<C extends NamedCell, T> {
+    private final AtomicLong changes = new AtomicLong();
+    private final Supplier<T> read;
+    private volatile @Nullable Loaded<T> loaded;
+
+    Cached(Replica replica, CellKind<C> kind, Collector<C, ?, ? extends T> form) {
+      read = () -> replica.store().all(kind).stream().collect(form);
+      replica.onChange(
+          changed -> {
+            if (changed.tag() == kind.tag()) {
+              changes.incrementAndGet();
+            }
+          });
+    }
+
+    T get() {
+      long now = changes.get();
+      Loaded<T> known = loaded;
+      if (known == null || known.changes() != now) {
+        known = new Loaded<>(now, read.get());
+        loaded = known;
+      }
+      return known.cells();
+    }
+  }
+
+  private final Cached<ArchiveCell, SortedMap<Part, ArchiveCell>> archived;
+  private final Cached<ExpiryCell, SortedMap<Part, ExpiryCell>> expiries;
+  private final Cached<ArchiveStartCell, Map<String, LogMark>> starts;
+  private final Cached<ErasureCell, Map<String, List<ErasureCell>>> erasures;
+
+  RemovalRecords(Replica replica) {
+    archived = new Cached<>(replica, ArchiveCell.KIND, byPart(ArchiveCell::upTo));
+    expiries = new Cached<>(replica, ExpiryCell.KIND, byPart(ExpiryCell::upTo));
+    starts =
+        new Cached<>(
+            replica,
+            ArchiveStartCell.KIND,
+            Collectors.toMap(ArchiveStartCell::name, ArchiveStartCell::start, LogMark::max));
+    erasures = new Cached<>(replica, ErasureCell.KIND, Collectors.groupingBy(ErasureCell::name));
+  }
+
+  private static <C extends NamedCell> Collector<C, ?, SortedMap<Part, C>> byPart(
+      Function<C, EntryRef> upTo) {
+    return Collectors.toMap(
+        cell -> new Part(upTo.apply(cell).origin(), cell.name()),
+        cell -> cell,
+        (one, other) -> one.replaces(other) ? one : other,
+        TreeMap::new);
+  }
+
+  SortedMap<Part, ArchiveCell> archived() {
+    return archived.get();
+  }
+
+  SortedMap<Part, ExpiryCell> expiries() {
+    return expiries.get();
+  }
+
+  /** The values for one origin. */
+  static <T> Collection<T> of(SortedMap<Part, T> all, Origin origin) {
+    return all.subMap(new Part(origin, ""), new Part(origin, "~")).values();
+  }
+
+  /** See {@link ArchiveStartCell}. */
+  LogMark start(Origin origin) {
+    return starts.get().getOrDefault(origin.toString(), LogMark.ZERO);
+  }
+
+  Stream<ErasureCell> erasures() {
+    return erasures.get().values().stream().flatMap(List::stream);
+  }
+
+  /** Those that may cover an entry, as far as its header tells. */
+  List<ErasureCell> erasures(Entry entry) {
+    Map<String, List<ErasureCell>> all = erasures.get();
+    return all.isEmpty()
+        ? List.of()
+        : Stream.of(EntryRef.of(entry).toString(), ErasureCell.nameOf(entry.header().partition()))
+            .flatMap(name -> all.getOrDefault(name, List.of()).stream())
+            .filter(one -> one.coversHeader(entry))
+            .toList();
+  }
+
+  /** The entry without its body, if a record erases or expires it. */
+  Optional<Entry> removed(Entry entry) {
+    return Removals.absence(
+            entry, expiries().get(new Part(entry.origin(), entry.stream())), () -> erasures(entry))
+        .map(entry::without);
+  }
+}

@@ -1,0 +1,149 @@
+package io.parley.archive;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.EntrySummary;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.LocalRecord;
+import io.parley.replica.NamedCell;
+import io.parley.replica.Stamp;
+import io.parley.replica.StoreException;
+import io.parley.retention.ArchiveProgress;
+import io.parley.retention.Archiving;
+import io.parley.tlog.Tile;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * What the jobs of one {@link Archiver#run} share: the node as of one commit, and their results.
+ */
+final class Run {
+  /** The entries that one job handles for one log or stream, before its progress is committed. */
+  static final int ENTRIES = 16_384;
+
+  final Archiving.Input input;
+  final ArchiveProgress progress;
+  final SortedMap<Part, ExpiryCell> expiries;
+  final SortedMap<Part, Tally> tallies = new TreeMap<>();
+  final List<Function<Stamp, NamedCell>> cells = new ArrayList<>();
+  final List<Archiving.Due> due = new ArrayList<>();
+  final SortedMap<String, Stamp> unstable = new TreeMap<>();
+  final List<RuntimeException> failures = new ArrayList<>();
+
+  /** The logs of which the archive needs more headers, with the streams that wait for them. */
+  final Map<Origin, Set<String>> wanted = new HashMap<>();
+
+  boolean more;
+
+  private final Map<Part, Tally> committed;
+  private final Map<String, LocalRecord> records = new LinkedHashMap<>();
+
+  /** Only the writer sees records that match the input's totals. */
+  Run(Archiving.Input input, RemovalRecords removals, ArchiveProgress progress) {
+    this.input = input;
+    this.progress = progress;
+    this.expiries = removals.expiries();
+    removals.archived().forEach((part, cell) -> tallies.put(part, Tally.of(cell)));
+    this.committed = new TreeMap<>(tallies);
+    input.blocked().forEach(origin -> wanted.put(origin, new HashSet<>()));
+  }
+
+  Tally tally(Part part) {
+    return tallies.getOrDefault(part, Tally.NONE);
+  }
+
+  long expired(Part part) {
+    ExpiryCell expiry = expiries.get(part);
+    return expiry == null ? 0 : expiry.upTo().version();
+  }
+
+  /** The version up to which this node has nothing left to upload or verify. */
+  long done(Part part) {
+    long gone = Math.max(expired(part), input.state().of(part.origin()).pruning().cutVersion());
+    long archived = tally(part).upTo();
+    return archived <= gone
+        ? gone
+        : Math.max(gone, Math.min(archived, progress.bodies(part.origin(), part.stream())));
+  }
+
+  /** Whether the archive has this entry's header. If not, it is uploaded next. */
+  boolean requireHeader(EntrySummary entry) {
+    Origin origin = entry.stamp().origin();
+    if (entry.header().sequence() < progress.headers(origin).size()) {
+      return true;
+    }
+    wanted.computeIfAbsent(origin, same -> new HashSet<>()).add(entry.header().stream());
+    return false;
+  }
+
+  /** The logs that have objects in the archive. */
+  SortedSet<Origin> logs() {
+    SortedSet<Origin> logs = new TreeSet<>();
+    tallies.keySet().forEach(part -> logs.add(part.origin()));
+    if (!input.policies().isEmpty()) {
+      input
+          .state()
+          .states()
+          .forEach(
+              (origin, state) -> {
+                if (state.log().size() >= Tile.WIDTH && progress.headers(origin).signed() > 0) {
+                  logs.add(origin);
+                }
+              });
+    }
+    return logs;
+  }
+
+  /** Whether this long has passed since a time, or the clock has gone back. */
+  boolean hasPassed(Duration interval, long since) {
+    return since == 0
+        || input.now() < since
+        || input.now() - since >= TimeUnit.MICROSECONDS.convert(interval);
+  }
+
+  void record(LocalRecord record) {
+    records.put(record.key(), record);
+  }
+
+  /**
+   * Damage stops only its item. An unavailable archive stops the job, but a full one still lets
+   * other jobs delete.
+   */
+  <T> void each(Collection<T> items, Consumer<T> job) {
+    for (T item : items) {
+      try {
+        job.accept(item);
+      } catch (ArchiveException | StoreException e) {
+        failures.add(e);
+        if (e instanceof ArchiveException failure
+            && failure.kind() == ArchiveException.Kind.UNAVAILABLE) {
+          return;
+        }
+      }
+    }
+  }
+
+  Archiving.Output output() {
+    List<Function<Stamp, NamedCell>> all = new ArrayList<>(cells);
+    tallies.forEach(
+        (part, tally) -> {
+          if (!tally.equals(committed.getOrDefault(part, Tally.NONE))) {
+            all.add(stamp -> tally.cell(stamp, part));
+          }
+        });
+    return new Archiving.Output(all, List.copyOf(records.values()), due, unstable, more);
+  }
+}

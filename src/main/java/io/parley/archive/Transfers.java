@@ -1,0 +1,75 @@
+package io.parley.archive;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+
+/**
+ * Runs a few requests at once, to hide the archive's latency. One thread uses it. The first failure
+ * ends it.
+ */
+final class Transfers implements AutoCloseable {
+  private static final int WINDOW = 8;
+
+  private record Pending(CompletableFuture<?> result, List<Runnable> then) {}
+
+  private final Executor executor;
+  private final Deque<Pending> pending = new ArrayDeque<>();
+
+  Transfers(Executor executor) {
+    this.executor = executor;
+  }
+
+  void add(Runnable transfer) {
+    while (pending.size() == WINDOW
+        || (!pending.isEmpty() && pending.element().result().isDone())) {
+      finishFirst();
+    }
+    pending.add(new Pending(CompletableFuture.runAsync(transfer, executor), new ArrayList<>()));
+  }
+
+  /** Runs in the caller's thread, once all earlier transfers have succeeded. */
+  void then(Runnable progress) {
+    if (pending.isEmpty()) {
+      progress.run();
+    } else {
+      pending.getLast().then().add(progress);
+    }
+  }
+
+  private void finishFirst() {
+    Pending first = pending.remove();
+    try {
+      join(first.result());
+    } catch (RuntimeException e) {
+      // An upload that outlived its run could put back what the next run erases.
+      pending.forEach(other -> other.result().handle((value, failure) -> true).join());
+      pending.clear();
+      throw e;
+    }
+    first.then().forEach(Runnable::run);
+  }
+
+  static <T> T join(CompletableFuture<T> result) {
+    try {
+      return result.join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
+  /** Waits for the rest. */
+  @Override
+  public void close() {
+    while (!pending.isEmpty()) {
+      finishFirst();
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package io.parley.archive;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.EntrySummary;
+import io.parley.replica.LogIndex;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.RetentionCell;
+import io.parley.replica.RetentionLimits;
+import io.parley.replica.Store;
+import io.parley.retention.Archiving;
+import io.parley.retention.OldestEntries;
+import io.parley.tlog.Tile;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Finds the entries that are beyond their stream's archive policy. */
+final class UploadPlanner {
+  /** For a stream whose due entries fill no block. */
+  private static final Duration RETRY = Duration.ofSeconds(5);
+
+  private record Plan(
+      RetentionCell policy, LogIndex.StreamSummary totals, long time, Map<Part, Long> upTo) {}
+
+  private final Store store;
+  private final Map<String, Plan> plans = new HashMap<>();
+
+  UploadPlanner(Store store) {
+    this.store = store;
+  }
+
+  /** The version up to which each part is due. */
+  Map<Part, Long> plan(Run run, RetentionCell policy) {
+    String stream = policy.name();
+    Archiving.Input input = run.input;
+    LogIndex.StreamSummary totals = input.totals().get(stream);
+    if (totals == null
+        || input.busy().contains(stream)
+        || policy.archive().equals(RetentionLimits.NONE)) {
+      return Map.of();
+    }
+    Plan last = plans.get(stream);
+    if (last != null
+        && last.policy().equals(policy)
+        && last.totals().equals(totals)
+        && !run.hasPassed(RETRY, last.time())) {
+      return last.upTo();
+    }
+    OldestEntries oldest =
+        new OldestEntries(
+            OldestEntries.local(store, input.state(), stream),
+            input.state(),
+            totals.entries(),
+            totals.bytes(),
+            origin -> run.done(new Part(origin, stream)),
+            input.now());
+    Map<Part, Long> upTo = new HashMap<>();
+    // Enough for a block of each origin, however many there are.
+    for (int count = 0, waiting = 0;
+        count < Run.ENTRIES + 2 * Tile.WIDTH * upTo.size()
+            && waiting < Tile.WIDTH
+            && oldest.exceeds(policy.archive());
+        count++) {
+      EntrySummary entry = oldest.take();
+      Origin origin = entry.stamp().origin();
+      if (entry.version() > input.stable().get(origin)) {
+        run.unstable.put(stream, entry.stamp());
+        return upTo;
+      }
+      upTo.put(new Part(origin, stream), entry.version());
+      if (isInWholeBlock(input.state(), entry) && !run.requireHeader(entry)) {
+        waiting++;
+      }
+    }
+    if (run.wanted.isEmpty()) {
+      plans.put(stream, new Plan(policy, totals, input.now(), upTo));
+    }
+    return upTo;
+  }
+
+  static boolean isInWholeBlock(ReplicaState state, EntrySummary entry) {
+    return entry.header().sequence() / Tile.WIDTH
+        < state.of(entry.stamp().origin()).log().size() / Tile.WIDTH;
+  }
+}

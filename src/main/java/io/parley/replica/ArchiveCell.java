@@ -1,0 +1,90 @@
+package io.parley.replica;
+
+import java.util.Comparator;
+
+/**
+ * States that the archive has a stream's entries of one origin, up to a version, and counts those
+ * that have not expired. Erased ones count too. Merge: for each origin, the greatest version wins,
+ * and then the count that begins last.
+ *
+ * @param name the stream
+ * @param latest the timestamp of the last entry
+ * @param from the version of the first counted entry; beyond {@code upTo} if there is none
+ * @param first its timestamp
+ * @param bytes of the payloads
+ */
+public record ArchiveCell(
+    Stamp stamp,
+    String name,
+    EntryRef upTo,
+    long latest,
+    long from,
+    long first,
+    long entries,
+    long bytes)
+    implements NamedCell {
+  /** The first protocol version with an archive. */
+  public static final int SINCE = 14;
+
+  private static final Comparator<ArchiveCell> ORDER =
+      Comparator.comparing(ArchiveCell::upTo)
+          .thenComparingLong(ArchiveCell::from)
+          .thenComparing(CellMerge.ORDER.reversed());
+
+  public static final CellKind<ArchiveCell> KIND =
+      new CellKind<>(
+          19,
+          ArchiveCell.SINCE,
+          ArchiveCell.class,
+          false,
+          (stamp, in) ->
+              new ArchiveCell(
+                  stamp,
+                  in.name(),
+                  EntryRef.read(in),
+                  in.natural(),
+                  in.natural(),
+                  in.natural(),
+                  in.natural(),
+                  in.natural()));
+
+  /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
+  public ArchiveCell {
+    StreamPattern.requireName(name);
+  }
+
+  /**
+   * Whether it includes an entry of its stream and origin. A later one is of another side of a
+   * fork.
+   */
+  public boolean covers(Stamp entry) {
+    return entry.version() <= upTo.version() && entry.timestamp() <= latest;
+  }
+
+  @Override
+  public CellKind<ArchiveCell> kind() {
+    return KIND;
+  }
+
+  @Override
+  public void write(FieldWriter to) {
+    upTo.write(to.text(name))
+        .number(latest)
+        .number(from)
+        .number(first)
+        .number(entries)
+        .number(bytes);
+  }
+
+  @Override
+  public boolean replaces(NamedCell other) {
+    ArchiveCell rival = (ArchiveCell) other;
+    return upTo.origin().equals(rival.upTo.origin()) && ORDER.compare(this, rival) > 0;
+  }
+
+  /** It takes none of the names that limit counters and registers. */
+  @Override
+  public Usage usage() {
+    return new Usage(0, weight());
+  }
+}

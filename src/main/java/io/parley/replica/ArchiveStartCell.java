@@ -1,0 +1,46 @@
+package io.parley.replica;
+
+/**
+ * States that all entries of a log before a position have expired, so the archive drops their
+ * headers. Merge: the latest position wins.
+ *
+ * @param name the log's origin
+ */
+public record ArchiveStartCell(Stamp stamp, String name, LogMark start) implements NamedCell {
+  public static final CellKind<ArchiveStartCell> KIND =
+      new CellKind<>(
+          20,
+          ArchiveCell.SINCE,
+          ArchiveStartCell.class,
+          false,
+          (stamp, in) -> new ArchiveStartCell(stamp, in.name(), LogMark.read(in)));
+
+  /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
+  public ArchiveStartCell {
+    Checks.name(name);
+  }
+
+  @Override
+  public CellKind<ArchiveStartCell> kind() {
+    return KIND;
+  }
+
+  @Override
+  public void write(FieldWriter to) {
+    start.write(to.text(name));
+  }
+
+  @Override
+  public boolean replaces(NamedCell other) {
+    ArchiveStartCell rival = (ArchiveStartCell) other;
+    return start.size() == rival.start.size()
+        ? CellMerge.ORDER.compare(this, rival) < 0
+        : start.size() > rival.start.size();
+  }
+
+  /** It takes none of the names that limit counters and registers. */
+  @Override
+  public Usage usage() {
+    return new Usage(0, weight());
+  }
+}

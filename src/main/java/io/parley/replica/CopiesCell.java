@@ -1,0 +1,73 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import java.util.List;
+
+/**
+ * Lists the entries that share an identity with entries of one block. The index forgets identities
+ * at a cut, but a feed from the archive still needs them (I15). Merge: all different lists stay.
+ *
+ * @param name see {@link #nameOf}
+ */
+public record CopiesCell(Stamp stamp, String name, List<Copy> copies) implements NamedCell {
+  /** A longer list takes several cells. */
+  public static final int MAX_COPIES = 1024;
+
+  /** The block's entry with this sequence has the identity of another. */
+  public record Copy(long sequence, LogIndex.Location other) {
+    static Copy read(FieldReader in) {
+      EntryRef other = EntryRef.read(in);
+      return new Copy(
+          in.natural(), new LogIndex.Location(other.origin(), in.natural(), other.version()));
+    }
+
+    void write(FieldWriter to) {
+      new EntryRef(other.origin(), other.version())
+          .write(to)
+          .number(sequence)
+          .number(other.sequence());
+    }
+  }
+
+  public static final CellKind<CopiesCell> KIND =
+      new CellKind<>(
+          21,
+          ArchiveCell.SINCE,
+          CopiesCell.class,
+          false,
+          (stamp, in) -> new CopiesCell(stamp, in.name(), in.records(MAX_COPIES, Copy::read)));
+
+  /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
+  public CopiesCell {
+    Checks.name(name);
+    Checks.range("copies", copies.size(), 0, MAX_COPIES);
+    copies = List.copyOf(copies);
+  }
+
+  /** The name for the block that has an entry. */
+  public static String nameOf(Origin origin, long sequence) {
+    return origin + "/" + sequence / LogStart.BLOCK;
+  }
+
+  @Override
+  public CellKind<CopiesCell> kind() {
+    return KIND;
+  }
+
+  @Override
+  public void write(FieldWriter to) {
+    to.text(name).records(copies, Copy::write);
+  }
+
+  @Override
+  public boolean replaces(NamedCell other) {
+    CopiesCell rival = (CopiesCell) other;
+    return copies.equals(rival.copies) && CellMerge.ORDER.compare(this, rival) < 0;
+  }
+
+  /** It takes none of the names that limit counters and registers. */
+  @Override
+  public Usage usage() {
+    return new Usage(0, weight());
+  }
+}

@@ -1,0 +1,60 @@
+package io.parley.retention;
+
+import io.parley.replica.Stamp;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Hands snapshots to the {@link Archiving}, and stages what comes back. */
+final class ArchiveLink {
+  private final Archiving archiving;
+  private Map<String, Stamp> unstable = Map.of();
+  private boolean again;
+  private long second = -1;
+
+  ArchiveLink(Archiving archiving) {
+    this.archiving = archiving;
+  }
+
+  /**
+   * Starts a run once a second, or as soon as the last one's progress is applied.
+   *
+   * @param settled whether the cleaner has nothing else to do
+   */
+  void begin(Step step, boolean settled, Supplier<Archiving.Input> input) {
+    long now = TimeUnit.MICROSECONDS.toSeconds(step.now());
+    if (archiving.isIdle() && (now != second || (again && settled))) {
+      second = now;
+      again = false;
+      archiving.begin(input.get());
+    }
+  }
+
+  /**
+   * Must end the step, because it outdates {@code progress}. Returns whether there is more to do.
+   */
+  boolean finish(Step step, long loads, ExpiryPlanner planner, ArchiveProgress progress) {
+    Archiving.Output output = archiving.take(loads).orElse(null);
+    if (output == null) {
+      return false;
+    }
+    unstable = output.unstable();
+    second = TimeUnit.MICROSECONDS.toSeconds(step.now());
+    // First, because a draining node refuses them, and the records depend on them.
+    output.cells().forEach(step.batch()::writeImplied);
+    output.records().forEach(step.batch()::attach);
+    progress.invalidate(output.records());
+    again =
+        planner.accept(step, output.due())
+            || output.more()
+            || !output.cells().isEmpty()
+            || !output.records().isEmpty();
+    return again;
+  }
+
+  Stream<Hold> holds(Step step) {
+    return unstable.entrySet().stream()
+        .flatMap(one -> new Holds(step).ofPeers(one.getKey(), one.getValue()).stream());
+  }
+}

@@ -1,0 +1,50 @@
+package io.parley.retention;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.Absence;
+import io.parley.replica.ArchiveCell;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.Removals;
+import io.parley.replica.Stamp;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Up to where this node drops the bodies of one stream and origin. */
+record Cutoff(String stream, EntryRef upTo, Predicate<Stamp> covers, Absence absence) {
+  static Cutoff of(ExpiryCell expiry) {
+    return new Cutoff(expiry.name(), expiry.upTo(), expiry::covers, expiry.absence());
+  }
+
+  /** The part of a record that this node has verified. */
+  static Optional<Cutoff> of(ArchiveCell cell, ArchiveProgress progress) {
+    Origin origin = cell.upTo().origin();
+    long version = Math.min(cell.upTo().version(), progress.bodies(origin, cell.name()));
+    return version == 0
+        ? Optional.empty()
+        : Optional.of(
+            new Cutoff(
+                cell.name(),
+                new EntryRef(origin, version),
+                entry -> entry.version() <= version && cell.covers(entry),
+                Absence.ARCHIVED));
+  }
+
+  static List<Cutoff> all(Removals removals, ArchiveProgress progress, Origin origin) {
+    return Stream.concat(
+            removals.expiries(origin).values().stream().map(Cutoff::of),
+            removals.archived(origin).values().stream()
+                .flatMap(cell -> of(cell, progress).stream()))
+        .toList();
+  }
+
+  /** Of the local record that says how far it is applied. */
+  String key() {
+    return (absence.equals(Absence.ARCHIVED) ? "moved/" : "expired/")
+        + upTo.origin()
+        + "/"
+        + stream;
+  }
+}
