@@ -17,9 +17,11 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,9 @@ final class GuardedStore implements ObjectStore {
   private final ArchiveException stopping;
 
   private final Set<Pending> pending = ConcurrentHashMap.newKeySet();
+
+  /** For each write in progress, whether its caller has given up. */
+  private final Set<AtomicBoolean> writes = ConcurrentHashMap.newKeySet();
 
   private final LongAdder requests = new LongAdder();
   private final LongAdder failures = new LongAdder();
@@ -93,6 +98,10 @@ final class GuardedStore implements ObjectStore {
       failPending(e);
       throw e;
     }
+    // The archiver must not go on, because a late upload could put back what it erases.
+    if (writes.stream().anyMatch(AtomicBoolean::get)) {
+      throw unavailable("an earlier write still hangs", null);
+    }
     // This also writes, so its failure says nothing about reads.
     send(
         objects -> {
@@ -108,12 +117,12 @@ final class GuardedStore implements ObjectStore {
 
   @Override
   public boolean put(String key, byte[] bytes, @Nullable String tag) {
-    return call(objects -> objects.put(key, bytes, tag));
+    return write(objects -> objects.put(key, bytes, tag));
   }
 
   @Override
   public void delete(String key) {
-    call(
+    write(
         objects -> {
           objects.delete(key);
           return true;
@@ -123,6 +132,23 @@ final class GuardedStore implements ObjectStore {
   @Override
   public List<String> list(String prefix, String after, int max) {
     return call(objects -> objects.list(prefix, after, max));
+  }
+
+  private boolean write(Predicate<ObjectStore> request) {
+    AtomicBoolean abandoned = new AtomicBoolean();
+    try {
+      return call(
+          objects -> {
+            writes.add(abandoned);
+            try {
+              return !abandoned.get() && request.test(objects);
+            } finally {
+              writes.remove(abandoned);
+            }
+          });
+    } finally {
+      abandoned.set(true);
+    }
   }
 
   private <T> T call(Function<ObjectStore, T> request) {

@@ -47,7 +47,7 @@ public final class ArchiveSettings {
           "parley.archive.s3.access-key",
           "",
           "an access key id without blanks",
-          "Left out: the AWS SDK's default credentials.",
+          "Left out: the AWS system properties, environment variables or profile.",
           optional(text -> matching("\\p{Graph}+", text)),
           true);
 

@@ -56,6 +56,9 @@ class GuardedStoreTest {
 
     @Override
     public boolean put(String key, byte[] bytes, String tag) {
+      if (key.equals("slow")) {
+        return get(key).isEmpty();
+      }
       throw failure("full");
     }
 
@@ -170,5 +173,21 @@ class GuardedStoreTest {
     threads.stop(NEVER);
     fails("this node is stopping", waiting::join);
     fails("this node is stopping", () -> store.get("a"));
+  }
+
+  @Test
+  void noCheckSucceedsWhileAnAbandonedWriteMayStillHappen() {
+    CompletableFuture<?> write =
+        CompletableFuture.supplyAsync(
+            () -> store.put("slow", new byte[1], null), threads.transfers);
+    reads.acquireUninterruptibly();
+    store.check();
+    down = true;
+    fails("no such bucket", store::check);
+    fails("no such bucket", write::join);
+    down = false;
+    fails("an earlier write still hangs", store::check);
+    response.complete(Optional.empty());
+    Eventually.eventually("the write has ended", store::check);
   }
 }
