@@ -187,6 +187,20 @@ groups:
         annotations:
           summary: "Feeds at {{ $labels.instance }} wait for bodies that no peer has delivered."
 
+      - alert: ParleyArchiveFailing
+        expr: parley_archive_failure > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The archive is failing at {{ $labels.instance }}. GET /status says why."
+
+      - alert: ParleyArchiveSlow
+        expr: parley_archive_slow > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The archive is slow at {{ $labels.instance }}. GET /status says why."
+
       # By node_exporter.
       - alert: ParleyDisk
         expr: node_filesystem_avail_bytes{mountpoint=~"/|/var|/var/lib|/var/lib/.*"} / node_filesystem_size_bytes < 0.2

@@ -174,3 +174,23 @@ tests:
           - exp_labels: {severity: ticket, instance: n1, kind: peer}
             exp_annotations: {summary: "Retention at n1 has been held up for over a day (peer). GET /retention says by whom."}
       - {eval_time: 1451m, alertname: ParleyRetentionHeld, exp_alerts: []}
+
+  - name: the archive fails or is slow, for long or briefly
+    interval: 1m
+    input_series:
+      - {series: 'parley_archive_failure{instance="n1"}', values: 1x20 0}
+      - {series: 'parley_archive_failure{instance="n2"}', values: 0x17 1x3}
+      - {series: 'parley_archive_slow{instance="n3"}', values: 1x20}
+      - {series: 'parley_archive_slow{instance="n4"}', values: 0x10 1x9}
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ParleyArchiveFailing
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: "The archive is failing at n1. GET /status says why."}
+      - eval_time: 20m
+        alertname: ParleyArchiveSlow
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n3}
+            exp_annotations: {summary: "The archive is slow at n3. GET /status says why."}
+      - {eval_time: 21m, alertname: ParleyArchiveFailing, exp_alerts: []}

@@ -5310,7 +5310,7 @@ components:
                 description: Where clients reach that node, if it advertises an address
         features:
           type: array
-          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry'
+          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry; `archive`: archive policies'
           items:
             type: string
         ready:
@@ -5323,6 +5323,8 @@ components:
           type: integer
           format: int64
           description: Rows of its database that are damaged and not repaired yet
+        archive:
+          $ref: '#/components/schemas/ArchiveStatus'
         problems:
           type: array
           description: Why it is not ready, a sentence each
@@ -5333,6 +5335,42 @@ components:
           description: What an administrator should look at although the node is ready, one sentence each. For example, it is alone although other members are configured, or a member speaks another version of the protocol
           items:
             type: string
+    ArchiveStatus:
+      type: object
+      description: Absent if this node has no archive
+      required: [url, state, entries, bytes, pendingErasures, uploadedObjects, uploadedBytes]
+      properties:
+        url:
+          type: string
+        state:
+          type: string
+          enum: [checking, ok, slow, failing, unavailable]
+          description: 'failing: it can be read, but archiving fails'
+        problem:
+          type: string
+        failingSince:
+          type: string
+          format: date-time
+        entries:
+          type: integer
+          format: int64
+          description: Archived by the whole cluster
+        bytes:
+          type: integer
+          format: int64
+          description: Of their payloads
+        pendingErasures:
+          type: integer
+          format: int64
+          description: Erasures that this node has yet to apply to the archive
+        uploadedObjects:
+          type: integer
+          format: int64
+          description: By this node, since its start
+        uploadedBytes:
+          type: integer
+          format: int64
+          description: Of those objects
     ClusterNode:
       type: object
       required: [node, self, state, lacks, behind, versions]

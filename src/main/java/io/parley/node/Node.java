@@ -4,6 +4,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.parley.node.admin.Access;
 import io.parley.node.admin.Administration;
 import io.parley.node.admin.AuditTrail;
+import io.parley.node.archive.NodeArchive;
 import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
@@ -20,6 +21,7 @@ import io.parley.node.writer.ReplicationWaits;
 import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.replica.Absence;
+import io.parley.replica.ArchiveCell;
 import io.parley.replica.Entry;
 import io.parley.replica.GroupCell;
 import io.parley.replica.ReplicaState;
@@ -77,6 +79,7 @@ public class Node implements NodeStatus {
   @Produces final Service<Verifier> verifier = () -> running().verifier;
   @Produces final Service<ForkService> forks = () -> running().forks;
   @Produces final Service<CleanerTask> cleaner = () -> running().cleaner;
+  @Produces final Service<NodeArchive> archive = () -> running().archive;
   @Produces final Service<WipeStatus> wipe = () -> running()::isWipePending;
   @Produces final Service<CommitEvents> commits = () -> running()::onCommit;
   @Produces final Service<PrometheusMeterRegistry> metrics = () -> running().metrics.registry();
@@ -178,6 +181,11 @@ public class Node implements NodeStatus {
   @Override
   public boolean acceptsRetention() {
     return running().writer.status().protocol() >= Absence.SINCE;
+  }
+
+  @Override
+  public boolean acceptsArchive() {
+    return running().writer.status().protocol() >= ArchiveCell.SINCE;
   }
 
   @Override

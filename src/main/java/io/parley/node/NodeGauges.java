@@ -1,6 +1,7 @@
 package io.parley.node;
 
 import io.parley.hazelcast.HazelcastTransport;
+import io.parley.node.archive.ArchiveView;
 import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
@@ -149,5 +150,44 @@ final class NodeGauges {
         "Warnings about this node's database, such as lost commits; the status has their text",
         database::warnings,
         List::size);
+  }
+
+  static void registerArchive(Metrics metrics, Supplier<ArchiveView> archive) {
+    metrics.gauge(
+        "parley.archive.failure",
+        "1 while the archive cannot be read or written, or is needed and not set",
+        archive,
+        a -> a.state().isFailure() ? 1 : 0);
+    metrics.gauge(
+        "parley.archive.slow",
+        "1 while the archive works, but slowly",
+        archive,
+        a -> a.state() == ArchiveView.State.SLOW ? 1 : 0);
+    metrics.gauge(
+        "parley.archive.entries", "Entries in the archive", archive, ArchiveView::entries);
+    metrics.gauge(
+        "parley.archive.bytes", "Bytes of payloads in the archive", archive, ArchiveView::bytes);
+    metrics.gauge(
+        "parley.archive.pending.erasures",
+        "Erasures that this node has yet to apply to the archive",
+        archive,
+        a -> a.work().pendingErasures());
+    metrics.count(
+        "parley.archive.uploaded.objects",
+        "Objects that this node uploaded",
+        archive,
+        a -> a.work().uploadedObjects());
+    metrics.count(
+        "parley.archive.uploaded.bytes",
+        "Bytes that this node uploaded",
+        archive,
+        a -> a.work().uploadedBytes());
+    metrics.count(
+        "parley.archive.requests", "Requests to the archive", archive, ArchiveView::requests);
+    metrics.count(
+        "parley.archive.failed.requests",
+        "Requests to the archive that failed",
+        archive,
+        ArchiveView::failedRequests);
   }
 }

@@ -27,6 +27,9 @@ public interface NodeStatus {
   /** Whether all peers understand retention, erasure, resets and expiry. */
   boolean acceptsRetention();
 
+  /** Whether all peers understand archive policies. */
+  boolean acceptsArchive();
+
   /** The state as of the last commit. */
   ReplicaState state();
 

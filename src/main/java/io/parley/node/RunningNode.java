@@ -11,6 +11,7 @@ import io.parley.node.admin.Administration;
 import io.parley.node.admin.AuditTrail;
 import io.parley.node.admin.ClusterUsers;
 import io.parley.node.admin.PeerRegistry;
+import io.parley.node.archive.NodeArchive;
 import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.MemberSettings;
@@ -84,6 +85,7 @@ final class RunningNode implements AutoCloseable {
   final NodeHeads heads;
   final ForkService forks;
   final CleanerTask cleaner;
+  final NodeArchive archive;
   final Verifier verifier;
   private final Integrity integrity;
 
@@ -167,19 +169,32 @@ final class RunningNode implements AutoCloseable {
             executor,
             executor.getThreadFactory());
     heads.connect(gossip);
-    this.cleaner =
-        new CleanerTask(
-            new Cleaner(
+    Cleaner cleaning =
+        new Cleaner(
+            replica,
+            gossip,
+            store.index(),
+            new LocalRecords(store),
+            new Cleaner.Options(
+                settings.get(LimitSettings.TOMBSTONES),
+                settings.get(LimitSettings.EXPIRED_IDENTITIES),
+                core.minNodes()));
+    this.cleaner = new CleanerTask(cleaning, writer, clock::surelyPassed);
+    this.archive =
+        new NodeArchive(
+            settings,
+            new NodeArchive.Parts(
                 replica,
-                gossip,
                 store.index(),
+                tiles,
                 new LocalRecords(store),
-                new Cleaner.Options(
-                    settings.get(LimitSettings.TOMBSTONES),
-                    settings.get(LimitSettings.EXPIRED_IDENTITIES),
-                    core.minNodes())),
-            writer,
-            clock::surelyPassed);
+                writer,
+                heads::state,
+                clock::time),
+            cleaning,
+            cleaner::tick,
+            executor,
+            executor.getThreadFactory());
     this.verifier = new Verifier(store, writer, executor, integrity::verified);
     this.data =
         DataServices.of(settings, writer, store, store.index(), store.answers(), clock::time);
@@ -227,6 +242,7 @@ final class RunningNode implements AutoCloseable {
     NodeGauges.register(metrics, settings, writer, transport, checkpoints, monitor);
     NodeGauges.registerDatabase(metrics, database);
     NodeGauges.registerLog(metrics, data);
+    NodeGauges.registerArchive(metrics, archive::view);
     NodeGauges.registerHeads(metrics, heads, writer);
     // Nothing to write yet. This preloads classes, because Payara loads none during undeployment.
     audit.flush();
@@ -244,7 +260,8 @@ final class RunningNode implements AutoCloseable {
   }
 
   private List<String> warnings() {
-    return Stream.concat(database.warnings().stream(), heads.warnings(clock.time()).stream())
+    return Stream.of(database.warnings(), heads.warnings(clock.time()), archive.warnings())
+        .flatMap(List::stream)
         .toList();
   }
 
@@ -267,6 +284,7 @@ final class RunningNode implements AutoCloseable {
     writer.retryDue();
     housekeeping.tick();
     heads.tick();
+    archive.tick();
     cleaner.tick();
     checkpoints.beat();
     administration.drain().tick();
@@ -279,6 +297,7 @@ final class RunningNode implements AutoCloseable {
   @Override
   public void close() {
     end("checkpoints", () -> checkpoints.stop(STOP_DEADLINE));
+    end("the archive", () -> archive.stop(STOP_DEADLINE));
     end("signing", () -> heads.stop(STOP_DEADLINE));
     end("the scrub", () -> integrity.stop(STOP_DEADLINE));
     end("the users", () -> housekeeping.stop(STOP_DEADLINE));

@@ -27,6 +27,9 @@ public final class DiscoveryJson {
     if (node.acceptsRetention()) {
       features.add("retention");
     }
+    if (node.acceptsArchive()) {
+      features.add("archive");
+    }
     return with(addresses.getOrDefault(node.state().current().node(), ""), Json.object())
         .add("nodes", nodes)
         .add("features", features);

@@ -4,6 +4,7 @@ import io.parley.api.response.Responses;
 import io.parley.api.text.Json;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
+import io.parley.node.archive.NodeArchive;
 import io.parley.node.monitor.NodeMonitor;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -21,6 +22,7 @@ import java.util.List;
 public class StatusResource {
   @Inject private NodeStatus node;
   @Inject private Service<NodeMonitor> monitor;
+  @Inject private Service<NodeArchive> archive;
 
   /** Returns the facts that decide readiness. */
   @GET
@@ -34,6 +36,7 @@ public class StatusResource {
             .add("ready", problems.isEmpty())
             .add("joined", node.joined())
             .add("damaged", monitor.get().damaged())
+            .addAll(ArchiveJson.status(archive.get().view()))
             .add("problems", Json.strings(problems))
             .add("warnings", Json.strings(monitor.get().warnings())));
   }

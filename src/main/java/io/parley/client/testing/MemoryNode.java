@@ -123,6 +123,11 @@ final class MemoryNode implements NodeStatus {
   }
 
   @Override
+  public boolean acceptsArchive() {
+    return true;
+  }
+
+  @Override
   public boolean acceptsRetention() {
     return true;
   }

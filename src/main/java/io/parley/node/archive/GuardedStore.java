@@ -134,6 +134,11 @@ final class GuardedStore implements ObjectStore {
     return call(objects -> objects.list(prefix, after, max));
   }
 
+  @Override
+  public <T> T await(CompletableFuture<T> result) {
+    return waitFor(() -> ObjectStore.super.await(result));
+  }
+
   private boolean write(Predicate<ObjectStore> request) {
     AtomicBoolean abandoned = new AtomicBoolean();
     try {

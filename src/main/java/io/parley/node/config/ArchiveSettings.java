@@ -1,22 +1,19 @@
 package io.parley.node.config;
 
+import io.parley.archive.store.S3Options;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /** The archive. URLs and the key are not quoted in errors, because they may contain a secret. */
 @NullMarked
 public final class ArchiveSettings {
-  private static final Pattern S3 =
-      Pattern.compile("(?i)s3://([a-z0-9][\\w.-]{2,254})(/[^?#\\p{Cntrl}]{0,512})?");
 
-  public static final Setting<Optional<ArchiveLocation>> URL =
+  public static final Setting<Optional<String>> URL =
       new Setting<>(
           "parley.archive.url",
           "",
@@ -79,7 +76,7 @@ public final class ArchiveSettings {
 
   /** Refuses settings that contradict each other. */
   static void check(Settings settings) {
-    boolean bucket = settings.get(URL).orElse(null) instanceof ArchiveLocation.Bucket;
+    boolean bucket = settings.get(URL).filter(S3Options::isUrl).isPresent();
     for (Setting<? extends Optional<?>> setting :
         List.of(ENDPOINT, ACCESS_KEY, SECRET_KEY_FILE, PATH_STYLE)) {
       if (!bucket && settings.get(setting).isPresent()) {
@@ -102,15 +99,13 @@ public final class ArchiveSettings {
     return text;
   }
 
-  private static ArchiveLocation location(String text) {
-    Matcher s3 = S3.matcher(text);
-    if (s3.matches()) {
-      String prefix = s3.group(2) == null ? "" : s3.group(2).replaceAll("^/+|/+$", "");
-      return new ArchiveLocation.Bucket(s3.group(1), prefix);
+  private static String location(String text) {
+    if (S3Options.isUrl(text)) {
+      return matching(".{5}[^?#@]+", text).replaceFirst("/+$", "");
     }
     Path path = text.matches("(?i)file:.*") ? Path.of(URI.create(text)) : Path.of(text);
     // Servers differ in their working directory. This also refuses all other URLs.
     Setting.require(path.isAbsolute(), "an absolute path");
-    return new ArchiveLocation.Folder(path);
+    return path.toString();
   }
 }

@@ -116,6 +116,7 @@ class GuardedStoreTest {
     List<CompletableFuture<?>> waiting =
         List.of(waitingRead(), waitingRead(), waitingRead(threads.transfers));
     fails("2 reads are already waiting", () -> store.get("a"));
+    fails("2 reads are already waiting", () -> store.await(response));
     response.complete(Optional.empty());
     waiting.forEach(CompletableFuture::join);
     assertEquals(Optional.empty(), store.get("a"));

@@ -26,11 +26,10 @@ class ArchiveSettingsTest {
     "/mnt/cold store/, /mnt/cold store",
     "file:///mnt/cold%20store, /mnt/cold store",
     "s3://cold/, s3://cold",
-    "S3://cold.eu/a/b/, s3://cold.eu/a/b"
+    "s3://cold.eu/a/b/, s3://cold.eu/a/b"
   })
   void readsALocation(String text, String location) {
-    assertEquals(
-        location, read(Map.of("url", text)).get(ArchiveSettings.URL).orElseThrow().toString());
+    assertEquals(location, read(Map.of("url", text)).get(ArchiveSettings.URL).orElseThrow());
   }
 
   @ParameterizedTest

@@ -1,0 +1,34 @@
+package io.parley.api.admin;
+
+import io.parley.api.text.Json;
+import io.parley.api.text.Times;
+import io.parley.node.archive.ArchiveView;
+import jakarta.json.JsonObjectBuilder;
+import org.jspecify.annotations.NullMarked;
+
+/** The archive's part of the status. */
+@NullMarked
+final class ArchiveJson {
+  private ArchiveJson() {}
+
+  /** Empty if the node has no archive. */
+  static JsonObjectBuilder status(ArchiveView view) {
+    if (view.url() == null) {
+      return Json.object();
+    }
+    JsonObjectBuilder json =
+        Json.object().add("url", view.url()).add("state", Json.label(view.state()));
+    if (view.problem() != null) {
+      json.add("problem", view.problem());
+    }
+    if (view.failingSince() != 0) {
+      json.add("failingSince", Times.rfc3339(view.failingSince()));
+    }
+    json.add("entries", view.entries())
+        .add("bytes", view.bytes())
+        .add("pendingErasures", view.work().pendingErasures())
+        .add("uploadedObjects", view.work().uploadedObjects())
+        .add("uploadedBytes", view.work().uploadedBytes());
+    return Json.object().add("archive", json);
+  }
+}
