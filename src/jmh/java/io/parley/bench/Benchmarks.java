@@ -38,6 +38,8 @@ public final class Benchmarks {
     ALL.put("streams", StreamsBenchmark::measure);
     ALL.put("retention", RetentionBenchmark::appends);
     ALL.put("expiry", RetentionBenchmark::registers);
+    ALL.put("archive", ArchiveBenchmark::inFolder);
+    ALL.put("s3", ArchiveBenchmark::inS3);
     ALL.put("visibility", new Visibility());
     ALL.put("sustained", new Sustained());
     // Created late: it holds 256 MiB, and the members' processes load this class too.

@@ -1,9 +1,18 @@
 package io.parley.bench;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.parley.archive.ArchiveReader;
+import io.parley.archive.Archiver;
+import io.parley.archive.ObjectStore;
+import io.parley.concurrent.SerialTask;
 import io.parley.gossip.Committer;
 import io.parley.gossip.Gossip;
 import io.parley.gossip.GossipSettings;
+import io.parley.gossip.Heads;
+import io.parley.head.HeadsState;
+import io.parley.head.LogTiles;
+import io.parley.head.NodeKeys;
+import io.parley.local.MemoryHeadStore;
 import io.parley.node.config.WriterSettings;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.writer.NodeClock;
@@ -17,11 +26,13 @@ import io.parley.persistence.LocalRecords;
 import io.parley.persistence.LocalTransactions;
 import io.parley.persistence.h2.EmbeddedDatabase;
 import io.parley.persistence.h2.H2Transactions;
+import io.parley.persistence.log.JpaLogTiles;
 import io.parley.persistence.schema.Migration;
 import io.parley.persistence.transaction.PostgresDatabase;
 import io.parley.persistence.transaction.Statements;
 import io.parley.postgres.PostgresServer;
 import io.parley.replica.Changes;
+import io.parley.replica.LogIndex;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.retention.Cleaner;
@@ -33,14 +44,17 @@ import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +66,9 @@ final class CleanedNode implements AutoCloseable {
   private final HikariDataSource pool = new HikariDataSource();
   private final ExecutorService executor = Executors.newCachedThreadPool();
   private final ScheduledExecutorService ticks = Executors.newScheduledThreadPool(2);
-  private final List<Future<?>> tasks;
+  private final List<Future<?>> tasks = new ArrayList<>();
+  private final SerialTask archiving = new SerialTask(executor, this::archive);
+  private @Nullable Archiver archiver;
   private final Path folder;
   private final @Nullable PostgresServer server;
   private final EntityManagerFactory factory;
@@ -60,7 +76,14 @@ final class CleanedNode implements AutoCloseable {
   final Writer writer;
   final CleanerTask cleaner;
 
+  /** Reads through to the archive, if there is one. */
+  final LogIndex index;
+
   CleanedNode(Path folder, boolean postgres) throws Exception {
+    this(folder, postgres, null);
+  }
+
+  CleanedNode(Path folder, boolean postgres, @Nullable ObjectStore archive) throws Exception {
     this.folder = Files.createTempDirectory(folder, "node");
     server = postgres ? PostgresServer.create() : null;
     Address address = server == null ? Address.h2(this.folder) : configured(server);
@@ -99,15 +122,53 @@ final class CleanedNode implements AutoCloseable {
     // Tombstones stay for a second instead of a minute, which would only be spent waiting.
     var options =
         new Cleaner.Options(Duration.ofSeconds(1), Cleaner.Options.DEFAULT.identities(), () -> 1);
-    cleaner =
-        new CleanerTask(
-            new Cleaner(replica, gossip, store.index(), new LocalRecords(store), options),
-            writer,
-            () -> System.currentTimeMillis() * 1000);
-    tasks =
-        Stream.<Runnable>of(store::relieve, writer::roundDue, cleaner::tick)
-            .<Future<?>>map(task -> ticks.scheduleAtFixedRate(task, 1, 1, TimeUnit.SECONDS))
-            .toList();
+    Cleaner steps = new Cleaner(replica, gossip, store.index(), new LocalRecords(store), options);
+    cleaner = new CleanerTask(steps, writer, () -> System.currentTimeMillis() * 1000);
+    index = archive == null ? store.index() : archiveTo(archive, replica, steps);
+    Stream.<Runnable>of(store::relieve, writer::roundDue, cleaner::tick).forEach(this::everySecond);
+  }
+
+  private void everySecond(Runnable task) {
+    tasks.add(ticks.scheduleAtFixedRate(task, 1, 1, TimeUnit.SECONDS));
+  }
+
+  private LogIndex archiveTo(ObjectStore objects, Replica replica, Cleaner steps) {
+    LogTiles tiles = new JpaLogTiles(store.reads(), store.origins());
+    Heads heads =
+        new Heads(
+            new NodeKeys("n1", new byte[NodeKeys.SEED_BYTES]),
+            new MemoryHeadStore(),
+            tiles,
+            writer::state,
+            writer::status,
+            NodeClock.system()::time,
+            new DurableAppend.Alone(),
+            new Random(1));
+    AtomicReference<HeadsState> signed = new AtomicReference<>(HeadsState.EMPTY);
+    everySecond(
+        () -> {
+          heads.tick();
+          signed.set(heads.state());
+        });
+    ArchiveReader reader =
+        new ArchiveReader(
+            objects, replica, store.index(), tiles, writer::state, writer::lostWrites, executor);
+    archiver =
+        new Archiver(
+            objects, reader, signed::get, new LocalRecords(store), executor, archiving::ask);
+    steps.archiveWith(archiver);
+    return reader.index();
+  }
+
+  private void archive() {
+    if (archiver != null && archiver.run()) {
+      cleaner.tick();
+    }
+  }
+
+  /** Why archiving fails, if it does. */
+  String archiveProblem() {
+    return archiver == null ? "" : Objects.toString(archiver.status().problem(), "");
   }
 
   /** Applies the settings that Parley ships. */
@@ -168,6 +229,7 @@ final class CleanedNode implements AutoCloseable {
   @Override
   public void close() throws IOException {
     ticks.shutdown();
+    archiving.stop(Duration.ofSeconds(20));
     writer.stop(Duration.ofSeconds(20));
     store.end();
     executor.shutdown();

@@ -21,9 +21,9 @@ final class RetentionBenchmark {
                   .split(",", -1))
           .mapToLong(Long::parseLong)
           .toArray();
-  private static final long KEPT = SIZES[0];
-  private static final long FEW = SIZES[1];
-  private static final long MANY = SIZES[2];
+  static final long KEPT = SIZES[0];
+  static final long FEW = SIZES[1];
+  static final long MANY = SIZES[2];
   private static final long REGISTERS = SIZES[3];
 
   /**
@@ -93,22 +93,21 @@ final class RetentionBenchmark {
     }
   }
 
-  private static void awaitCut(CleanedNode node, long appended, long kept)
-      throws InterruptedException {
+  static void awaitCut(CleanedNode node, long appended, long kept) throws InterruptedException {
     long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
     // A log is cut at a multiple of 256.
     while (kept > 0
         && appended - node.store.firstSequence(node.writer.state().current()) > kept + 256) {
       if (System.nanoTime() > end) {
-        throw new AssertionError("The cleaner has not cut the log");
+        throw new AssertionError("The cleaner has not cut the log. " + node.archiveProblem());
       }
       node.cleaner.tick();
       Thread.sleep(10);
     }
   }
 
-  private static void append(CleanedNode node, long count) throws Exception {
-    SplittableRandom random = new SplittableRandom(count);
+  static void append(CleanedNode node, long count) throws Exception {
+    SplittableRandom random = new SplittableRandom(node.writer.state().entries());
     node.write(
         count,
         PAYLOAD_BYTES,
@@ -145,7 +144,7 @@ final class RetentionBenchmark {
     return rows;
   }
 
-  private static String megabytes(long bytes) {
+  static String megabytes(long bytes) {
     return Row.number(bytes / 1e6) + " MB";
   }
 }

@@ -5,7 +5,10 @@ import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Stamp;
 import io.parley.retention.ArchiveProgress;
+import io.parley.tlog.Tile;
+import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +18,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rewrites the objects that have erased bodies. A key can be anywhere, so one pass over all headers
@@ -23,6 +27,7 @@ import java.util.stream.Stream;
  */
 final class ErasureSweep {
   private static final int BLOCKS = 128;
+  private static final Duration RETRY = Duration.ofMinutes(10);
 
   private record Range(Origin origin, long after, long upTo) {}
 
@@ -31,6 +36,10 @@ final class ErasureSweep {
   private final Deque<Range> ranges = new ArrayDeque<>();
   private Set<Stamp> applying = Set.of();
   private int pending;
+  private long began;
+
+  /** A pass goes on after damage, and is repeated later. */
+  private @Nullable ArchiveException damage;
 
   ErasureSweep(Uploads uploads, ArchiveReader node) {
     this.uploads = uploads;
@@ -55,7 +64,8 @@ final class ErasureSweep {
                         && one.version() <= run.input.state().version(one.origin()))
             .toList();
     pending = waiting.size();
-    if (ranges.isEmpty()) {
+    if (ranges.isEmpty()
+        && (damage == null || pending != applying.size() || run.hasPassed(RETRY, began))) {
       begin(run, logs, waiting);
     }
     run.each(
@@ -66,7 +76,9 @@ final class ErasureSweep {
           }
           run.more |= !rest.isEmpty();
         });
-    if (ranges.isEmpty()) {
+    if (damage != null) {
+      run.failures.add(damage);
+    } else if (ranges.isEmpty()) {
       applying.stream()
           .collect(Collectors.toMap(Stamp::origin, Stamp::version, Math::max, TreeMap::new))
           .forEach((writer, version) -> run.record(ArchiveProgress.ofErasures(writer, version)));
@@ -74,6 +86,8 @@ final class ErasureSweep {
   }
 
   private void begin(Run run, SortedSet<Origin> logs, List<ErasureCell> waiting) {
+    began = run.input.now();
+    damage = null;
     applying = waiting.stream().map(ErasureCell::stamp).collect(Collectors.toSet());
     if (waiting.stream().anyMatch(one -> one.entry() == null)) {
       for (Origin origin : logs) {
@@ -97,17 +111,34 @@ final class ErasureSweep {
 
   private void step() {
     Range range = ranges.element();
-    List<Entry> page = node.logs.headers(range.origin(), range.after(), range.upTo());
+    List<Entry> page = new ArrayList<>();
+    boolean read =
+        unlessDamaged(
+            () -> page.addAll(node.logs.headers(range.origin(), range.after(), range.upTo())));
     page.stream()
         .filter(
             entry ->
                 node.records.erasures(entry).stream()
                     .anyMatch(one -> applying.contains(one.stamp())))
         .collect(Collectors.groupingBy(Layout::body, TreeMap::new, Collectors.toList()))
-        .forEach(this::erase);
+        .forEach((key, headers) -> unlessDamaged(() -> erase(key, headers)));
     ranges.remove();
-    if (!page.isEmpty()) {
-      ranges.addFirst(new Range(range.origin(), WholeLogs.last(page).version(), range.upTo()));
+    if (!read || !page.isEmpty()) {
+      long after = read ? WholeLogs.last(page).version() : range.after() + Tile.WIDTH;
+      ranges.addFirst(new Range(range.origin(), after, range.upTo()));
+    }
+  }
+
+  private boolean unlessDamaged(Runnable work) {
+    try {
+      work.run();
+      return true;
+    } catch (ArchiveException e) {
+      if (e.kind() != ArchiveException.Kind.DAMAGED) {
+        throw e;
+      }
+      damage = e;
+      return false;
     }
   }
 
