@@ -188,10 +188,11 @@ final class RunningNode implements AutoCloseable {
                 store.index(),
                 tiles,
                 new LocalRecords(store),
-                writer,
+                writer::state,
+                writer::lostWrites,
                 heads::state,
                 clock::time),
-            cleaning,
+            cleaning::archiveWith,
             cleaner::tick,
             executor,
             executor.getThreadFactory());

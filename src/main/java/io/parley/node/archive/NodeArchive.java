@@ -8,20 +8,22 @@ import io.parley.head.HeadsState;
 import io.parley.head.LogTiles;
 import io.parley.node.config.ArchiveSettings;
 import io.parley.node.config.Settings;
-import io.parley.node.writer.Writes;
 import io.parley.replica.ArchiveCell;
 import io.parley.replica.LocalRecord;
 import io.parley.replica.LogIndex;
+import io.parley.replica.LostWrites;
 import io.parley.replica.Replica;
+import io.parley.replica.ReplicaState;
 import io.parley.replica.RetentionCell;
 import io.parley.replica.RetentionLimits;
-import io.parley.retention.Cleaner;
+import io.parley.retention.Archiving;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -57,7 +59,8 @@ public final class NodeArchive {
       LogIndex index,
       LogTiles tiles,
       LocalRecord.Source records,
-      Writes writer,
+      Supplier<ReplicaState> state,
+      Supplier<LostWrites> lost,
       Supplier<HeadsState> heads,
       LongSupplier time) {}
 
@@ -83,14 +86,14 @@ public final class NodeArchive {
   /**
    * Starts no thread before the first tick or read.
    *
-   * @param cleaner must not have run yet
+   * @param cleaner receives the archiver, if an archive is configured
    * @param tickCleaner has the cleaner commit the archiver's results
    * @param workers only for reads of the database
    */
   public NodeArchive(
       Settings settings,
       Parts parts,
-      Cleaner cleaner,
+      Consumer<Archiving> cleaner,
       Runnable tickCleaner,
       Executor workers,
       ThreadFactory factory) {
@@ -112,8 +115,8 @@ public final class NodeArchive {
             parts.replica(),
             parts.index(),
             parts.tiles(),
-            parts.writer()::state,
-            parts.writer()::lostWrites,
+            parts.state(),
+            parts.lost(),
             threads.readAhead);
     SerialTask archiving = new SerialTask(threads.control, () -> archive(tickCleaner));
     this.archiver =
@@ -129,7 +132,7 @@ public final class NodeArchive {
         new Health(url == null ? ArchiveView.State.OK : ArchiveView.State.CHECKING, null);
     this.logged = checked.state();
     if (url != null) {
-      cleaner.archiveWith(archiver);
+      cleaner.accept(archiver);
     }
   }
 
