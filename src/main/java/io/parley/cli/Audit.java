@@ -1,5 +1,10 @@
 package io.parley.cli;
 
+import io.parley.cli.support.Backoff;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.ProgressBar;
+import io.parley.cli.support.Terminal;
 import io.parley.merkle.Hash;
 import io.parley.tlog.Policy;
 import io.parley.tlog.VerificationException;

@@ -1,5 +1,7 @@
 package io.parley.cli;
 
+import io.parley.cli.support.ConnectionOptions;
+import io.parley.cli.support.Terminal;
 import io.parley.tlog.Policy;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,6 +2,9 @@ package io.parley.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Json;
+import io.parley.cli.support.UserFiles;
 import io.parley.merkle.Hash;
 import io.parley.text.Utf8;
 import io.parley.tlog.Tile;

@@ -2,6 +2,11 @@ package io.parley.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.ConnectionOptions;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.Http;
+import io.parley.cli.support.Json;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.net.URLEncoder;

@@ -1,5 +1,6 @@
 package io.parley.cli;
 
+import io.parley.cli.support.ProgressBar;
 import io.parley.merkle.Hash;
 import io.parley.merkle.TreeHasher;
 import io.parley.tlog.Leaf;

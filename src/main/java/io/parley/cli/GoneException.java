@@ -1,5 +1,7 @@
 package io.parley.cli;
 
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
 import io.parley.tlog.Tile;
 
 /** The source may have pruned a tile or its bundle. Unless a cut explains that, it is a failure. */

@@ -2,6 +2,9 @@ package io.parley.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.Http;
 import io.parley.merkle.Hash;
 import io.parley.tlog.Bundle;
 import io.parley.tlog.Tile;

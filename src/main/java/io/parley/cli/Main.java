@@ -1,5 +1,8 @@
 package io.parley.cli;
 
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.Terminal;
 import io.parley.text.Durations;
 import io.parley.tlog.VerificationException;
 import java.io.PrintWriter;

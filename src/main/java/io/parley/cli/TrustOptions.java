@@ -1,5 +1,8 @@
 package io.parley.cli;
 
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.UserFiles;
 import io.parley.tlog.Policy;
 import io.parley.tlog.VerifierKey;
 import java.nio.file.Path;

@@ -1,5 +1,10 @@
 package io.parley.cli;
 
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.Json;
+import io.parley.cli.support.Terminal;
+import io.parley.cli.support.UserFiles;
 import io.parley.tlog.Policy;
 import io.parley.tlog.ProvedEntry;
 import io.parley.tlog.Receipt;

@@ -1,4 +1,4 @@
-package io.parley.cli;
+package io.parley.cli.support;
 
 import java.net.UnknownHostException;
 import java.nio.file.AccessDeniedException;
@@ -9,29 +9,29 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** An expected failure, which the user sees as one line. */
-class CommandException extends RuntimeException {
-  final Exit exit;
+public class CommandException extends RuntimeException {
+  public final Exit exit;
 
-  CommandException(Exit exit, String message) {
+  public CommandException(Exit exit, String message) {
     this(exit, message, null);
   }
 
-  CommandException(Exit exit, String message, @Nullable Throwable cause) {
+  public CommandException(Exit exit, String message, @Nullable Throwable cause) {
     super(message, cause);
     this.exit = exit;
   }
 
-  static CommandException usage(String message) {
+  public static CommandException usage(String message) {
     return new CommandException(Exit.USAGE, message);
   }
 
   /** A file of the user's cannot be read, parsed or written. */
-  static CommandException file(Path file, Exception cause) {
+  public static CommandException file(Path file, Exception cause) {
     return new CommandException(Exit.USAGE, file + ": " + reason(cause), cause);
   }
 
   /** Some exceptions have only a path or a host as their message. */
-  static String reason(Exception cause) {
+  public static String reason(Exception cause) {
     if (cause instanceof NoSuchFileException) {
       return "no such file or folder";
     } else if (cause instanceof AccessDeniedException) {

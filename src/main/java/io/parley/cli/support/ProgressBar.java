@@ -1,10 +1,10 @@
-package io.parley.cli;
+package io.parley.cli.support;
 
 import java.io.PrintStream;
 import java.util.Locale;
 
 /** One line on standard error that redraws itself, and is erased at the end. */
-final class ProgressBar implements AutoCloseable {
+public final class ProgressBar implements AutoCloseable {
   private static final int CELLS = 20;
 
   /** A line that wraps cannot be redrawn. */
@@ -19,14 +19,14 @@ final class ProgressBar implements AutoCloseable {
   private final long start = System.nanoTime();
   private long drawn = start - REDRAW_NANOS;
 
-  ProgressBar(PrintStream err, boolean visible, String label, long total) {
+  public ProgressBar(PrintStream err, boolean visible, String label, long total) {
     this.err = err;
     this.visible = visible && total > 0;
     this.label = label;
     this.total = total;
   }
 
-  void show(long done) {
+  public void show(long done) {
     long now = System.nanoTime();
     if (!visible || (now - drawn < REDRAW_NANOS && done < total)) {
       return;

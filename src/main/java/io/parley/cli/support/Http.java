@@ -1,4 +1,4 @@
-package io.parley.cli;
+package io.parley.cli.support;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Sends GET requests, and retries temporary failures. Thread-safe. Unlike {@code HttpClient}, a
  * {@link HttpURLConnection} also times out in the middle of a body.
  */
-final class Http {
+public final class Http {
   private static final Set<Integer> TEMPORARY = Set.of(429, 502, 503, 504);
   private static final int MAX_PROBLEM_BYTES = 8192;
 
@@ -31,7 +31,7 @@ final class Http {
   private final int timeoutMillis;
   private final Duration retry;
 
-  Http(
+  public Http(
       @Nullable String authorization,
       @Nullable SSLSocketFactory tls,
       Duration timeout,
@@ -43,12 +43,12 @@ final class Http {
   }
 
   /** The first {@code limit} bytes of the body; empty if the server has no such resource. */
-  Optional<byte[]> get(URI url, int limit) {
+  public Optional<byte[]> get(URI url, int limit) {
     return get(url, limit, () -> {});
   }
 
   /** Also runs {@code gone} if the server says that it has removed the resource. */
-  Optional<byte[]> get(URI url, int limit, Runnable gone) {
+  public Optional<byte[]> get(URI url, int limit, Runnable gone) {
     Backoff backoff = new Backoff(retry);
     while (true) {
       try {

@@ -1,4 +1,4 @@
-package io.parley.cli;
+package io.parley.cli.support;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
  * The options of every command that calls a server. Other users can see arguments, so none is a
  * secret.
  */
-final class ConnectionOptions {
+public final class ConnectionOptions {
   private static final String PASSWORD = "PARLEY_PASSWORD";
 
   @Option(
@@ -51,28 +51,28 @@ final class ConnectionOptions {
       names = "--cacert",
       paramLabel = "FILE",
       description = "Trust these CA certificates (PEM or DER) instead of Java's.")
-  @Nullable Path authorities;
+  public @Nullable Path authorities;
 
   @Option(
       names = "--timeout",
       paramLabel = "DURATION",
       description = "For connecting and for each read (default: 30s).")
-  Duration timeout = Duration.ofSeconds(30);
+  public Duration timeout = Duration.ofSeconds(30);
 
   @Option(
       names = "--retry",
       paramLabel = "DURATION",
       description =
           "How long to retry after a temporary failure, such as 429, 503 or missing cosignatures (default: 10s).")
-  Duration retry = Duration.ofSeconds(10);
+  public Duration retry = Duration.ofSeconds(10);
 
-  Http connect(Terminal terminal) {
+  public Http connect(Terminal terminal) {
     SSLSocketFactory tls = authorities == null ? null : trusting(authorities).getSocketFactory();
     return new Http(authorization(terminal), tls, timeout, retry);
   }
 
   /** Parses a server's URL. Messages do not repeat it, because it may hold a password. */
-  static URI url(String text) {
+  public static URI url(String text) {
     try {
       URI url = new URI(text.strip());
       if (String.valueOf(url.getRawAuthority()).contains("@")) {

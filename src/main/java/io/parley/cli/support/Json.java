@@ -1,4 +1,4 @@
-package io.parley.cli;
+package io.parley.cli.support;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Maps JSON to records and back. Bad input causes an {@link IllegalArgumentException}. */
-final class Json {
+public final class Json {
   private static final Gson GSON =
       new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
 
@@ -15,7 +15,7 @@ final class Json {
 
   private Json() {}
 
-  static <T> T read(String text, Class<T> type) {
+  public static <T> T read(String text, Class<T> type) {
     try {
       return required(GSON.fromJson(text, type), "the JSON object");
     } catch (JsonParseException e) {
@@ -25,7 +25,7 @@ final class Json {
     }
   }
 
-  static <T> T required(@Nullable T value, String name) {
+  public static <T> T required(@Nullable T value, String name) {
     if (value == null) {
       throw new IllegalArgumentException(name + " is missing");
     }
@@ -33,7 +33,7 @@ final class Json {
   }
 
   /** The message of an error response (RFC 9457), if the text is one. */
-  static Optional<String> problemDetail(String text) {
+  public static Optional<String> problemDetail(String text) {
     try {
       return Optional.ofNullable(read(text, Problem.class).detail());
     } catch (IllegalArgumentException e) {
@@ -41,7 +41,7 @@ final class Json {
     }
   }
 
-  static String write(Object value) {
+  public static String write(Object value) {
     return GSON.toJson(value) + "\n";
   }
 }

@@ -1,4 +1,4 @@
-package io.parley.cli;
+package io.parley.cli.support;
 
 import java.io.Console;
 import java.io.PrintStream;
@@ -11,26 +11,26 @@ import java.util.regex.Pattern;
  *
  * @param interactive whether a person is watching
  */
-record Terminal(
+public record Terminal(
     PrintStream out, PrintStream err, Map<String, String> environment, boolean interactive) {
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
-  static Terminal system() {
+  public static Terminal system() {
     boolean interactive = console().isPresent() && !"dumb".equals(System.getenv("TERM"));
     return new Terminal(System.out, System.err, System.getenv(), interactive);
   }
 
-  static Optional<Console> console() {
+  public static Optional<Console> console() {
     // Otherwise Java 22 to 24 have a console even if the output is redirected.
     System.setProperty("jdk.console", "java.base");
     return Optional.ofNullable(System.console());
   }
 
-  void print(String line) {
+  public void print(String line) {
     out.println(escaped(line));
   }
 
-  void error(String line) {
+  public void error(String line) {
     err.println(escaped(line));
   }
 

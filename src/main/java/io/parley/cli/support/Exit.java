@@ -1,7 +1,7 @@
-package io.parley.cli;
+package io.parley.cli.support;
 
 /** How a command ends, from the best outcome to the worst. */
-enum Exit {
+public enum Exit {
   OK(0, "Verified"),
   UNAVAILABLE(3, "The log could not be read: network, login or a missing tile"),
   UNLINKED(5, "With --strict: the link to an earlier head is pruned"),
@@ -10,15 +10,15 @@ enum Exit {
   FAILED(1, "Verification failed"),
   BUG(70, "Internal error");
 
-  final int code;
-  final String meaning;
+  public final int code;
+  public final String meaning;
 
   Exit(int code, String meaning) {
     this.code = code;
     this.meaning = meaning;
   }
 
-  Exit worst(Exit other) {
+  public Exit worst(Exit other) {
     return compareTo(other) >= 0 ? this : other;
   }
 }

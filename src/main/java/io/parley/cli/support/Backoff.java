@@ -1,22 +1,22 @@
-package io.parley.cli;
+package io.parley.cli.support;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /** The growing pauses between the attempts of one operation, within a time limit. */
-final class Backoff {
+public final class Backoff {
   /** Not a divisor of a second, so that polls do not stay in step with a log's signing. */
   private static final long LONGEST_MILLIS = 730;
 
   private final long deadline;
   private long millis = 20;
 
-  Backoff(Duration limit) {
+  public Backoff(Duration limit) {
     deadline = System.nanoTime() + limit.toNanos();
   }
 
   /** Waits before another attempt. Returns false at once if that would exceed the limit. */
-  boolean pause(Duration atLeast) {
+  public boolean pause(Duration atLeast) {
     long pause = Math.max(millis, atLeast.toMillis());
     if (pause > TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime())) {
       return false;

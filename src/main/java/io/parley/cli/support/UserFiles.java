@@ -1,4 +1,4 @@
-package io.parley.cli;
+package io.parley.cli.support;
 
 import io.parley.text.EncodingException;
 import io.parley.text.TextFile;
@@ -14,14 +14,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Reads and writes the files that the user names. */
-final class UserFiles {
+public final class UserFiles {
   /** More than a receipt with the largest payload needs. */
   private static final int MAX_BYTES = 16 << 20;
 
   private UserFiles() {}
 
   /** Also reads pipes, such as {@code /dev/stdin}. */
-  static byte[] bytes(Path file) {
+  public static byte[] bytes(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(MAX_BYTES + 1);
       if (bytes.length > MAX_BYTES) {
@@ -34,7 +34,7 @@ final class UserFiles {
   }
 
   /** Parses a text file, whatever an editor or a mail program did to the ends of its lines. */
-  static <T> T parse(Path file, Function<String, T> parser) {
+  public static <T> T parse(Path file, Function<String, T> parser) {
     try {
       String text =
           Utf8.decode(bytes(file)).lines().map(TextFile::trim).collect(Collectors.joining("\n"));
@@ -48,7 +48,7 @@ final class UserFiles {
   }
 
   /** After a crash, the file has either its old text or the new one. */
-  static void replace(Path file, String text) {
+  public static void replace(Path file, String text) {
     Path temporary = Path.of(file + ".tmp");
     try {
       Files.writeString(temporary, text);
