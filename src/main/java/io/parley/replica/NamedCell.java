@@ -75,6 +75,11 @@ public non-sealed interface NamedCell extends Cell {
     return false;
   }
 
+  /** This cell without its secrets, for a file that leaves the cluster. No digest changes. */
+  default NamedCell redacted() {
+    return this;
+  }
+
   /** Whether a repair may assume that any later write of the name replaces this cell. */
   default boolean lastWriterWins() {
     return false;
