@@ -190,17 +190,24 @@ public final class S3Store implements ObjectStore, AutoCloseable {
             .prefix(root + prefix)
             .startAfter(after.compareTo(prefix) > 0 ? root + after : null);
     try {
+      String token = null;
       while (keys.size() < max) {
-        ListObjectsV2Response page =
-            client.listObjectsV2(request.maxKeys(Math.min(PAGE, max - keys.size())).build());
+        request.continuationToken(token).maxKeys(Math.min(PAGE, max - keys.size()));
+        ListObjectsV2Response page = client.listObjectsV2(request.build());
         page.contents().stream()
-            .map(o -> o.key().substring(root.length()))
+            .map(object -> object.key().substring(root.length()))
             .filter(Keys::isValid)
             .forEach(keys::add);
+        if (page.isTruncated() == null) {
+          throw new IllegalStateException("it is not a listing");
+        }
         if (!page.isTruncated()) {
           break;
         }
-        request.continuationToken(page.nextContinuationToken());
+        if (page.nextContinuationToken() == null || page.nextContinuationToken().equals(token)) {
+          throw new IllegalStateException("the listing does not advance");
+        }
+        token = page.nextContinuationToken();
       }
     } catch (RuntimeException e) {
       throw failed("cannot list", e);

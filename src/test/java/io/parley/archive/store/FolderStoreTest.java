@@ -84,6 +84,14 @@ class FolderStoreTest extends ObjectStoreContract {
   }
 
   @Test
+  void aFolderSortsWithItsSlash() {
+    List<String> keys = List.of("a-b/c", "a.b", "a/b", "a0");
+    keys.forEach(key -> open().put(key, ONE, null));
+    assertEquals(keys, open().list("", "", 9));
+    assertEquals(keys.subList(2, 4), open().list("", "a.b", 9));
+  }
+
+  @Test
   void refusesAnOversizedFile() throws IOException {
     Files.write(root.resolve("a"), new byte[ObjectStore.MAX_BYTES + 1]);
     assertFails("a is larger than 8 MiB", () -> open().get("a"));
