@@ -37,7 +37,10 @@ public final class PasswordHash {
   private static final Pattern FORM =
       Pattern.compile(PREFIX + "\\$([0-9]{1,7})\\$([A-Za-z0-9+/=]{1,100})\\$([A-Za-z0-9+/=]{44})");
 
-  private final int iterations;
+  /** Stands for a hash that this node lacks. A login fails as for any wrong password. */
+public static final PasswordHash MISSING = none(new SecureRandom());
+
+private final int iterations;
   private final byte[] salt;
   private final byte[] hash;
 

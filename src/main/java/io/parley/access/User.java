@@ -88,7 +88,10 @@ public final class User {
     return scope;
   }
 
-  /** The hash of the password. */
+  /** Whether the user cannot log in, because an import brought no password. */
+public boolean needsPassword() { return password.equals(PasswordHash.MISSING); }
+
+/** The hash of the password. */
   public PasswordHash password() {
     return password;
   }

@@ -1,5 +1,7 @@
 package io.parley.gossip;
 
+import io.parley.replica.MissingPasswords;
+import java.util.Collection;
 import io.parley.crdt.Origin;
 import io.parley.replica.Absence;
 import io.parley.replica.CellRepair;
@@ -55,7 +57,7 @@ public final class Repairs {
   private final Gossip gossip;
   private final Committer committer;
   private final Transport transport;
-  private final Random random;
+  private final Random random; private final MissingPasswords passwords;
   private final Set<Damage> known = new TreeSet<>();
   private final Map<Origin, Attempt> attempts = new TreeMap<>();
   private final Deque<RepairMessage> responses = new ArrayDeque<>();
@@ -75,7 +77,7 @@ public final class Repairs {
     this.gossip = gossip;
     this.committer = committer;
     this.transport = transport;
-    this.random = random;
+    this.random = random; this.passwords = new MissingPasswords(replica);
   }
 
   /** The confirmed damage that is not repaired yet. */
@@ -89,7 +91,7 @@ public final class Repairs {
   }
 
   /** Responds to a request, or keeps a response for the next tick. */
-  public void receive(RepairMessage message) {
+  public void receive(RepairMessage message) { if (message instanceof RepairMessage.Cells cells) { passwords.offer(cells.delta()); }
     if (message instanceof RepairMessage.Request request) {
       // A missing cell would pass for a replaced one.
       boolean incomplete = !request.entries() && known.contains(Damage.cellSet(request.origin()));
@@ -104,12 +106,12 @@ public final class Repairs {
 
   /**
    * Stores the copies that have arrived and asks for more. Call it about once a second, between
-   * turns. Without damage it does not use the store.
+   * turns. Without damage it only looks for redacted users now and then.
    *
    * @throws io.parley.replica.StoreException if the store fails
    */
   public void tick() {
-    ticks++;
+    ticks++; if (passwords.tick()) { committer.refresh(); pick(passwords.search(this::write)).forEach(user -> ask(user.origin(), false, user.version() - 1)); }
     List<Damage> suspects = store.takeSuspects();
     recheck(known.stream().filter(this::isCut).toList());
     if (suspects.isEmpty() && known.isEmpty()) {
@@ -271,17 +273,8 @@ public final class Repairs {
     committer.refresh();
   }
 
-  /** Picks damage and peers at random, so that what cannot be repaired blocks nothing else. */
-  private void request() {
-    List<String> peers =
-        gossip.peers().stream()
-            .filter(peer -> peer.state() != Peer.State.REMOVED)
-            .map(Peer::node)
-            .filter(node -> gossip.version(node).orElse(0) >= RepairMessage.SINCE)
-            .toList();
-    List<Damage> all = new ArrayList<>(known);
-    Collections.shuffle(all, random);
-    List<Damage> some = all.subList(0, Math.min(all.size(), REQUESTS_PER_TICK));
+private void request() {
+ List<Damage> some = pick(known);
     recheck(some.stream().filter(damage -> damage.part() != Damage.Part.CELL_SET).toList());
     some.retainAll(known);
     for (Damage damage : some) {
@@ -290,11 +283,20 @@ public final class Repairs {
       }
       boolean entry = damage.part() == Damage.Part.ENTRY;
       long from = entry ? damage.number() : attempt(damage.origin()).repair.position(damage);
-      if (!peers.isEmpty()) {
-        transport.send(
-            peers.get(random.nextInt(peers.size())),
-            new RepairMessage.Request(replica.state().current(), damage.origin(), entry, from));
-      }
-    }
-  }
+ask(damage.origin(), entry, from); } }
+
+/** Picks at random, so that what cannot be repaired blocks nothing else. */
+private <T> List<T> pick(Collection<T> wanted) {
+ List<T> all = new ArrayList<>(wanted);
+ Collections.shuffle(all, random);
+ return all.subList(0, Math.min(all.size(), REQUESTS_PER_TICK));
 }
+
+private void ask(Origin origin, boolean entries, long from) {
+    List<String> peers =
+        gossip.peers().stream()
+            .filter(peer -> peer.state() != Peer.State.REMOVED)
+            .map(Peer::node)
+            .filter(node -> gossip.version(node).orElse(0) >= RepairMessage.SINCE)
+            .toList();
+if (!peers.isEmpty()) { transport.send(peers.get(random.nextInt(peers.size())), new RepairMessage.Request(replica.state().current(), origin, entries, from)); } } }

@@ -1,12 +1,14 @@
 package io.parley.replica;
 
+import io.parley.merkle.Hash;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A user of the whole cluster. Merge: the latest write wins, with its roles, rights and password.
  *
- * @param passwordHash null if the user was removed
+ * @param passwordHash null if the user was removed; only a digest of it if {@link #isRedacted}
  * @param rights null if only the roles limit the user
  */
 public record UserCell(
@@ -19,6 +21,7 @@ public record UserCell(
   private static final int MAX_ROLES = 64;
   private static final int MAX_RIGHTS_CHARS = 4000;
   private static final int RIGHTS_SINCE = 10;
+ private static final String REDACTED = "redacted$";
 
   public static final CellKind<UserCell> KIND =
       new CellKind<>(
@@ -89,7 +92,22 @@ public record UserCell(
     return true;
   }
 
-  @Override
+  /** Whether the user came from an export, and so has no password here. */
+public boolean isRedacted() { return passwordHash != null && passwordHash.startsWith(REDACTED); }
+
+/** The digest hides the hash's random salt too, without which no guess can be tested. */
+@Override public UserCell redacted() {
+ if (passwordHash == null || isRedacted()) { return this; }
+ Hash digest = Hash.sha256(passwordHash.getBytes(StandardCharsets.UTF_8));
+ return new UserCell(stamp, name, REDACTED + digest.hex(), roles, rights);
+}
+
+/** What {@link #canonical} was in databases before schema version 19. */
+public byte[] unredactedCanonical() { return NamedCell.super.canonical(); }
+
+@Override public byte[] canonical() { return CanonicalWriter.cell(stamp, redacted().content()); }
+
+@Override
   public String toString() {
     return "User[%s %s %s]".formatted(name, stamp, live() ? roles : "removed");
   }

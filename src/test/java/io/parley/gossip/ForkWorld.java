@@ -53,7 +53,7 @@ final class ForkWorld {
     final String id;
     ForkDisk disk = new ForkDisk(new MemoryStore(), Map.of());
     Gossip gossip;
-    ForkResolver resolver;
+    ForkResolver resolver; Repairs repairs;
     private Committer committer;
     private Cleaner cleaner;
     private boolean isolated;
@@ -83,7 +83,7 @@ final class ForkWorld {
               disk.store.index(),
               disk,
               new Cleaner.Options(Duration.ofSeconds(20), Duration.ZERO, () -> 1));
-      Repairs repairs = new Repairs(replica, disk, gossip, committer, this, random);
+      repairs = new Repairs(replica, disk, gossip, committer, this, random);
       gossip.onRepair(
           message -> {
             repairs.receive(message);
@@ -99,7 +99,7 @@ final class ForkWorld {
       return nodes.stream().filter(other -> other != this).toList();
     }
 
-    private void crash() {
+    void crash() {
       open();
       others()
           .forEach(
@@ -130,7 +130,7 @@ final class ForkWorld {
     }
 
     /** After a failed commit, the process either dies or goes on. */
-    private void survive(Runnable work) {
+    void survive(Runnable work) {
       try {
         work.run();
       } catch (StoreException e) {

@@ -91,7 +91,7 @@ public final class Access {
       Optional<User> admin = accounts.find(ADMIN);
       boolean others =
           accounts.all().stream()
-              .anyMatch(u -> !u.name().equals(ADMIN) && u.roles().contains(Role.ADMIN));
+              .anyMatch(u -> !u.name().equals(ADMIN) && Accounts.isAdministrator(u));
       if (admin.isEmpty() && others) {
         LOG.log(Level.INFO, "{0} was removed by another administrator, and stays removed", ADMIN);
       } else if (admin

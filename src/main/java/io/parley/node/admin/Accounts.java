@@ -92,7 +92,10 @@ public final class Accounts implements Users {
     if (before.isEmpty() && (password == null || roles == null)) {
       throw new InvalidInputException("user %s: is new, want password and roles".formatted(name));
     }
-    if (inScope.isEmpty()) {
+    if (password == null && before.orElseThrow().needsPassword()) {
+// The change would replace the user on the nodes that still have the password.
+throw new InvalidInputException("user %s: was imported without a password, want the field password".formatted(name)); }
+if (inScope.isEmpty()) {
       USERS.require(scope == User.Scope.NODE ? users.size() : cluster.all().size(), 1);
     }
     User user =
@@ -170,6 +173,6 @@ public final class Accounts implements Users {
   }
 
   static boolean isAdministrator(User user) {
-    return user.roles().contains(Role.ADMIN);
+    return user.roles().contains(Role.ADMIN) && !user.needsPassword();
   }
 }

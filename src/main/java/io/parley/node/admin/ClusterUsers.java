@@ -126,7 +126,7 @@ public final class ClusterUsers implements Users {
                       cell.name(),
                       roles,
                       RightsFormat.parse(cell.rights()),
-                      PasswordHash.parse(hash),
+                      cell.isRedacted() ? PasswordHash.MISSING : PasswordHash.parse(hash),
                       User.Scope.CLUSTER));
     } catch (IllegalArgumentException e) {
       // A later release may have other hashes or rights. That must lock out only this user.

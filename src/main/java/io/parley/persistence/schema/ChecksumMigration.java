@@ -94,7 +94,7 @@ final class ChecksumMigration implements JavaMigration {
     return hash.toSetHash();
   }
 
-  private static List<CellRow> page(Connection connection, long after) throws SQLException {
+  static List<CellRow> page(Connection connection, long after) throws SQLException {
     try (PreparedStatement select =
         connection.prepareStatement(
             "select "

@@ -1,5 +1,6 @@
 package io.parley.node.admin;
 
+import io.parley.replica.UserCell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -228,4 +229,27 @@ class AccessTest {
       assertEquals(rights, accounts.find("ann").orElseThrow().rights());
     }
   }
+
+@Test void anImportedUserNeedsAPasswordAndIsNoAdministratorUntilThen() throws Exception {
+ System.setProperty(SERVERS_FOLDER, folder.toString());
+ String hash = PasswordHash.of(PASSWORD, new SecureRandom()).encoded();
+ cluster.write(stamp -> new UserCell(stamp, "ann", hash, List.of("parley-admin")));
+ cluster.write(stamp -> new UserCell(stamp, "ann", hash, List.of("parley-admin")).redacted());
+ User ann = cluster.users.find("ann").orElseThrow();
+ assertTrue(ann.needsPassword());
+ assertFalse(ann.password().matches(PASSWORD));
+ try (Database database = Database.h2(Files.createDirectory(folder.resolve("other")))) {
+  assertEquals(List.of("admin", "ann"), names(start(database, Map.of())));
+ }
+ try (Database database = Database.h2(folder)) {
+  Accounts accounts = start(database, file("parley.admin-password-file", PASSWORD)).accounts();
+  assertThrows(MergeConflictException.class, () -> accounts.remove("admin", User.Scope.NODE));
+  for (User.Scope scope : User.Scope.values()) {
+   assertThrows(InvalidInputException.class, () -> accounts.put("ann", null, Set.of(), null, scope));
+  }
+  accounts.put("ann", PASSWORD, null, null, User.Scope.CLUSTER);
+  accounts.remove("admin", User.Scope.NODE);
+  assertTrue(accounts.find("ann").orElseThrow().password().matches(PASSWORD));
+ }
+}
 }
