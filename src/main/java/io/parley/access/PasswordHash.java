@@ -38,9 +38,9 @@ public final class PasswordHash {
       Pattern.compile(PREFIX + "\\$([0-9]{1,7})\\$([A-Za-z0-9+/=]{1,100})\\$([A-Za-z0-9+/=]{44})");
 
   /** Stands for a hash that this node lacks. A login fails as for any wrong password. */
-public static final PasswordHash MISSING = none(new SecureRandom());
+  public static final PasswordHash MISSING = none(new SecureRandom());
 
-private final int iterations;
+  private final int iterations;
   private final byte[] salt;
   private final byte[] hash;
 

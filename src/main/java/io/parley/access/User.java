@@ -89,9 +89,11 @@ public final class User {
   }
 
   /** Whether the user cannot log in, because an import brought no password. */
-public boolean needsPassword() { return password.equals(PasswordHash.MISSING); }
+  public boolean needsPassword() {
+    return password.equals(PasswordHash.MISSING);
+  }
 
-/** The hash of the password. */
+  /** The hash of the password. */
   public PasswordHash password() {
     return password;
   }

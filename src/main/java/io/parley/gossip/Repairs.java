@@ -1,7 +1,5 @@
 package io.parley.gossip;
 
-import io.parley.replica.MissingPasswords;
-import java.util.Collection;
 import io.parley.crdt.Origin;
 import io.parley.replica.Absence;
 import io.parley.replica.CellRepair;
@@ -9,11 +7,13 @@ import io.parley.replica.Damage;
 import io.parley.replica.Delta;
 import io.parley.replica.Entry;
 import io.parley.replica.LogStart;
+import io.parley.replica.MissingPasswords;
 import io.parley.replica.OriginState;
 import io.parley.replica.RepairStore;
 import io.parley.replica.Replica;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
@@ -57,7 +57,8 @@ public final class Repairs {
   private final Gossip gossip;
   private final Committer committer;
   private final Transport transport;
-  private final Random random; private final MissingPasswords passwords;
+  private final Random random;
+  private final MissingPasswords passwords;
   private final Set<Damage> known = new TreeSet<>();
   private final Map<Origin, Attempt> attempts = new TreeMap<>();
   private final Deque<RepairMessage> responses = new ArrayDeque<>();
@@ -77,7 +78,8 @@ public final class Repairs {
     this.gossip = gossip;
     this.committer = committer;
     this.transport = transport;
-    this.random = random; this.passwords = new MissingPasswords(replica);
+    this.random = random;
+    this.passwords = new MissingPasswords(replica);
   }
 
   /** The confirmed damage that is not repaired yet. */
@@ -91,7 +93,10 @@ public final class Repairs {
   }
 
   /** Responds to a request, or keeps a response for the next tick. */
-  public void receive(RepairMessage message) { if (message instanceof RepairMessage.Cells cells) { passwords.offer(cells.delta()); }
+  public void receive(RepairMessage message) {
+    if (message instanceof RepairMessage.Cells cells) {
+      passwords.offer(cells.delta());
+    }
     if (message instanceof RepairMessage.Request request) {
       // A missing cell would pass for a replaced one.
       boolean incomplete = !request.entries() && known.contains(Damage.cellSet(request.origin()));
@@ -111,7 +116,12 @@ public final class Repairs {
    * @throws io.parley.replica.StoreException if the store fails
    */
   public void tick() {
-    ticks++; if (passwords.tick()) { committer.refresh(); pick(passwords.search(this::write)).forEach(user -> ask(user.origin(), false, user.version() - 1)); }
+    ticks++;
+    if (passwords.tick()) {
+      committer.refresh();
+      pick(passwords.search(this::write))
+          .forEach(user -> ask(user.origin(), false, user.version() - 1));
+    }
     List<Damage> suspects = store.takeSuspects();
     recheck(known.stream().filter(this::isCut).toList());
     if (suspects.isEmpty() && known.isEmpty()) {
@@ -273,8 +283,8 @@ public final class Repairs {
     committer.refresh();
   }
 
-private void request() {
- List<Damage> some = pick(known);
+  private void request() {
+    List<Damage> some = pick(known);
     recheck(some.stream().filter(damage -> damage.part() != Damage.Part.CELL_SET).toList());
     some.retainAll(known);
     for (Damage damage : some) {
@@ -283,20 +293,28 @@ private void request() {
       }
       boolean entry = damage.part() == Damage.Part.ENTRY;
       long from = entry ? damage.number() : attempt(damage.origin()).repair.position(damage);
-ask(damage.origin(), entry, from); } }
+      ask(damage.origin(), entry, from);
+    }
+  }
 
-/** Picks at random, so that what cannot be repaired blocks nothing else. */
-private <T> List<T> pick(Collection<T> wanted) {
- List<T> all = new ArrayList<>(wanted);
- Collections.shuffle(all, random);
- return all.subList(0, Math.min(all.size(), REQUESTS_PER_TICK));
-}
+  /** Picks at random, so that what cannot be repaired blocks nothing else. */
+  private <T> List<T> pick(Collection<T> wanted) {
+    List<T> all = new ArrayList<>(wanted);
+    Collections.shuffle(all, random);
+    return all.subList(0, Math.min(all.size(), REQUESTS_PER_TICK));
+  }
 
-private void ask(Origin origin, boolean entries, long from) {
+  private void ask(Origin origin, boolean entries, long from) {
     List<String> peers =
         gossip.peers().stream()
             .filter(peer -> peer.state() != Peer.State.REMOVED)
             .map(Peer::node)
             .filter(node -> gossip.version(node).orElse(0) >= RepairMessage.SINCE)
             .toList();
-if (!peers.isEmpty()) { transport.send(peers.get(random.nextInt(peers.size())), new RepairMessage.Request(replica.state().current(), origin, entries, from)); } } }
+    if (!peers.isEmpty()) {
+      transport.send(
+          peers.get(random.nextInt(peers.size())),
+          new RepairMessage.Request(replica.state().current(), origin, entries, from));
+    }
+  }
+}

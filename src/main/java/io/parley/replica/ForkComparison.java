@@ -148,7 +148,12 @@ public final class ForkComparison {
   public void compare(Delta delta) {
     Optional.ofNullable(delta.purged()).ifPresent(removals::purged);
     Map<Long, Cell> theirs = new TreeMap<>();
-    delta.cells().forEach(cell -> theirs.put(cell.version(), cell instanceof NamedCell named ? named.redacted() : cell));
+    delta
+        .cells()
+        .forEach(
+            cell ->
+                theirs.put(
+                    cell.version(), cell instanceof NamedCell named ? named.redacted() : cell));
     long end = Math.min(delta.to(), version());
     for (long after = delta.from(); after < end; ) {
       List<NamedCell> page = named(after, end);

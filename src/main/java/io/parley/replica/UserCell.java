@@ -21,7 +21,7 @@ public record UserCell(
   private static final int MAX_ROLES = 64;
   private static final int MAX_RIGHTS_CHARS = 4000;
   private static final int RIGHTS_SINCE = 10;
- private static final String REDACTED = "redacted$";
+  private static final String REDACTED = "redacted$";
 
   public static final CellKind<UserCell> KIND =
       new CellKind<>(
@@ -93,21 +93,31 @@ public record UserCell(
   }
 
   /** Whether the user came from an export, and so has no password here. */
-public boolean isRedacted() { return passwordHash != null && passwordHash.startsWith(REDACTED); }
+  public boolean isRedacted() {
+    return passwordHash != null && passwordHash.startsWith(REDACTED);
+  }
 
-/** The digest hides the hash's random salt too, without which no guess can be tested. */
-@Override public UserCell redacted() {
- if (passwordHash == null || isRedacted()) { return this; }
- Hash digest = Hash.sha256(passwordHash.getBytes(StandardCharsets.UTF_8));
- return new UserCell(stamp, name, REDACTED + digest.hex(), roles, rights);
-}
+  /** The digest hides the hash's random salt too, without which no guess can be tested. */
+  @Override
+  public UserCell redacted() {
+    if (passwordHash == null || isRedacted()) {
+      return this;
+    }
+    Hash digest = Hash.sha256(passwordHash.getBytes(StandardCharsets.UTF_8));
+    return new UserCell(stamp, name, REDACTED + digest.hex(), roles, rights);
+  }
 
-/** What {@link #canonical} was in databases before schema version 19. */
-public byte[] unredactedCanonical() { return NamedCell.super.canonical(); }
+  /** What {@link #canonical} was in databases before schema version 19. */
+  public byte[] unredactedCanonical() {
+    return NamedCell.super.canonical();
+  }
 
-@Override public byte[] canonical() { return CanonicalWriter.cell(stamp, redacted().content()); }
+  @Override
+  public byte[] canonical() {
+    return CanonicalWriter.cell(stamp, redacted().content());
+  }
 
-@Override
+  @Override
   public String toString() {
     return "User[%s %s %s]".formatted(name, stamp, live() ? roles : "removed");
   }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** An undamaged store in memory, with its local records. */
 final class ForkDisk implements RepairStore, LocalRecord.Source {
@@ -96,7 +97,7 @@ final class ForkDisk implements RepairStore, LocalRecord.Source {
   @Override
   public void rewrite(Rewrite rewrite) {
     List<NamedCell> removed =
-        rewrite.removed().stream()
+        Stream.concat(rewrite.removed().stream(), rewrite.put().stream().map(NamedCell::stamp))
             .flatMap(
                 one -> store.named(one.origin(), one.version() - 1, one.version(), 1, 1).stream())
             .toList();

@@ -16,6 +16,7 @@ import io.parley.replica.ForkedWrite;
 import io.parley.replica.ForkedWrite.Action;
 import io.parley.replica.MaxCell;
 import io.parley.replica.RegisterCell;
+import io.parley.replica.Replicas;
 import io.parley.replica.Stamp;
 import io.parley.replica.UserCell;
 import io.parley.replica.WriteBatch;
@@ -268,5 +269,17 @@ class ForkResolverTest {
     forked.restart(forked.disk);
     forked.write(batch -> batch.increment("c", 1));
     assertEquals(always, forked.disk.records.size());
+  }
+
+  @Test
+  void aUserWhomThePeersImportedIsCommonToBothSides() {
+    world.isolate(forked);
+    forked.write(batch -> batch.write(stamp -> new UserCell(stamp, "u", "hash", List.of())));
+    keeper.write(batch -> Replicas.applyRedacted(batch, forked.disk.store, forked.gossip.state()));
+    world.awaitEqual(world.nodes);
+    world.isolate();
+    backup = forked.disk.copy();
+    fork();
+    assertEquals(2, listed().size());
   }
 }

@@ -53,7 +53,8 @@ final class ForkWorld {
     final String id;
     ForkDisk disk = new ForkDisk(new MemoryStore(), Map.of());
     Gossip gossip;
-    ForkResolver resolver; Repairs repairs;
+    ForkResolver resolver;
+    Repairs repairs;
     private Committer committer;
     private Cleaner cleaner;
     private boolean isolated;

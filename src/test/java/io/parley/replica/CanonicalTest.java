@@ -29,8 +29,12 @@ class CanonicalTest {
   @ParameterizedTest
   @MethodSource("vectors")
   void theCanonicalBytesOfACellAreTheKnownOnes(JsonObject vector) {
-    Cell cell = cell(vector); byte[] bytes = cell.canonical();
-if (cell instanceof UserCell user && user.live()) { assertEquals(vector.getString("redacted"), HexFormat.of().formatHex(bytes)); bytes = user.unredactedCanonical(); }
+    Cell cell = cell(vector);
+    byte[] bytes = cell.canonical();
+    if (cell instanceof UserCell user && user.live()) {
+      assertEquals(vector.getString("redacted"), HexFormat.of().formatHex(bytes));
+      bytes = user.unredactedCanonical();
+    }
 
     assertEquals(vector.getString("canonical"), HexFormat.of().formatHex(bytes));
     assertEquals(vector.getString("leafHash"), MerkleTree.leafHash(bytes).hex());

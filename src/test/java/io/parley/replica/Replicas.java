@@ -3,6 +3,8 @@ package io.parley.replica;
 import io.parley.crdt.VersionVector;
 import io.parley.local.MemoryStore;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -72,6 +74,24 @@ public final class Replicas {
       }
       commit(into, batch);
       more = page.more();
+    }
+  }
+
+  /** Merges what {@code from} has more, without its secrets, as an import does. */
+  public static void applyRedacted(WriteBatch batch, Store from, ReplicaState state) {
+    List<Delta> deltas = new ArrayList<>();
+    for (Delta delta :
+        Page.read(from, state, batch.result().version(), Set.of(), 1 << 20).deltas()) {
+      List<Cell> cells =
+          delta.cells().stream()
+              .map(cell -> cell instanceof NamedCell named ? named.redacted() : cell)
+              .toList();
+      deltas.add(new Delta(delta.origin(), delta.from(), delta.to(), cells, delta.head()));
+    }
+    try {
+      batch.apply(deltas, Set.of(), origin -> Long.MAX_VALUE);
+    } catch (RefusedException e) {
+      throw new AssertionError(e);
     }
   }
 }

@@ -13,10 +13,12 @@ final class UserJson {
   static JsonObjectBuilder of(User user) {
     JsonArrayBuilder roles = Json.array();
     user.roles().stream().sorted().map(Role::label).forEach(roles::add);
-    JsonObjectBuilder json = Json.object()
-        .add("name", user.name())
-        .add("roles", roles)
-        .add("scope", user.scope().label())
-        .addAll(RightsJson.field(user.rights())); return user.needsPassword() ? json.add("needsPassword", true) : json;
+    JsonObjectBuilder json =
+        Json.object()
+            .add("name", user.name())
+            .add("roles", roles)
+            .add("scope", user.scope().label())
+            .addAll(RightsJson.field(user.rights()));
+    return user.needsPassword() ? json.add("needsPassword", true) : json;
   }
 }

@@ -93,9 +93,11 @@ public final class Accounts implements Users {
       throw new InvalidInputException("user %s: is new, want password and roles".formatted(name));
     }
     if (password == null && before.orElseThrow().needsPassword()) {
-// The change would replace the user on the nodes that still have the password.
-throw new InvalidInputException("user %s: was imported without a password, want the field password".formatted(name)); }
-if (inScope.isEmpty()) {
+      // The change would replace the user on the nodes that still have the password.
+      throw new InvalidInputException(
+          "user %s: was imported without a password, want the field password".formatted(name));
+    }
+    if (inScope.isEmpty()) {
       USERS.require(scope == User.Scope.NODE ? users.size() : cluster.all().size(), 1);
     }
     User user =

@@ -101,7 +101,11 @@ public final class Migration {
         .target(version)
         .resourceProvider(new Scripts())
         .javaMigrationClassProvider(List::of)
-        .javaMigrations(new CellMigration(), new ChecksumMigration(), new StreamMigration(), new UserMigration())
+        .javaMigrations(
+            new CellMigration(),
+            new ChecksumMigration(),
+            new StreamMigration(),
+            new UserMigration())
         .baselineOnMigrate(true)
         .baselineVersion("0")
         // By default, Flyway lets an older version run on a newer one's schema.

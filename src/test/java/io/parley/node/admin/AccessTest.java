@@ -1,6 +1,5 @@
 package io.parley.node.admin;
 
-import io.parley.replica.UserCell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -20,6 +19,7 @@ import io.parley.node.error.UnknownNameException;
 import io.parley.persistence.Database;
 import io.parley.persistence.LocalTransactions;
 import io.parley.persistence.admin.StoredUsers;
+import io.parley.replica.UserCell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -230,26 +230,28 @@ class AccessTest {
     }
   }
 
-@Test void anImportedUserNeedsAPasswordAndIsNoAdministratorUntilThen() throws Exception {
- System.setProperty(SERVERS_FOLDER, folder.toString());
- String hash = PasswordHash.of(PASSWORD, new SecureRandom()).encoded();
- cluster.write(stamp -> new UserCell(stamp, "ann", hash, List.of("parley-admin")));
- cluster.write(stamp -> new UserCell(stamp, "ann", hash, List.of("parley-admin")).redacted());
- User ann = cluster.users.find("ann").orElseThrow();
- assertTrue(ann.needsPassword());
- assertFalse(ann.password().matches(PASSWORD));
- try (Database database = Database.h2(Files.createDirectory(folder.resolve("other")))) {
-  assertEquals(List.of("admin", "ann"), names(start(database, Map.of())));
- }
- try (Database database = Database.h2(folder)) {
-  Accounts accounts = start(database, file("parley.admin-password-file", PASSWORD)).accounts();
-  assertThrows(MergeConflictException.class, () -> accounts.remove("admin", User.Scope.NODE));
-  for (User.Scope scope : User.Scope.values()) {
-   assertThrows(InvalidInputException.class, () -> accounts.put("ann", null, Set.of(), null, scope));
+  @Test
+  void anImportedUserNeedsAPasswordAndIsNoAdministratorUntilThen() throws Exception {
+    System.setProperty(SERVERS_FOLDER, folder.toString());
+    String hash = PasswordHash.of(PASSWORD, new SecureRandom()).encoded();
+    cluster.write(stamp -> new UserCell(stamp, "ann", hash, List.of("parley-admin")));
+    cluster.write(stamp -> new UserCell(stamp, "ann", hash, List.of("parley-admin")).redacted());
+    User ann = cluster.users.find("ann").orElseThrow();
+    assertTrue(ann.needsPassword());
+    assertFalse(ann.password().matches(PASSWORD));
+    try (Database database = Database.h2(Files.createDirectory(folder.resolve("other")))) {
+      assertEquals(List.of("admin", "ann"), names(start(database, Map.of())));
+    }
+    try (Database database = Database.h2(folder)) {
+      Accounts accounts = start(database, file("parley.admin-password-file", PASSWORD)).accounts();
+      assertThrows(MergeConflictException.class, () -> accounts.remove("admin", User.Scope.NODE));
+      for (User.Scope scope : User.Scope.values()) {
+        assertThrows(
+            InvalidInputException.class, () -> accounts.put("ann", null, Set.of(), null, scope));
+      }
+      accounts.put("ann", PASSWORD, null, null, User.Scope.CLUSTER);
+      accounts.remove("admin", User.Scope.NODE);
+      assertTrue(accounts.find("ann").orElseThrow().password().matches(PASSWORD));
+    }
   }
-  accounts.put("ann", PASSWORD, null, null, User.Scope.CLUSTER);
-  accounts.remove("admin", User.Scope.NODE);
-  assertTrue(accounts.find("ann").orElseThrow().password().matches(PASSWORD));
- }
-}
 }
