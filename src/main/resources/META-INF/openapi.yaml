@@ -5669,6 +5669,9 @@ components:
       type: object
       required: [name, roles]
       properties:
+        needsPassword:
+          type: boolean
+          description: Present if the user came from an import, and cannot log in until a peer or a `PUT` supplies a password
         scope:
           $ref: '#/components/schemas/UserScope'
         name:
