@@ -5083,6 +5083,85 @@ paths:
           $ref: '#/components/responses/Internal'
         '503':
           $ref: '#/components/responses/Unavailable'
+  /api/v1/backups:
+    get:
+      operationId: listBackups
+      tags: [operations]
+      summary: This node's backups and their schedule
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The backups
+          content: {application/json: {schema: {$ref: '#/components/schemas/Backups'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: startBackup
+      tags: [operations]
+      summary: Start a backup of this node's H2 database
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        description: None; an empty object counts as no body.
+        required: false
+        content: {application/json: {schema: {type: object, additionalProperties: false}}}
+      responses:
+        '202':
+          description: The backup has started, and will hold every write acknowledged so far
+          content: {application/json: {schema: {$ref: '#/components/schemas/Backup'}}}
+          headers:
+            Location: {description: Where to poll for the outcome, schema: {type: string}}
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/BackupConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/backups/{name}:
+    get:
+      operationId: getBackup
+      tags: [operations]
+      summary: A backup's progress or outcome
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - {name: name, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: The backup
+          content: {application/json: {schema: {$ref: '#/components/schemas/Backup'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/drain:
     get:
       operationId: drainProgress
@@ -5822,6 +5901,7 @@ components:
         exact: {type: boolean, description: 'With `confirmation-required`: false if the numbers are lower bounds'}
         entry: {$ref: '#/components/schemas/Entry'}
         firstSequence: {type: integer, format: int64, description: 'With `expired`, below the cut: the first entry that this node has of the log'}
+        name: {type: string, description: 'With `backup-running`: that backup'}
         first: {type: string, description: 'With `cursor-expired`: the cursor to continue with'}
       required:
       - type
@@ -6827,6 +6907,28 @@ components:
       - entries
       - cells
       - mismatches
+    Backup:
+      type: object
+      required: [name, state, started, bytes, percent]
+      properties:
+        name: {type: string, description: The name of its file}
+        state: {type: string, description: '`running`, `complete` or `failed`'}
+        started: {$ref: '#/components/schemas/Time'}
+        bytes: {type: string, pattern: '^[0-9]+$', description: Written so far}
+        percent: {type: integer, format: int32}
+        error: {type: string, description: Why it failed}
+    Backups:
+      type: object
+      required: [available, keep, overdue, items]
+      properties:
+        available: {type: boolean, description: Whether the database and the folder allow a backup}
+        reason: {type: string, description: Why they do not}
+        folder: {type: string}
+        interval: {type: string, description: An ISO 8601 duration; absent without a schedule}
+        next: {$ref: '#/components/schemas/Time'}
+        keep: {type: integer, format: int32}
+        overdue: {type: boolean, description: Whether two intervals have passed without a backup}
+        items: {type: array, items: {$ref: '#/components/schemas/Backup'}, description: 'The running or failed attempt, then the files, newest first'}
     Drain:
       type: object
       properties:
@@ -7670,6 +7772,9 @@ components:
     GroupConflict:
       description: '`stale-epoch`: the group was rewound or created again. `not-owner`: the member is not live, or does not hold the partition.
         `state-missing`: this node does not keep a state with that root; upload it again. `merge-conflict`: the request contradicts the group''s settings or state.'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    BackupConflict:
+      description: '`backup-running`: wait for the backup `name`. `backup-unavailable`: the folder is not set, missing or read-only, or the database is not H2.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     RetentionConflict:
       description: '`confirmation-required`: the policy would drop `entries` and `bytes` at once; repeat with `confirm=true`. `erasure-forbidden`: the stream forbids erasure permanently.

@@ -1,8 +1,10 @@
 package io.parley.node;
 
+import io.parley.node.admin.Backups;
 import io.parley.node.writer.WriteFailure;
 import io.parley.persistence.JpaStore;
 import io.parley.persistence.h2.EmbeddedDatabase;
+import io.parley.persistence.h2.H2Backup;
 import io.parley.persistence.h2.H2Transactions;
 import io.parley.persistence.head.JpaHeadStore;
 import io.parley.persistence.schema.Migration;
@@ -112,6 +114,13 @@ record NodeDatabase(
     } else if (lease.isPresent()) {
       PostgresDatabase.force(notes);
     }
+  }
+
+  /** Empty unless it is an embedded H2 file. */
+  Optional<Backups.Source> backup() {
+    return notes instanceof H2Transactions h2
+        ? Optional.of(new H2Backup(h2, store.reads())::write)
+        : Optional.empty();
   }
 
   /** Why this node must not count as ready. */

@@ -1,6 +1,7 @@
 package io.parley.node;
 
 import io.parley.hazelcast.HazelcastTransport;
+import io.parley.node.admin.Backups;
 import io.parley.node.archive.ArchiveView;
 import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.LimitSettings;
@@ -38,6 +39,24 @@ final class NodeGauges {
         "Outside witnesses that are unreachable or refuse a head",
         heads::witnesses,
         all -> (double) all.stream().filter(one -> one.error() != null).count());
+  }
+
+  static void registerBackups(Metrics metrics, Backups backups) {
+    metrics.gauge(
+        "parley.backup.failure",
+        "1 from a failure of backups until the next success",
+        backups::isFailing,
+        failing -> failing ? 1 : 0);
+    metrics.gauge(
+        "parley.backup.overdue",
+        "1 after two intervals without a backup",
+        backups::isOverdue,
+        overdue -> overdue ? 1 : 0);
+    metrics.gauge(
+        "parley.backup.newest.timestamp.seconds",
+        "When the newest backup started; 0 without one",
+        backups::newest,
+        newest -> newest.map(one -> (double) one.started().getEpochSecond()).orElse(0.0));
   }
 
   static void registerLog(Metrics metrics, DataServices data) {

@@ -9,6 +9,7 @@ import io.parley.head.LogTiles;
 import io.parley.node.admin.Access;
 import io.parley.node.admin.Administration;
 import io.parley.node.admin.AuditTrail;
+import io.parley.node.admin.Backups;
 import io.parley.node.admin.ClusterUsers;
 import io.parley.node.admin.PeerRegistry;
 import io.parley.node.archive.NodeArchive;
@@ -84,6 +85,7 @@ final class RunningNode implements AutoCloseable {
   final NodeMonitor monitor;
   final NodeHeads heads;
   final ForkService forks;
+  final Backups backups;
   final CleanerTask cleaner;
   final NodeArchive archive;
   final Verifier verifier;
@@ -136,6 +138,12 @@ final class RunningNode implements AutoCloseable {
     this.transport = core.transport;
     this.writer = core.writer;
     this.forks = core.forks;
+    this.backups =
+        new Backups(
+            Backups.Options.of(settings),
+            database.backup(),
+            clock::instant,
+            work -> executor.getThreadFactory().newThread(work).start());
     this.integrity = core.integrity;
     integrity.register(metrics);
     this.monitor =
@@ -243,6 +251,7 @@ final class RunningNode implements AutoCloseable {
     NodeGauges.register(metrics, settings, writer, transport, checkpoints, monitor);
     NodeGauges.registerDatabase(metrics, database);
     NodeGauges.registerLog(metrics, data);
+    NodeGauges.registerBackups(metrics, backups);
     NodeGauges.registerArchive(metrics, archive::view);
     NodeGauges.registerHeads(metrics, heads, writer);
     // Nothing to write yet. This preloads classes, because Payara loads none during undeployment.
@@ -261,7 +270,11 @@ final class RunningNode implements AutoCloseable {
   }
 
   private List<String> warnings() {
-    return Stream.of(database.warnings(), heads.warnings(clock.time()), archive.warnings())
+    return Stream.of(
+            database.warnings(),
+            heads.warnings(clock.time()),
+            archive.warnings(),
+            backups.warnings())
         .flatMap(List::stream)
         .toList();
   }
@@ -291,6 +304,7 @@ final class RunningNode implements AutoCloseable {
     administration.drain().tick();
     integrity.tick();
     forks.tick();
+    backups.tick();
     monitor.beat();
   }
 
@@ -299,6 +313,7 @@ final class RunningNode implements AutoCloseable {
   public void close() {
     end("checkpoints", () -> checkpoints.stop(STOP_DEADLINE));
     end("the archive", () -> archive.stop(STOP_DEADLINE));
+    end("the backup", () -> backups.stop(STOP_DEADLINE));
     end("signing", () -> heads.stop(STOP_DEADLINE));
     end("the scrub", () -> integrity.stop(STOP_DEADLINE));
     end("the users", () -> housekeeping.stop(STOP_DEADLINE));

@@ -19,6 +19,8 @@ public enum ProblemKind {
   STATE_MISSING("state-missing", 409, "This node lacks the bytes of a state"),
   CONFIRMATION_REQUIRED("confirmation-required", 409, "The change would drop data at once"),
   ERASURE_FORBIDDEN("erasure-forbidden", 409, "The stream forbids erasure"),
+  BACKUP_RUNNING("backup-running", 409, "A backup is already running"),
+  BACKUP_UNAVAILABLE("backup-unavailable", 409, "This node cannot take a backup"),
   ERASED("erased", 410, "The payload was erased"),
   EXPIRED("expired", 410, "Retention has removed this"),
   LOST("lost", 410, "No node has the payload"),

@@ -81,6 +81,7 @@ public final class Routes {
           path("peers/**", READER).indexed(),
           path("gossip/**", READER).indexed(),
           path("drain", ADMIN).indexed(),
+          path("backups/**", ADMIN).indexed(),
           path("stats/**", READER).cells().indexed(),
           path("status", MONITOR).indexed(),
           path("cluster/**", READER).indexed(),

@@ -63,7 +63,10 @@ public record EmbeddedDatabase(
         Optional<EmbeddedDatabase> found =
             file(path, delay, health)
                 .map(file -> new EmbeddedDatabase(file, delayed(delay), dataSource, health));
-        found.ifPresent(EmbeddedDatabase::prepare);
+        if (found.isPresent()) {
+          found.get().prepare();
+          BackupMark.adopt(connection, health);
+        }
         return found;
       }
     } catch (SQLException e) {

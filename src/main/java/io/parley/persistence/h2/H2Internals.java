@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +68,12 @@ record H2Internals(Object database, Object store, Object file) {
     Field field = type(type).getDeclaredField(name);
     field.setAccessible(true);
     return field;
+  }
+
+  /** The names and settings of the maps of an {@code MVStore}. */
+  @SuppressWarnings("unchecked")
+  static Map<Object, Object> catalogue(Object store) throws ReflectiveOperationException {
+    return (Map<Object, Object>) call(store, "getMetaMap");
   }
 
   /** The number of the last store. */

@@ -248,21 +248,29 @@ public final class H2Transactions implements Transactions {
   }
 
   boolean hasRoom() {
+    return hasRoom(RESERVED_BYTES);
+  }
+
+  private boolean hasRoom(long bytes) {
     // A file system that does not report its space has a total of 0.
-    return free.getAsLong() >= RESERVED_BYTES || database.file().toFile().getTotalSpace() == 0;
+    return free.getAsLong() >= bytes || database.file().toFile().getTotalSpace() == 0;
   }
 
   /** Fails while the disk is nearly full. */
   void requireRoom() {
-    if (!hasRoom()) {
+    requireRoom(RESERVED_BYTES);
+  }
+
+  void requireRoom(long bytes) {
+    if (!hasRoom(bytes)) {
       throw new StoreException(
           "The disk of %s: got %d MiB free, want %d"
-              .formatted(database.file(), free.getAsLong() >> 20, RESERVED_BYTES >> 20),
+              .formatted(database.file(), free.getAsLong() >> 20, bytes >> 20),
           null);
     }
   }
 
-  private void exclusively(Runnable work) {
+  void exclusively(Runnable work) {
     try {
       if (!writing.tryLock(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         throw new StoreException(

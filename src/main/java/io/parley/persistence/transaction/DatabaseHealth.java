@@ -33,7 +33,7 @@ public final class DatabaseHealth {
   }
 
   /** Warns of lost commits, and counts the loss. */
-  void lost(String text) {
+  public void lost(String text) {
     losses.incrementAndGet();
     warn("loss", text);
   }

@@ -19,7 +19,7 @@ public class SettingRow {
   public static final String CHECKPOINT_TOTALS = "checkpoint.totals";
 
   /** The position of the {@link CommitCounter}. */
-  static final String COMMIT = "commit.number";
+  public static final String COMMIT = "commit.number";
 
   /** A random mark that {@code H2Transactions} changes whenever it has the file written. */
   public static final String STORED = "file.stored";

@@ -1,0 +1,314 @@
+package io.parley.node.admin;
+
+import io.parley.concurrent.SerialTask;
+import io.parley.node.config.BackupSettings;
+import io.parley.node.config.MemberSettings;
+import io.parley.node.config.Settings;
+import io.parley.node.error.LimitReachedException;
+import io.parley.persistence.h2.BackupFolder;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes this node's backups, one at a time, on request and on a schedule. The schedule follows the
+ * newest file, so it survives a restart. Thread-safe. Ticks, warnings and metrics never touch the
+ * folder, whose mount may hang.
+ */
+@NullMarked
+public final class Backups {
+  private static final System.Logger LOG = System.getLogger(Backups.class.getName());
+
+  /** Lets a node catch up first, and keeps one that restarts in a loop from trying each time. */
+  private static final Duration AFTER_START = Duration.ofMinutes(1);
+
+  private static final Duration AFTER_FAILURE = Duration.ofMinutes(10);
+
+  /** As {@link io.parley.persistence.h2.H2Backup#write}. */
+  public interface Source {
+    void write(Path file, Instant taken, IntConsumer progress);
+  }
+
+  /** The values of {@link BackupSettings}. */
+  public record Options(Optional<BackupFolder> folder, Optional<Duration> interval, int keep) {
+    public static Options of(Settings settings) {
+      return new Options(
+          settings
+              .get(BackupSettings.FOLDER)
+              .map(path -> new BackupFolder(path, settings.get(MemberSettings.NODE_ID))),
+          settings.get(BackupSettings.INTERVAL),
+          settings.get(BackupSettings.KEEP));
+    }
+  }
+
+  /**
+   * What an administrator sees.
+   *
+   * @param obstacle why no backup can start, other than a running one
+   * @param items the running or failed attempt, then the files, newest first
+   */
+  public record Listing(Optional<String> obstacle, List<Backup> items) {}
+
+  private final Options options;
+  private final Optional<Source> source;
+  private final Supplier<Instant> clock;
+  private final Instant opened;
+  private final SerialTask task;
+
+  /** The last attempt, unless it succeeded. */
+  private volatile @Nullable Backup attempt;
+
+  private volatile @Nullable Backup newest;
+  private volatile @Nullable String problem;
+  private volatile Instant notBefore;
+  private volatile boolean inspected;
+  private volatile boolean stopped;
+
+  /**
+   * Starts nothing before the first {@link #tick}.
+   *
+   * @param source empty unless the database is an embedded H2 file
+   * @param executor loses a thread for as long as a backup takes
+   */
+  public Backups(
+      Options options, Optional<Source> source, Supplier<Instant> clock, Executor executor) {
+    this.options = options;
+    this.source = source;
+    this.clock = clock;
+    this.opened = clock.get();
+    this.notBefore = after(AFTER_START);
+    this.inspected =
+        options.interval().isEmpty() && (source.isEmpty() || options.folder().isEmpty());
+    this.task = new SerialTask(executor, this::work, this::failed);
+  }
+
+  public Options options() {
+    return options;
+  }
+
+  /**
+   * Starts a backup, which will hold every write acknowledged so far.
+   *
+   * @throws BackupRefusedException if one is running, or the database or the folder allows none
+   * @throws LimitReachedException if the folder is full
+   */
+  public Backup start() {
+    BackupFolder folder = writableFolder();
+    Backup begun;
+    synchronized (this) {
+      Optional<String> other = running().map(Backup::name);
+      if (other.isPresent()) {
+        throw new BackupRefusedException(
+            "Backup " + other.get() + " is still running", other.get());
+      }
+      begun = begin(folder);
+    }
+    task.ask();
+    return begun;
+  }
+
+  private synchronized Backup begin(BackupFolder folder) {
+    Instant now = clock.get().truncatedTo(ChronoUnit.MILLIS);
+    Backup begun =
+        running().orElse(new Backup(folder.name(now), Backup.State.RUNNING, now, 0, 0, null));
+    attempt = begun;
+    return begun;
+  }
+
+  private Optional<Backup> running() {
+    return Optional.ofNullable(attempt).filter(one -> one.state() == Backup.State.RUNNING);
+  }
+
+  private BackupFolder folder() {
+    if (source.isEmpty()) {
+      throw new BackupRefusedException(
+          "This node's database is not an embedded H2 file. Back up PostgreSQL with pg_dump", null);
+    }
+    return options
+        .folder()
+        .orElseThrow(
+            () -> new BackupRefusedException(BackupSettings.FOLDER.name() + " is not set", null));
+  }
+
+  private BackupFolder writableFolder() {
+    try {
+      folder().requireWritable();
+      return folder();
+    } catch (BackupFolder.FullException e) {
+      throw new LimitReachedException(describe(e));
+    } catch (IOException e) {
+      throw new BackupRefusedException(describe(e), null);
+    }
+  }
+
+  /** Reads the folder. */
+  public Listing list() {
+    // Before the files, so that a backup that ends meanwhile is not missed.
+    Map<String, Backup> items = new LinkedHashMap<>();
+    Optional.ofNullable(attempt).ifPresent(one -> items.put(one.name(), one));
+    Optional<String> obstacle = Optional.empty();
+    try {
+      folder().list().forEach(file -> items.putIfAbsent(file.name(), Backup.of(file)));
+      folder().requireWritable();
+    } catch (IOException | BackupRefusedException e) {
+      obstacle = Optional.of(describe(e));
+    }
+    return new Listing(obstacle, List.copyOf(items.values()));
+  }
+
+  /** Call it every second. */
+  public void tick() {
+    if (!inspected || isDue() || running().isPresent()) {
+      task.ask();
+    }
+  }
+
+  private boolean isDue() {
+    return next().filter(next -> !next.isAfter(clock.get())).isPresent();
+  }
+
+  /** When the schedule starts a backup. */
+  public Optional<Instant> next() {
+    return options
+        .interval()
+        .map(
+            interval ->
+                newest()
+                    .map(one -> one.started().plus(interval))
+                    .filter(notBefore::isBefore)
+                    .orElse(notBefore));
+  }
+
+  private Instant after(Duration pause) {
+    return clock
+        .get()
+        .plus(options.interval().filter(interval -> interval.compareTo(pause) < 0).orElse(pause));
+  }
+
+  private void work() {
+    try {
+      if (!inspected) {
+        inspected = true;
+        inspect();
+      }
+      if (running().isPresent() || isDue()) {
+        take(begin(folder()));
+      }
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
+      failed(e);
+    }
+  }
+
+  private void inspect() throws IOException {
+    newest =
+        folder().list().stream()
+            .filter(file -> !file.taken().isAfter(clock.get()))
+            .findFirst()
+            .map(Backup::of)
+            .orElse(null);
+    folder().deletePartial();
+    folder().requireWritable();
+  }
+
+  private void take(Backup begun) throws IOException {
+    inspect();
+    folder()
+        .write(
+            begun.started(),
+            file ->
+                source
+                    .orElseThrow()
+                    .write(
+                        file,
+                        begun.started(),
+                        percent -> {
+                          if (stopped) {
+                            throw new CancellationException("The node is stopping");
+                          }
+                          writableFolder();
+                          attempt = begun.progressed(file.toFile().length(), percent);
+                        }));
+    Path file = folder().path().resolve(begun.name());
+    newest = Backup.of(new BackupFolder.Item(begun.name(), begun.started(), Files.size(file)));
+    LOG.log(Level.INFO, "Backup {0} is complete", file);
+    try {
+      folder().prune(options.keep(), begun.name());
+      problem = null;
+    } catch (IOException e) {
+      problem = "old backups cannot be deleted: " + e;
+    }
+    // Erased data is wiped only between backups, so slow ones must not follow each other at once.
+    notBefore = after(AFTER_START);
+    attempt = null;
+  }
+
+  private synchronized void failed(Throwable e) {
+    String cause = describe(e);
+    LOG.log(stopped ? Level.INFO : Level.WARNING, "Cannot take a backup: " + cause, e.getCause());
+    problem = cause;
+    notBefore = after(AFTER_FAILURE);
+    running().ifPresent(one -> attempt = one.failed(cause));
+  }
+
+  private static String describe(Throwable e) {
+    String text =
+        e instanceof FileSystemException || e instanceof Error || e.getMessage() == null
+            ? e.toString()
+            : e.getMessage();
+    return e instanceof IOException ? BackupSettings.FOLDER.name() + ": " + text : text;
+  }
+
+  /** The newest complete backup. One from the future, after a wrong clock, does not count. */
+  public Optional<Backup> newest() {
+    return Optional.ofNullable(newest).filter(one -> !one.started().isAfter(clock.get()));
+  }
+
+  /** Whether something has failed since the last success. */
+  public boolean isFailing() {
+    return problem != null;
+  }
+
+  /** Whether two intervals have passed without a backup. */
+  public boolean isOverdue() {
+    return options
+        .interval()
+        .filter(interval -> lastOrOpened().plus(interval.multipliedBy(2)).isBefore(clock.get()))
+        .isPresent();
+  }
+
+  private Instant lastOrOpened() {
+    return newest().map(Backup::started).orElse(opened);
+  }
+
+  /** For the node's status. */
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    Optional.ofNullable(problem).ifPresent(text -> warnings.add("backup: " + text));
+    if (isOverdue()) {
+      warnings.add("backup: overdue, none has succeeded since " + lastOrOpened());
+    }
+    return warnings;
+  }
+
+  /** Cancels a running backup. Call it before the database closes. */
+  public void stop(Duration deadline) {
+    stopped = true;
+    task.stop(deadline);
+  }
+}

@@ -1,0 +1,58 @@
+package io.parley.node.config;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Backups of a running H2 node. */
+@NullMarked
+public final class BackupSettings {
+  /** Without it, the node takes no backups. */
+  public static final Setting<Optional<Path>> FOLDER =
+      new Setting<>(
+          "parley.backup.folder",
+          "",
+          "the path of a folder, with backslashes only on Windows",
+          "With H2: where backups are written. It must exist. The nodes of a cluster may share it.",
+          text -> {
+            // H2 would take it for a separator, and write somewhere else.
+            Setting.require(File.separatorChar == '\\' || !text.contains("\\"), "no backslash");
+            return text.isEmpty() ? Optional.empty() : Optional.of(Path.of(text));
+          });
+
+  /** Without it, backups are taken only on request. */
+  public static final Setting<Optional<Duration>> INTERVAL =
+      optional(
+          Setting.duration(
+              "parley.backup.interval",
+              Duration.ofDays(1),
+              Duration.ofSeconds(10),
+              Duration.ofDays(365),
+              "A backup starts when this node's newest one is this old. Without it, only on request."));
+
+  /** Counts scheduled and requested backups alike. */
+  public static final Setting<Integer> KEEP =
+      Setting.number(
+          "parley.backup.keep",
+          3,
+          1,
+          1000,
+          "backups",
+          "How many of this node's backups stay. The folder needs room for one more.");
+
+  static final List<Setting<?>> ALL = List.of(FOLDER, INTERVAL, KEEP);
+
+  private BackupSettings() {}
+
+  private static <T> Setting<Optional<T>> optional(Setting<T> of) {
+    return new Setting<>(
+        of.name(),
+        "",
+        of.allowed(),
+        of.purpose(),
+        text -> text.isEmpty() ? Optional.empty() : Optional.of(of.parser().parse(text)));
+  }
+}

@@ -1,0 +1,156 @@
+package io.parley.persistence.h2;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * One node's backups in a folder, which may hold other files too. One thread at a time may write.
+ */
+public final class BackupFolder {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+  private static final String COMPLETE = ".mv.db";
+  private static final String PARTIAL = ".partial";
+
+  /** A file in the folder. */
+  public record Item(String name, Instant taken, long bytes) {}
+
+  /** The folder's disk has too little space. */
+  public static final class FullException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    FullException(String message) {
+      super(message);
+    }
+  }
+
+  private final Path path;
+  private final String prefix;
+  private final LongSupplier free;
+
+  public BackupFolder(Path path, String node) {
+    // A file system that does not report its space has a total of 0.
+    this(
+        path,
+        node,
+        () -> path.toFile().getTotalSpace() == 0 ? Long.MAX_VALUE : path.toFile().getUsableSpace());
+  }
+
+  /** Asks {@code free} for the bytes that the disk has left. */
+  public BackupFolder(Path path, String node, LongSupplier free) {
+    this.path = path.toAbsolutePath();
+    this.prefix = node + "-";
+    this.free = free;
+  }
+
+  public Path path() {
+    return path;
+  }
+
+  public String name(Instant taken) {
+    return prefix + TIME.format(taken) + COMPLETE;
+  }
+
+  /** Fails unless it can take more. The folder is never created: its volume may not be mounted. */
+  public void requireWritable() throws IOException {
+    requireFolder();
+    if (!Files.isWritable(path)) {
+      throw new IOException(path + " is not writable for the server's user");
+    }
+    long left = free.getAsLong();
+    if (left < H2Backup.RESERVED_BYTES) {
+      throw new FullException(
+          "%s is full: %d MiB are free, and a backup must leave %d"
+              .formatted(path, left >> 20, H2Backup.RESERVED_BYTES >> 20));
+    }
+  }
+
+  private void requireFolder() throws IOException {
+    if (!Files.isDirectory(path)) {
+      throw new IOException(
+          path + (Files.exists(path) ? " is not a folder" : " does not exist; create or mount it"));
+    }
+  }
+
+  /** The complete backups, newest first. */
+  public List<Item> list() throws IOException {
+    return list(COMPLETE);
+  }
+
+  private List<Item> list(String suffix) throws IOException {
+    requireFolder();
+    Pattern own =
+        Pattern.compile(Pattern.quote(prefix) + "(\\d{8}T[\\d.]+Z)" + Pattern.quote(suffix));
+    List<Item> items = new ArrayList<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(path, Files::isRegularFile)) {
+      for (Path file : files) {
+        Matcher name = own.matcher(file.getFileName().toString());
+        try {
+          if (name.matches()) {
+            items.add(
+                new Item(name.group(), TIME.parse(name.group(1), Instant::from), Files.size(file)));
+          }
+        } catch (DateTimeParseException | NoSuchFileException e) {
+          // Not a backup, or deleted meanwhile.
+        }
+      }
+    }
+    items.sort(Comparator.comparing(Item::taken).reversed());
+    return items;
+  }
+
+  /** Has {@code content} fill a private file, which gets its final name once it is on disk. */
+  public void write(Instant taken, Consumer<Path> content) throws IOException {
+    Path partial = path.resolve(prefix + TIME.format(taken) + PARTIAL);
+    if (path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      Files.createFile(
+          partial,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    } else {
+      Files.createFile(partial);
+    }
+    try {
+      content.accept(partial);
+      try (FileChannel file = FileChannel.open(partial, StandardOpenOption.WRITE)) {
+        file.force(true);
+      }
+      RedoFiles.forceFolder(Files.move(partial, path.resolve(name(taken))));
+    } finally {
+      Files.deleteIfExists(partial);
+    }
+  }
+
+  /** Deletes what a killed process left unfinished. */
+  public void deletePartial() throws IOException {
+    delete(list(PARTIAL));
+  }
+
+  /** Leaves {@code keep} backups, with {@code latest} among them even if the clock went back. */
+  public void prune(int keep, String latest) throws IOException {
+    delete(list().stream().filter(item -> !item.name().equals(latest)).skip(keep - 1L).toList());
+  }
+
+  private void delete(List<Item> items) throws IOException {
+    for (Item item : items) {
+      Files.deleteIfExists(path.resolve(item.name()));
+    }
+  }
+}
