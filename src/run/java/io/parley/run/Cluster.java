@@ -50,6 +50,10 @@ public final class Cluster {
       shared.put(
           "parley.cluster.secret-file", Secrets.file(directory.resolve("secret")).toString());
     }
+    if (settings.database() == Database.H2 && !shared.containsKey("parley.backup.folder")) {
+      shared.put(
+          "parley.backup.folder", Files.createDirectories(curlHome.resolve("backups")).toString());
+    }
     if (!shared.containsKey("parley.archive.url")) {
       shared.put(
           "parley.archive.url", Files.createDirectories(curlHome.resolve("archive")).toString());
@@ -267,10 +271,22 @@ public final class Cluster {
     }
     text.append(" -H 'Content-Type: application/json' -d '{\"hello\":\"world\"}' ")
         .append(nodes.get(0).url())
-        .append("/log/entries\n       java -jar '")
-        .append(cli)
-        .append("' --help\nStop:  Ctrl-C\n");
+        .append("/log/entries\n\n       export PARLEY_URL=http://127.0.0.1:")
+        .append(settings.httpPort())
+        .append(
+            ownAdmin
+                ? " PARLEY_USER=admin PARLEY_PASSWORD_FILE="
+                    + quoted(curlHome.resolve("admin-password"))
+                : " PARLEY_USER=USER PARLEY_PASSWORD_FILE=FILE")
+        .append("\n       parley() { java -jar ")
+        .append(quoted(cli))
+        .append(" \"$@\"; }\n       parley status   # or --help\n\nStop:  Ctrl-C\n");
     System.out.println(text);
+  }
+
+  /** For a POSIX shell. */
+  private static String quoted(Path path) {
+    return "'" + path.toString().replace("'", "'\\''") + "'";
   }
 
   private void demonstrate() throws IOException, RunFailure {

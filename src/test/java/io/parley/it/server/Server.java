@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.parley.it.support.Admin;
 import io.parley.it.support.NodeClient;
+import io.parley.run.Database;
 import io.parley.run.NodeSpec;
 import io.parley.run.Secrets;
 import io.parley.run.ServerProduct;
@@ -57,6 +58,9 @@ public final class Server {
             .collect(joining(",")));
     settings.putIfAbsent("parley.cluster.secret-file", linkToSecret(name).toString());
     settings.putIfAbsent("parley.archive.url", archive().toString());
+    if (setup.installation().database() == Database.H2) {
+      settings.putIfAbsent("parley.backup.folder", Nodes.folder("backups").toString());
+    }
     if (!settings.containsKey("parley.admin-password-file")) {
       // Otherwise each start would hash the password at full cost.
       settings.putIfAbsent("parley.users-file", Admin.users().toString());
