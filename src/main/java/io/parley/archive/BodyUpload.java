@@ -93,7 +93,7 @@ final class BodyUpload {
     try (Transfers transfers = uploads.transfers()) {
       for (List<EntrySummary> block : blocks) {
         long end = WholeLogs.last(block).version();
-        upload(transfers, part, block.get(0).version() - 1, end);
+        upload(run, transfers, part, block.get(0).version() - 1, end);
         transfers.then(
             () -> {
               noteCopies(run, block);
@@ -108,7 +108,7 @@ final class BodyUpload {
     }
   }
 
-  private void upload(Transfers transfers, Part part, long after, long upTo) {
+  private void upload(Run run, Transfers transfers, Part part, long after, long upTo) {
     EntryFilter filter = EntryFilter.ALL.inStreams(List.of(new StreamPattern(part.stream())));
     List<Entry> shared = new ArrayList<>();
     for (long at = after; at < upTo; ) {
@@ -122,21 +122,25 @@ final class BodyUpload {
         if (Layout.isShared(entry)) {
           shared.add(entry);
         } else {
-          transfers.add(() -> ensure(List.of(entry)));
+          transfers.add(() -> ensure(run, List.of(entry)));
         }
       }
       at = WholeLogs.last(page).version();
     }
     if (!shared.isEmpty()) {
-      transfers.add(() -> ensure(shared));
+      transfers.add(() -> ensure(run, shared));
     }
   }
 
-  private void ensure(List<Entry> entries) {
+  private void ensure(Run run, List<Entry> entries) {
+    String key = Layout.body(entries.get(0));
     uploads.update(
-        Layout.body(entries.get(0)),
+        key,
         present -> {
-          SortedMap<Long, BodyObject.Item> items = intact(present);
+          SortedMap<Long, BodyObject.Item> items =
+              present != null && entries.stream().anyMatch(Entry::isArchived)
+                  ? BodyObject.decode(uploads.objects, key, present)
+                  : intact(present);
           boolean changed = false;
           for (Entry entry : entries) {
             Entry stored =
@@ -145,6 +149,12 @@ final class BodyUpload {
                     .orElse(null);
             Entry wanted = wanted(entry, stored);
             if (stored == null || stored.hasBody() != wanted.hasBody()) {
+              if (!wanted.hasBody()
+                  && !CheckedObjects.isLost(wanted)
+                  && !node.records.isErasedForGood(wanted, run::isStable)) {
+                throw ArchiveException.behind(
+                    uploads.objects, key + " waits for all peers to have an erasure or expiry");
+              }
               items.put(entry.sequence(), BodyObject.Item.of(wanted));
               changed = true;
             }

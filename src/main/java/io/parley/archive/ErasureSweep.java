@@ -58,15 +58,13 @@ final class ErasureSweep {
     List<ErasureCell> waiting =
         node.records
             .erasures()
-            .filter(
-                one ->
-                    one.version() > run.progress.erasures(one.origin())
-                        && one.version() <= run.input.state().version(one.origin()))
+            .filter(one -> one.version() > run.progress.erasures(one.origin()))
             .toList();
     pending = waiting.size();
+    List<ErasureCell> stable = waiting.stream().filter(run::isStable).toList();
     if (ranges.isEmpty()
-        && (damage == null || pending != applying.size() || run.hasPassed(RETRY, began))) {
-      begin(run, logs, waiting);
+        && (damage == null || stable.size() != applying.size() || run.hasPassed(RETRY, began))) {
+      begin(run, logs, stable);
     }
     run.each(
         List.of(ranges),
@@ -116,10 +114,7 @@ final class ErasureSweep {
         unlessDamaged(
             () -> page.addAll(node.logs.headers(range.origin(), range.after(), range.upTo())));
     page.stream()
-        .filter(
-            entry ->
-                node.records.erasures(entry).stream()
-                    .anyMatch(one -> applying.contains(one.stamp())))
+        .filter(entry -> erasures(entry).findAny().isPresent())
         .collect(Collectors.groupingBy(Layout::body, TreeMap::new, Collectors.toList()))
         .forEach((key, headers) -> unlessDamaged(() -> erase(key, headers)));
     ranges.remove();
@@ -157,11 +152,20 @@ final class ErasureSweep {
                           Optional.ofNullable(items.get(header.sequence()))
                               .flatMap(item -> item.complete(header))
                               .filter(Entry::hasBody)
-                              .flatMap(node.records::removed)
+                              .flatMap(
+                                  entry ->
+                                      erasures(entry)
+                                          .filter(one -> one.covers(entry))
+                                          .findFirst()
+                                          .map(one -> entry.without(one.absence())))
                               .stream())
                   .toList();
           erased.forEach(entry -> items.put(entry.sequence(), BodyObject.Item.of(entry)));
           return erased.isEmpty() ? null : BodyObject.encode(items.values());
         });
+  }
+
+  private Stream<ErasureCell> erasures(Entry entry) {
+    return node.records.erasures(entry).stream().filter(one -> applying.contains(one.stamp()));
   }
 }

@@ -32,14 +32,17 @@ final class ExpirySweep {
   private record BodiesSwept(ExpiryCell expiry, long uploaded, long verified) {}
 
   private record HeadersSwept(
-      List<ExpiryCell> expiries, List<Tally> tallies, LogMark start, long uploaded) {}
+      List<ExpiryCell> expiries, List<Tally> tallies, LogMark start, long stable, long uploaded) {}
 
   private final Uploads uploads;
   private final ObjectStore objects;
   private final ArchiveReader node;
   private final HeaderUpload headers;
+  private final StartMarker marker;
   private final Map<Part, BodiesSwept> sweptBodies = new HashMap<>();
   private final Map<Origin, HeadersSwept> sweptHeaders = new HashMap<>();
+  private final StableCells<Part, ExpiryCell> expiries = new StableCells<>();
+  private final StableCells<Origin, ArchiveStartCell> starts = new StableCells<>();
   private long began;
 
   ExpirySweep(Uploads uploads, ArchiveReader node, HeaderUpload headers) {
@@ -47,6 +50,7 @@ final class ExpirySweep {
     this.objects = uploads.objects;
     this.node = node;
     this.headers = headers;
+    this.marker = new StartMarker(uploads, node);
   }
 
   void run(Run run) {
@@ -56,10 +60,14 @@ final class ExpirySweep {
       sweptHeaders.clear();
     }
     SortedSet<Origin> logs = run.logs();
+    run.each(logs, origin -> marker.follow(run, origin));
     logs.removeIf(origin -> RemovalRecords.of(run.expiries, origin).isEmpty());
     run.each(
         logs.stream().flatMap(origin -> RemovalRecords.of(run.expiries, origin).stream()).toList(),
-        expiry -> bodies(run, expiry));
+        latest ->
+            expiries
+                .get(run, new Part(latest.upTo().origin(), latest.name()), latest)
+                .ifPresent(expiry -> bodies(run, expiry)));
     run.each(logs, origin -> headers(run, origin));
   }
 
@@ -137,13 +145,21 @@ final class ExpirySweep {
             List.copyOf(RemovalRecords.of(run.expiries, origin)),
             List.copyOf(RemovalRecords.of(run.tallies, origin)),
             node.records.start(origin),
+            node.records
+                .startCell(origin)
+                .flatMap(latest -> starts.get(run, origin, latest))
+                .map(cell -> cell.start().size())
+                .orElse(0L),
             run.progress.headers(origin).size());
     if (now.equals(sweptHeaders.get(origin))) {
       return;
     }
     long signed = headers.check(run, origin);
     // The last block stays, so that the signed head can still be checked.
-    long before = Math.min(now.start().size(), signed - 1) / Tile.WIDTH;
+    long before = Math.min(now.stable(), signed - 1) / Tile.WIDTH;
+    if (before > 0) {
+      marker.raise(origin, before * Tile.WIDTH);
+    }
     boolean more =
         before > 0
             && (delete(origin, "tile/entries/", Tile::parseBundle, before)

@@ -3,6 +3,7 @@ package io.parley.archive;
 import io.parley.crdt.Origin;
 import io.parley.head.Head;
 import io.parley.head.HeadsState;
+import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntrySummary;
@@ -14,6 +15,7 @@ import io.parley.retention.ArchiveProgress;
 import io.parley.tlog.Bundle;
 import io.parley.tlog.SignedNote;
 import io.parley.tlog.Tile;
+import io.parley.tlog.TiledTree;
 import io.parley.tlog.TreeHead;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -105,17 +107,42 @@ final class HeaderUpload {
       throw ArchiveException.damaged(objects, key, "is damaged: " + e.getMessage());
     }
     OriginState log = node.logs.published().of(origin);
-    if (head.size() > log.log().size()) {
-      throw ArchiveException.behind(objects, key + " covers entries that this node does not have");
-    }
-    if (head.size() >= log.pruning().firstSequence()
-        && !node.localTiles.tree(origin, head.size()).root().equals(head.root())) {
+    if (!matches(log, head)) {
       throw ArchiveException.damaged(
           objects,
           key,
           "does not match this node's log. A copy of this cluster may use the same archive");
     }
     return new Published(head.size(), note.signatures().size(), run.input.now());
+  }
+
+  /**
+   * The archive is ahead of a node that lags, and stays ahead of a cluster that was restored from
+   * backups.
+   */
+  private boolean matches(OriginState log, TreeHead head) {
+    long size = log.log().size();
+    if (head.size() <= size) {
+      return head.size() < log.pruning().firstSequence()
+          || node.localTiles.tree(log.origin(), head.size()).root().equals(head.root());
+    }
+    return size == 0
+        || new TiledTree(tile -> download(log.origin(), tile), head.size())
+            .consistency(size)
+            .verify(log.log().root(), head.root());
+  }
+
+  private List<Hash> download(Origin origin, Tile tile) {
+    String key = Layout.tile(origin, tile);
+    return objects
+        .get(key)
+        .map(ObjectStore.Stored::bytes)
+        .filter(bytes -> bytes.length == tile.width() * Hash.SIZE)
+        .map(Tile::decode)
+        .orElseThrow(
+            () ->
+                ArchiveException.behind(
+                    objects, "it is ahead of this node, and lacks " + key + " to compare both"));
   }
 
   void run(Run run) {
@@ -130,8 +157,9 @@ final class HeaderUpload {
     boolean wanted = run.wanted.containsKey(origin);
     if (wanted || run.hasPassed(RECHECK, published.getOrDefault(origin, NONE).read())) {
       long signed = check(run, origin);
-      if (wanted && signed - signed % Tile.WIDTH > Math.max(done.size(), first(origin).size())) {
-        blocks(run, origin, signed, signed);
+      long size = Math.min(signed, run.input.state().of(origin).log().size());
+      if (wanted && size - size % Tile.WIDTH > Math.max(done.size(), first(origin).size())) {
+        blocks(run, origin, size, signed);
         return;
       }
     }
@@ -282,12 +310,14 @@ final class HeaderUpload {
     }
     byte[] note = head.note().toString().getBytes(StandardCharsets.UTF_8);
     Published mine = parse(run, origin, note);
+    AtomicBoolean sent = new AtomicBoolean();
     uploads.update(
         Layout.checkpoint(origin),
         present -> {
           Published theirs = parse(run, origin, present);
-          return theirs.size() < mine.size()
-                  || (theirs.size() == mine.size() && theirs.signatures() < mine.signatures())
+          // An equal head with other bytes may be this node's upload, with a damaged signature.
+          boolean better = theirs.signatures() < mine.signatures() + (sent.getAndSet(true) ? 1 : 0);
+          return theirs.size() < mine.size() || (theirs.size() == mine.size() && better)
               ? note
               : null;
         });

@@ -21,6 +21,14 @@ public final class Layout {
     return origin + "/checkpoint";
   }
 
+  /**
+   * The number of expired entries whose headers are deleted, as a line of text. Absent if there are
+   * none.
+   */
+  public static String start(Origin origin) {
+    return origin + "/start";
+  }
+
   public static String tile(Origin origin, Tile tile) {
     return origin + "/" + tile.path();
   }

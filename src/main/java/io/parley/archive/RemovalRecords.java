@@ -1,8 +1,10 @@
 package io.parley.archive;
 
 import io.parley.crdt.Origin;
+import io.parley.replica.Absence;
 import io.parley.replica.ArchiveCell;
 import io.parley.replica.ArchiveStartCell;
+import io.parley.replica.Cell;
 import io.parley.replica.CellKind;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
@@ -13,6 +15,7 @@ import io.parley.replica.NamedCell;
 import io.parley.replica.Removals;
 import io.parley.replica.Replica;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collector;
 import java.util.stream.Collectors;
@@ -61,7 +65,7 @@ final class RemovalRecords {
 
   private final Cached<ArchiveCell, SortedMap<Part, ArchiveCell>> archived;
   private final Cached<ExpiryCell, SortedMap<Part, ExpiryCell>> expiries;
-  private final Cached<ArchiveStartCell, Map<String, LogMark>> starts;
+  private final Cached<ArchiveStartCell, Map<String, ArchiveStartCell>> starts;
   private final Cached<ErasureCell, Map<String, List<ErasureCell>>> erasures;
 
   RemovalRecords(Replica replica) {
@@ -71,7 +75,7 @@ final class RemovalRecords {
         new Cached<>(
             replica,
             ArchiveStartCell.KIND,
-            Collectors.toMap(ArchiveStartCell::name, ArchiveStartCell::start, LogMark::max));
+            Collectors.toMap(ArchiveStartCell::name, cell -> cell, RemovalRecords::winner));
     erasures = new Cached<>(replica, ErasureCell.KIND, Collectors.groupingBy(ErasureCell::name));
   }
 
@@ -80,8 +84,12 @@ final class RemovalRecords {
     return Collectors.toMap(
         cell -> new Part(upTo.apply(cell).origin(), cell.name()),
         cell -> cell,
-        (one, other) -> one.replaces(other) ? one : other,
+        RemovalRecords::winner,
         TreeMap::new);
+  }
+
+  private static <C extends NamedCell> C winner(C one, C other) {
+    return one.replaces(other) ? one : other;
   }
 
   SortedMap<Part, ArchiveCell> archived() {
@@ -99,7 +107,11 @@ final class RemovalRecords {
 
   /** See {@link ArchiveStartCell}. */
   LogMark start(Origin origin) {
-    return starts.get().getOrDefault(origin.toString(), LogMark.ZERO);
+    return startCell(origin).map(ArchiveStartCell::start).orElse(LogMark.ZERO);
+  }
+
+  Optional<ArchiveStartCell> startCell(Origin origin) {
+    return Optional.ofNullable(starts.get().get(origin.toString()));
   }
 
   Stream<ErasureCell> erasures() {
@@ -121,6 +133,25 @@ final class RemovalRecords {
   Optional<Entry> removed(Entry entry) {
     return Removals.absence(
             entry, expiries().get(new Part(entry.origin(), entry.stream())), () -> erasures(entry))
+        .or(() -> repeatedErasure(entry))
         .map(entry::without);
+  }
+
+  /**
+   * After a restore from a backup, an erasure is requested again, with another time than the
+   * archive has.
+   */
+  private Optional<Absence> repeatedErasure(Entry entry) {
+    return entry.absence() != null && entry.absence().cause() == Absence.Cause.ERASED
+        ? erasures(entry).stream()
+            .max(Comparator.comparingLong(ErasureCell::timestamp))
+            .map(ErasureCell::absence)
+        : Optional.empty();
+  }
+
+  /** Whether a stable erasure is the cause of an absent body. See {@link StableCells}. */
+  boolean isErasedForGood(Entry entry, Predicate<Cell> stable) {
+    return erasures(entry).stream()
+        .anyMatch(one -> stable.test(one) && one.absence().equals(entry.absence()));
   }
 }

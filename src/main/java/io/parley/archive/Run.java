@@ -1,6 +1,7 @@
 package io.parley.archive;
 
 import io.parley.crdt.Origin;
+import io.parley.replica.Cell;
 import io.parley.replica.EntrySummary;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.LocalRecord;
@@ -59,6 +60,10 @@ final class Run {
     removals.archived().forEach((part, cell) -> tallies.put(part, Tally.of(cell)));
     this.committed = new TreeMap<>(tallies);
     input.blocked().forEach(origin -> wanted.put(origin, new HashSet<>()));
+  }
+
+  boolean isStable(Cell cell) {
+    return cell.version() <= input.stable().get(cell.origin());
   }
 
   Tally tally(Part part) {

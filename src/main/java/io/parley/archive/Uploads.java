@@ -32,16 +32,25 @@ final class Uploads {
   /** Returns once a read has shown content that needs no change. */
   void update(String key, Change change) {
     byte[] written = null;
+    boolean accepted = false;
     for (int tries = 0; tries < MAX_TRIES; tries++) {
       ObjectStore.Stored stored = objects.get(key).orElse(null);
       if (stored != null && Arrays.equals(stored.bytes(), written)) {
         return;
       }
-      written = change.of(stored == null ? null : stored.bytes());
+      try {
+        written = change.of(stored == null ? null : stored.bytes());
+      } catch (ArchiveException e) {
+        // After a damaged upload, what was sent may be the only intact copy.
+        if (!accepted || e.kind() != ArchiveException.Kind.DAMAGED) {
+          throw e;
+        }
+      }
       if (written == null) {
         return;
       }
-      if (objects.put(key, written, stored == null ? null : stored.tag())) {
+      accepted = objects.put(key, written, stored == null ? null : stored.tag());
+      if (accepted) {
         count.incrementAndGet();
         bytes.addAndGet(written.length);
       }

@@ -1,0 +1,118 @@
+package io.parley.archive;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.ArchiveStartCell;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.LogMark;
+import io.parley.replica.LogStart;
+import io.parley.tlog.Tile;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notes in the archive which headers have expired. A cluster that was restored from older backups
+ * could not plan that expiry again without them.
+ */
+final class StartMarker {
+  private final Uploads uploads;
+  private final ArchiveReader node;
+
+  /** By log, where it began when the marker was read. */
+  private final Map<Origin, LogMark> followed = new HashMap<>();
+
+  StartMarker(Uploads uploads, ArchiveReader node) {
+    this.uploads = uploads;
+    this.node = node;
+  }
+
+  /** Call it before deleting the headers. */
+  void raise(Origin origin, long size) {
+    uploads.update(
+        Layout.start(origin),
+        present ->
+            parse(present) < size ? (size + "\n").getBytes(StandardCharsets.US_ASCII) : null);
+  }
+
+  private static long parse(byte @Nullable [] bytes) {
+    String text = bytes == null ? "" : new String(bytes, StandardCharsets.US_ASCII);
+    return text.matches("[0-9]{1,15}\n")
+        ? Long.parseLong(text.strip()) / Tile.WIDTH * Tile.WIDTH
+        : 0;
+  }
+
+  /**
+   * Records the expiry of what is gone both here and there, if the streams' policies can explain
+   * it.
+   */
+  void follow(Run run, Origin origin) {
+    LogStart cut = node.logs.cut(run.input.state(), origin);
+    LogMark first = node.logs.first(origin);
+    if (cut == null
+        || first.size() >= cut.size()
+        || first.equals(followed.get(origin))
+        || run.input.stable().get(origin) < cut.version()) {
+      return;
+    }
+    long size =
+        Math.min(
+            cut.size(),
+            parse(
+                uploads
+                    .objects
+                    .get(Layout.start(origin))
+                    .map(ObjectStore.Stored::bytes)
+                    .orElse(null)));
+    if (size <= first.size()
+        || uploads
+            .objects
+            .get(Layout.bundle(origin, new Tile(0, size / Tile.WIDTH - 1, Tile.WIDTH)))
+            .isPresent()) {
+      followed.put(origin, first);
+      return;
+    }
+    LogMark start =
+        size == cut.size()
+            ? LogMark.of(cut)
+            : node.headers(origin, size, size + 1).stream()
+                .map(next -> new LogMark(size, next.version() - 1, next.timestamp() - 1))
+                .findFirst()
+                .orElse(first);
+    List<Part> parts =
+        run.tallies.keySet().stream()
+            .filter(
+                part ->
+                    part.origin().equals(origin)
+                        && !run.tally(part).isEmpty()
+                        && run.tally(part).from() <= start.version())
+            .toList();
+    if (!parts.stream().allMatch(part -> mayHaveExpired(run, part))) {
+      throw ArchiveException.damaged(
+          uploads.objects,
+          Layout.start(origin),
+          "says that "
+              + size
+              + " entries have expired, which the retention of their streams does not explain");
+    }
+    for (Part part : parts) {
+      EntryRef last = new EntryRef(origin, Math.min(start.version(), run.tally(part).upTo()));
+      run.cells.add(stamp -> new ExpiryCell(stamp, part.stream(), last, null, start.timestamp()));
+    }
+    run.cells.add(stamp -> new ArchiveStartCell(stamp, origin.toString(), start));
+  }
+
+  /** Entries that were lost with the restore may have exceeded any count. */
+  private static boolean mayHaveExpired(Run run, Part part) {
+    return run.input.policies().stream()
+        .filter(policy -> policy.name().equals(part.stream()))
+        .flatMap(policy -> Stream.of(policy.retention(), policy.hardLimit()))
+        .anyMatch(
+            limits ->
+                limits.isExceeded(
+                    run.input.now() - run.tally(part).first(), Long.MAX_VALUE, Long.MAX_VALUE));
+  }
+}
