@@ -20,6 +20,10 @@ final class SettingNames {
   private static final Pattern OF_OTHERS =
       Pattern.compile("parley[._](db|client)[._].*", Pattern.CASE_INSENSITIVE);
 
+  /** The command line tool's variables, which a shell may also pass to a server. */
+  private static final Pattern OF_THE_COMMAND =
+      Pattern.compile("PARLEY_(URL|USER|PASSWORD|PASSWORD_FILE|NEW_PASSWORD|TOKEN_FILE|CACERT)");
+
   private SettingNames() {}
 
   /**
@@ -39,6 +43,7 @@ final class SettingNames {
         (variable, value) -> {
           if (variable.startsWith("PARLEY_")
               && !OF_OTHERS.matcher(variable).matches()
+              && !OF_THE_COMMAND.matcher(variable).matches()
               && !knownVariables.contains(variable)
               && !SERVICE_LINK.matcher(variable).matches()
               && !SERVICE_ADDRESS.matcher(value).matches()) {

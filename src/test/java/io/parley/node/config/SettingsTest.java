@@ -149,6 +149,9 @@ class SettingsTest {
             "PARLEY_HZ_PORT_5701_TCP_ADDR", "10.0.0.2"));
     SettingNames.refuseUnknown(
         List.of("parley.client.user", "parley.db.url"), Map.of("PARLEY_CLIENT_USER", "shop"));
+    SettingNames.refuseUnknown(
+        List.of("parley.url"),
+        Map.of("PARLEY_URL", "http://n1", "PARLEY_USER", "admin", "PARLEY_PASSWORD_FILE", "/p"));
     assertRefused("PARLEY_PORT", List.of(), Map.of("PARLEY_PORT", "8080"));
   }
 
