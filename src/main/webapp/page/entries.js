@@ -10,7 +10,7 @@ import {messageOf} from './view.js';
 /** @import {OnErased} from './erase.js' */
 /** @import {Column} from './table.js' */
 /** @import {View} from './view.js' */
-/** @typedef {{rows: Row[], more: boolean}} Page */
+/** @typedef {{rows: Row[], more: boolean, archived?: boolean}} Page */
 
 const PAGE_SIZE = 100;
 
@@ -34,6 +34,9 @@ export function entryPanel(view, {columns, none, draw}) {
   let following = new AbortController();
   let search = '';
   let rejection = '';
+
+  /** Why the archive cannot supply the first page. */
+  let unreadable = '';
   const open = new Set();
 
   /** Counts changes of page, so that only the latest takes effect. */
@@ -61,13 +64,14 @@ export function entryPanel(view, {columns, none, draw}) {
       button(paused ? 'Resume' : 'Pause', paused ? resume : pause, {disabled: !page}),
       pager(),
     ];
-    return panel({title: 'Entries', tools}, page ? content(page, found) : loading());
+    return panel({title: 'Entries', tools}, page ? content(page, found) : unreadable ? empty('These entries need the archive', `${unreadable} The page keeps trying.`) : loading());
   }
 
   /** @type {(page: Page, found: Row[]) => unknown} */
   function content(page, found) {
+    const archived = page.archived && !page.more && empty('Older entries are in the archive', 'This list leaves them out. Read them with the feed.');
     if (page.rows.length === 0) {
-      return pages.length > 1 ? empty('No older entries', 'They have expired or were erased.') : none();
+      return archived || (pages.length > 1 ? empty('No older entries', 'They have expired or were erased.') : none());
     }
     const rows = table(found, {
       label: 'Entries',
@@ -77,6 +81,7 @@ export function entryPanel(view, {columns, none, draw}) {
     });
     return [
       found.length > 0 ? rows : empty('No matches on this page', 'The filter searches one page at a time.'),
+      archived && el('div', {}, archived),
       footer(hint(`Page ${pages.length} · ${search ? `${found.length} of ` : ''}${count(page.rows.length, 'entry', 'entries')}`), pager()),
     ];
   }
@@ -98,6 +103,7 @@ export function entryPanel(view, {columns, none, draw}) {
   }
 
   function resume() {
+    unreadable = '';
     turns++;
     following = new AbortController();
     // A page that was out of sight may hold erased payloads.
@@ -207,6 +213,9 @@ export function entryPanel(view, {columns, none, draw}) {
     if (query.size > 0 && isInvalid(failure)) {
       rejection = messageOf(failure);
       pause();
+    } else if (pages.length === 0 && needsArchive(failure)) {
+      unreadable = messageOf(failure).replace(/\.?$/, '.');
+      draw();
     } else if (!isCut(failure)) {
       // After a 410, the next attempt starts above the cut.
       view.tell(follow, failure);
@@ -238,14 +247,17 @@ export const isInvalid = failure => failure instanceof Refusal && failure.status
 /** @param {unknown} failure */
 const isCut = failure => failure instanceof Refusal && failure.status === 410;
 
+/** @param {unknown} failure */
+const needsArchive = failure => failure instanceof Refusal && failure.problem.type === 'urn:parley:problem:archive-unavailable';
+
 /** @param {Row} row */
 const textOf = row => [row.line ?? absenceOf(row)?.textContent, row.origin, row.mediaType, row.stream, row.key, row.writer].join(' ').toLowerCase();
 
 /** @type {(selection: URLSearchParams, signal: AbortSignal, before?: string) => Promise<Page & {feed: string}>} */
 async function read(selection, signal, before) {
   const query = new URLSearchParams([...selection, ...Object.entries({limit: String(PAGE_SIZE), ...(before && {before})})]);
-  const {items, more, feed} = exact(await (await call('GET', `log/latest?${query}`, {signal})).text());
-  return {rows: items.map(rowOf), more, feed};
+  const {items, more, feed, archived} = exact(await (await call('GET', `log/latest?${query}`, {signal})).text());
+  return {rows: items.map(rowOf), more, feed, archived};
 }
 
 /** @type {(selection: URLSearchParams, signal: AbortSignal, last: Row) => Promise<Page>} */

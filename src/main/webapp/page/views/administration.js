@@ -3,6 +3,7 @@ import {el} from '../dom.js';
 import {table} from '../table.js';
 import {count, number, seconds} from '../text.js';
 import {badge, button, empty, field, footer, heading, input, loading, panel, submit, toolbar} from '../ui.js';
+import {backups} from './backups.js';
 import {reachability} from './health.js';
 import {users} from './users.js';
 
@@ -10,11 +11,11 @@ import {users} from './users.js';
 /** @import {Change} from './users.js' */
 /** @typedef {{node: string, state: string, address?: string, protocol?: number}} Peer */
 
-const SOURCES = ['users?limit=1000', 'peers?limit=1000', 'gossip', 'checkpoints/policy', 'replica/verification'];
+const SOURCES = ['users?limit=1000', 'peers?limit=1000', 'gossip', 'checkpoints/policy', 'replica/verification', 'backups'];
 
 /** @param {View} view */
 export function administration(view) {
-  const title = () => heading('Administration', 'Users, peers and runtime settings');
+  const title = () => heading('Administration', 'Users, peers, backups and runtime settings');
   let changing = 0;
 
   /** @type {Change} */
@@ -34,12 +35,13 @@ export function administration(view) {
     if (changing > 0) {
       return;
     }
-    const [accounts, nodes, settings, rules, progress] = await Promise.all(SOURCES.map(where => get(where, {signal: view.signal})));
+    const [accounts, nodes, settings, rules, progress, copies] = await Promise.all(SOURCES.map(where => get(where, {signal: view.signal})));
     view.show(
       title(),
       users(view, accounts.items, change),
       peers(view, nodes.items, change),
       el('div', {class: 'columns'}, gossip(view, settings, change), policy(view, rules, change)),
+      backups(view, copies, change),
       verification(view, progress),
     );
   });

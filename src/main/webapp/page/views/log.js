@@ -23,7 +23,7 @@ export function log(view) {
   function draw() {
     view.show(
       heading('Log', 'Entries from all nodes, newest first', appendButton(view, {stream: 'default'})),
-      cut > 0 && notice('info', `Retention has cut ${count(cut, 'older entry', 'older entries')}. See `, el('a', {href: '#storage'}, 'where each log starts'), '.'),
+      cut > 0 && notice('info', `${count(cut, 'older entry has', 'older entries have')} expired or moved to the archive. See `, el('a', {href: '#storage'}, 'where each log starts'), '.'),
       entries.render(),
     );
   }

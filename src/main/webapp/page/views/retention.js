@@ -1,4 +1,4 @@
-/** Showing and changing a stream's retention, hard limit and ban on erasure. */
+/** Showing and changing a stream's retention, hard limit, archive policy and ban on erasure. */
 
 import {Refusal, get, path, send} from '../client.js';
 import {el} from '../dom.js';
@@ -8,7 +8,8 @@ import {button, checkbox, field, hint, input, notice} from '../ui.js';
 
 /** @import {View} from '../view.js' */
 /** @typedef {{age?: string, entries?: number, bytes?: number}} Limits */
-/** @typedef {{name: string, retention?: Limits, hardLimit?: Limits, erasable: boolean}} Policy */
+/** @typedef {'retention' | 'hardLimit' | 'archive'} Group */
+/** @typedef {{name: string, retention?: Limits, hardLimit?: Limits, archive?: Limits, erasable: boolean}} Policy */
 
 const TIME_UNITS = {d: 86_400, h: 3600, m: 60, s: 1};
 const BINARY_UNITS = {TiB: 2 ** 40, GiB: 2 ** 30, MiB: 2 ** 20, KiB: 2 ** 10, B: 1};
@@ -50,7 +51,7 @@ const fieldValues = ({age, entries, bytes} = {}) => ({
 export const limitsText = ({age, entries, bytes} = {}) =>
   [age && ageText(age), entries !== undefined && count(entries, 'entry', 'entries'), bytes !== undefined && size(bytes)].filter(Boolean).join(' · ');
 
-/** @type {(policy: Policy, group: 'retention' | 'hardLimit', title: string, help: string) => HTMLElement} */
+/** @type {(policy: Policy, group: Group, title: string, help: string) => HTMLElement} */
 function limitFields(policy, group, title, help) {
   const values = fieldValues(policy[group]);
   /** @type {(name: string, attributes?: object) => HTMLElement} */
@@ -72,7 +73,7 @@ function limitFields(policy, group, title, help) {
 
 /**
  * Only the edited limits, so that another administrator's changes stay.
- * @type {(form: FormData, policy: Policy, group: 'retention' | 'hardLimit') => object | undefined}
+ * @type {(form: FormData, policy: Policy, group: Group) => object | undefined}
  */
 function limitChanges(form, policy, group) {
   const before = fieldValues(policy[group]);
@@ -87,15 +88,17 @@ function limitChanges(form, policy, group) {
 export function editPolicy(view, policy, onSaved) {
   const {name, erasable} = policy;
   const content = [
-    el('p', {}, 'The oldest entries expire on all nodes when any limit is exceeded. An empty field sets no limit.'),
-    limitFields(policy, 'retention', 'Retention', 'Keeps what a peer, a consumer group or a kept state still needs.'),
+    el('p', {}, 'A limit applies to the oldest entries, on all nodes. An empty field sets no limit.'),
+    limitFields(policy, 'retention', 'Retention', 'Drops entries, archived ones too, unless a peer, a consumer group or a kept state still needs them.'),
     limitFields(policy, 'hardLimit', 'Hard limit', 'Drops entries even if they are still needed.'),
+    limitFields(policy, 'archive', 'Archive after', 'Moves entries to the archive, where they stay readable.'),
     checkbox('Forbid erasure permanently', {name: 'forbid', checked: !erasable, disabled: !erasable}),
   ];
   view.dialog({title: `Retention of ${name}`, verb: 'Save', content}, async form => {
     const patch = {
       retention: limitChanges(form, policy, 'retention'),
       hardLimit: limitChanges(form, policy, 'hardLimit'),
+      archive: limitChanges(form, policy, 'archive'),
       erasable: form.has('forbid') ? false : undefined,
     };
     if (Object.values(patch).every(change => change === undefined)) {

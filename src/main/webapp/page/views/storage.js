@@ -4,14 +4,16 @@ import {List} from '../list.js';
 import {table} from '../table.js';
 import {count, number, size} from '../text.js';
 import {badge, button, empty, filter, footer, heading, hint, loading, notice, originName, panel, timestamp, toolbar} from '../ui.js';
+import {archivePanel, totalsText} from './archive.js';
 import {holdPanel, keepsPayloads} from './holds.js';
 import {editPolicy, limitsText, policyButton} from './retention.js';
 
 /** @import {Column} from '../table.js' */
 /** @import {View} from '../view.js' */
+/** @import {Archive, Totals} from './archive.js' */
 /** @import {Hold} from './holds.js' */
 /** @import {Policy} from './retention.js' */
-/** @typedef {Policy & {entries: number, bytes: number, heldBy: {kind: string}[]}} Stream */
+/** @typedef {Policy & Totals & {archived?: Totals, heldBy: {kind: string}[]}} Stream */
 /** @typedef {{origin: string, firstSequence: number}} LogStart */
 /** @typedef {{heldBy: Hold[], logs: LogStart[], pendingErasures: number, missingBodies: number, reconciling: boolean, wipePending: boolean}} Status */
 /** @typedef {{time: string, reason: string, by?: string, origin?: string, sequence?: number, keyHash?: string, stream?: string}} Erasure */
@@ -19,7 +21,7 @@ import {editPolicy, limitsText, policyButton} from './retention.js';
 const PAGE_SIZE = 20;
 
 /**
- * Storage and retention by stream, cut logs and erasures.
+ * Storage and retention by stream, the archive, cut logs and erasures.
  * @param {View} view
  */
 export function storage(view) {
@@ -30,6 +32,8 @@ export function storage(view) {
   let streams = [];
   /** @type {Status | undefined} */
   let status;
+  /** @type {Archive | undefined} */
+  let archive;
   let search = '';
   let limit = PAGE_SIZE;
 
@@ -43,9 +47,10 @@ export function storage(view) {
     view.show(
       head,
       progress(status),
+      archive && archivePanel(archive),
       streamPanel(),
       status.heldBy.length > 0 && holdPanel(status.heldBy),
-      cut.length > 0 && panel({title: 'Cut logs', description: 'Earlier entries are gone; the rest remains provable'}, logTable(cut)),
+      cut.length > 0 && panel({title: 'Cut logs', description: `Earlier entries are ${archive ? 'archived or ' : ''}gone; the rest remains provable`}, logTable(cut)),
       isAdmin && panel({title: 'Erasures'}, erasures.content(erasureTable(erasures.items), empty('No erasures', 'Erase an entry or a key in the Streams view.'))),
     );
   }
@@ -75,7 +80,8 @@ export function storage(view) {
 
   draw();
   const poll = view.every(2000, async () => {
-    [streams, status] = await Promise.all([streamsBySize(view.signal), get('retention', {signal: view.signal}), isAdmin && erasures.load()]);
+    const {signal} = view;
+    [streams, status, {archive}] = await Promise.all([streamsBySize(signal), get('retention', {signal}), get('status', {signal}), isAdmin && erasures.load()]);
     draw();
   });
 }
@@ -103,6 +109,7 @@ const streamColumns = total => [
   ['Share', one => share(one, total), 'share'],
   ['Retention', one => [limitsText(one.retention) || (one.hardLimit ? '–' : 'For ever'), one.heldBy.some(keepsPayloads) && [' ', badge('warning', 'Held up')]]],
   ['Hard limit', one => limitsText(one.hardLimit) || '–'],
+  ['Archive after', one => [limitsText(one.archive) || '–', one.archived && hint(`${totalsText(one.archived)} archived`)]],
   ['Erasure', one => (one.erasable ? 'Allowed' : 'Forbidden')],
 ];
 

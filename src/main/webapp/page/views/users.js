@@ -1,12 +1,12 @@
 import {path, renewPassword, send} from '../client.js';
 import {el} from '../dom.js';
 import {table} from '../table.js';
-import {button, field, input, panel, toolbar} from '../ui.js';
+import {badge, button, field, input, panel, toolbar} from '../ui.js';
 import {rightsFields, rightsOf} from './rights.js';
 
 /** @import {View} from '../view.js' */
 /** @import {Rights} from './rights.js' */
-/** @typedef {{name: string, roles: string[], scope: 'node' | 'cluster', rights?: Rights}} Account */
+/** @typedef {{name: string, roles: string[], scope: 'node' | 'cluster', rights?: Rights, needsPassword?: boolean}} Account */
 /** @typedef {<T>(request: () => Promise<T>) => Promise<T>} Change runs a request, then reloads the view */
 
 /** Each role includes those before it, except that an auditor is no monitor. */
@@ -21,6 +21,10 @@ export const ROLES = {
 /** @param {string} label */
 const passwordField = label =>
   field(label, input('password', {type: 'password', minlength: 12, autocomplete: 'new-password'}), '12 to 256 characters.');
+
+/** @param {Account} account */
+const passwordBadge = ({needsPassword}) =>
+  needsPassword && [' ', badge('warning', 'Needs a password', 'An import brings no passwords. Set one, or connect a node that has it.')];
 
 /** @param {string[]} granted */
 const roleFields = granted =>
@@ -117,7 +121,7 @@ export function users(view, accounts, change) {
       key: one => one.name,
       stacked: true,
       columns: [
-        ['Username', one => [el('strong', {}, one.name), one.name === view.user.name && el('span', {class: 'tag'}, 'you')]],
+        ['Username', one => [el('strong', {}, one.name), one.name === view.user.name && el('span', {class: 'tag'}, 'you'), passwordBadge(one)]],
         ['Roles', one => [one.roles.join(', '), one.rights && el('span', {class: 'tag'}, 'restricted')]],
         ['Scope', one => scopes[one.scope]],
         ['Actions', actions, 'actions'],

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.parley.it.Tier;
 import io.parley.retention.Hold;
 import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -30,7 +31,7 @@ class CutLogViewsTest {
     // Only the WAR has the chart library.
     respond("uPlot.esm.js", "export default {}");
     respond("v1", "{'node':'n1','playground':[],'caller':{'roles':['parley-reader']}}");
-    Stream.of("streams", "keys", "evidence")
+    Stream.of("streams", "keys", "evidence", "status")
         .forEach(path -> respond(path, "{'items':[],'witnesses':[]}"));
     String hold = "{'stream':'orders','kind':'%s','since':'" + TIME + "'}";
     respond(
@@ -54,7 +55,7 @@ class CutLogViewsTest {
     node.gone.add("before=");
     latest("'text':'the payload'");
     logIn("log");
-    page.see("Retention has cut 512 older entries");
+    page.see("512 older entries have expired");
     page.see("the payload");
     latest("'lost':{'time':'" + TIME + "'}");
     page.see("No node has the payload");
@@ -106,5 +107,50 @@ class CutLogViewsTest {
 
   private void respond(String path, String json) {
     node.responses.put(path, json.replace('\'', '"'));
+  }
+
+  @Test
+  void anUnavailableArchiveIsExplained() throws IOException {
+    respond(
+        "status",
+        """
+  {'archive':{'url':'s3://cold/parley','state':'unavailable','entries':1,'bytes':2048,
+  'problem':'Archive s3://cold/parley: connection refused','failingSince':'%s'}}
+  """
+            .formatted(TIME));
+    respond(
+        "streams",
+        """
+  {'items':[{'name':'orders','entries':9,'bytes':9000,'heldBy':[],'archive':{'age':'P7D'},
+  'archived':{'entries':1,'bytes':2048}}]}
+  """);
+    respond("latest", "{'type':'urn:parley:problem:archive-unavailable','detail':'It is down'}");
+    logIn("storage");
+    page.seeMatch(keyed("Archive"), ".*Writes go on.*connection refused.*Failing since.*");
+    page.seeMatch(keyed("orders"), ".*7d\\s+1 entry \\(2.0 KiB\\) archived.*");
+    assertEquals(List.of(), page.accessibilityViolations());
+    page.open("log", "It is down. The page keeps trying.");
+    respond("latest", "{'items':[],'more':false,'feed':'f','archived':true}");
+    page.see("Older entries are in the archive");
+  }
+
+  @Test
+  void failedBackupsAndUsersWithoutAPasswordAreMarked() {
+    respond("v1", "{'node':'n1','playground':[],'caller':{'roles':['parley-admin']}}");
+    Stream.of("peers", "gossip", "policy", "verification")
+        .forEach(path -> respond(path, "{'items':[],'statistics':{'rounds':1}}"));
+    respond("users", "{'items':[{'name':'ann','roles':[],'needsPassword':true}]}");
+    respond(
+        "backups",
+        """
+  {'available':true,'folder':'/b','keep':1,'overdue':true,'items':[
+  {'name':'b','state':'failed','started':'%s','bytes':'0','error':'The disk is full'}]}
+  """
+            .formatted(TIME));
+    logIn("administration");
+    page.see(keyed("ann"), "Needs a password");
+    page.seeMatch(keyed("Backups"), ".*1 backup in /b.*Overdue.*Failed\\s+The disk is full.*");
+    respond("backups", "{'available':false,'reason':'Use pg_dump'}");
+    page.see(keyed("Backups"), "Use pg_dump");
   }
 }

@@ -21,7 +21,9 @@ final class StubNode implements AutoCloseable {
   private static final Map<String, String> TYPES =
       Map.of("html", "text/html", "js", "text/javascript");
 
-  /** By the last segment of the path. Other requests get 503. */
+  /**
+   * By the last segment of the path. Problems, which begin with a type, and other requests get 503.
+   */
   final Map<String, String> responses = new ConcurrentHashMap<>();
 
   /** A request whose address contains one of these gets 410. */
@@ -61,7 +63,8 @@ final class StubNode implements AutoCloseable {
       exchange
           .getResponseHeaders()
           .set("Content-Type", TYPES.getOrDefault(path.replaceAll(".*\\.", ""), "text/plain"));
-      exchange.sendResponseHeaders(isGone ? 410 : text == null ? 503 : 200, body.length);
+      exchange.sendResponseHeaders(
+          isGone ? 410 : text == null || text.startsWith("{\"type\"") ? 503 : 200, body.length);
       exchange.getResponseBody().write(body);
     }
   }

@@ -1,0 +1,47 @@
+/** This node's latest backups, and the button that starts one. */
+
+import {send} from '../client.js';
+import {el} from '../dom.js';
+import {table} from '../table.js';
+import {capitalised, count, size, time} from '../text.js';
+import {badge, button, empty, panel, timestamp} from '../ui.js';
+
+/** @import {View} from '../view.js' */
+/** @import {Change} from './users.js' */
+/** @typedef {{name: string, state: 'running' | 'complete' | 'failed', started: string, bytes: string | number, percent: number, error?: string}} Backup */
+/** @typedef {{available: boolean, reason?: string, folder?: string, next?: string, keep: number, overdue: boolean, items: Backup[]}} Backups */
+
+/** @param {Backup} backup */
+function outcome({state, percent, error}) {
+  if (state === 'running') {
+    return el('div', {class: 'gauge'}, el('progress', {value: percent, max: 100, 'aria-label': 'Backup'}), `${percent}%`);
+  }
+  return state === 'complete' ? badge('good', 'Complete') : [badge('bad', 'Failed'), ' ', error];
+}
+
+/** @type {(view: View, status: Backups, change: Change) => HTMLElement} */
+export function backups(view, {available, reason = '', folder, next, keep, overdue, items}, change) {
+  if (!available) {
+    return panel({title: 'Backups'}, empty('Not available', capitalised(reason)));
+  }
+  const start = view.action(() => change(() => send('POST', 'backups')).then(() => 'Backup started.'));
+  const rows = table(items, {
+    label: 'Backups',
+    key: one => one.name,
+    stacked: true,
+    columns: [
+      ['File', one => el('code', {}, one.name), 'wide'],
+      ['Started', one => timestamp(one.started)],
+      ['Size', one => size(Number(one.bytes)), 'number'],
+      ['Status', outcome, 'fill wide'],
+    ],
+  });
+  return panel(
+    {
+      title: 'Backups',
+      description: `${view.user.node} keeps ${count(keep, 'backup')} in ${folder} · ${next ? `Next: ${time(next)}` : 'No schedule'}`,
+      tools: [overdue && badge('warning', 'Overdue'), button('Back up now', start, {disabled: items.some(one => one.state === 'running')})],
+    },
+    items.length > 0 ? rows : empty('No backups yet'),
+  );
+}
