@@ -629,7 +629,7 @@ paths:
       responses:
         '200':
           description: 'For each entry one event: its id is a cursor, its data is the entry as in the feed. The event `skipped` has only an id, after entries that were left out.
-            The event `cursor-expired` has the cursor to continue with as `first`, and ends the stream. A comment
+            The event `cursor-expired` has the cursor to continue with as `first`, and ends the stream. So does `archive-unavailable`, with a `detail`; reconnect. A comment
             about every 15 s keeps the stream alive.'
           content:
             text/event-stream:
@@ -5899,6 +5899,7 @@ components:
         entries: {type: integer, format: int64, description: 'With `confirmation-required`: the entries that would be dropped'}
         bytes: {type: integer, format: int64, description: 'With `confirmation-required`: the size of their payloads'}
         exact: {type: boolean, description: 'With `confirmation-required`: false if the numbers are lower bounds'}
+        archived: {type: integer, format: int64, description: 'With `confirmation-required`: at most this many archived entries would be dropped'}
         entry: {$ref: '#/components/schemas/Entry'}
         firstSequence: {type: integer, format: int64, description: 'With `expired`, below the cut: the first entry that this node has of the log'}
         name: {type: string, description: 'With `backup-running`: that backup'}
@@ -6102,11 +6103,20 @@ components:
           $ref: '#/components/schemas/Time'
         retention: {$ref: '#/components/schemas/RetentionLimits'}
         hardLimit: {$ref: '#/components/schemas/RetentionLimits'}
+        archive: {$ref: '#/components/schemas/RetentionLimits'}
+        archived: {$ref: '#/components/schemas/ArchivedTotals'}
         erasable: {type: boolean}
         heldBy: {type: array, items: {$ref: '#/components/schemas/RetentionHold'}}
+    ArchivedTotals:
+      type: object
+      description: The part of a stream's totals that is in the archive; absent if there is none
+      required: [entries, bytes]
+      properties:
+        entries: {type: integer, format: int64}
+        bytes: {type: integer, format: int64}
     RetentionLimits:
       type: object
-      description: The oldest entries expire when any limit is exceeded
+      description: The oldest entries expire, or move to the archive, when any limit is exceeded
       properties:
         age: {type: string, description: A duration, example: P30D}
         entries: {type: integer, format: int64}
@@ -6121,11 +6131,12 @@ components:
         bytes: {type: integer, format: int64, minimum: 1, nullable: true}
     StreamChange:
       type: object
-      description: A merge patch, in which null removes a limit. `retention` keeps what a peer, a group or a kept state still needs; `hardLimit` does not
+      description: A merge patch, in which null removes a limit. `retention` keeps what a peer, a group or a kept state still needs; `hardLimit` does not. `archive` is how much stays local
       additionalProperties: false
       properties:
         retention: {$ref: '#/components/schemas/RetentionLimitsChange'}
         hardLimit: {$ref: '#/components/schemas/RetentionLimitsChange'}
+        archive: {$ref: '#/components/schemas/RetentionLimitsChange'}
         erasable: {type: boolean, description: False is permanent}
     RetentionHold:
       type: object
@@ -6269,6 +6280,7 @@ components:
     EntryPage:
       type: object
       properties:
+        archived: {type: boolean, description: True if the list may leave out archived entries. The feed has them}
         items:
           type: array
           items:
@@ -6284,6 +6296,7 @@ components:
       type: object
       required: [items, feed]
       properties:
+        archived: {type: boolean, description: True if the list may leave out archived entries. The feed has them}
         items:
           type: array
           items:
@@ -7311,7 +7324,7 @@ components:
       properties:
         entries: {type: integer, format: int64}
         seconds: {type: number, format: double, description: The age of the oldest unprocessed entry}
-        exact: {type: boolean, description: False if the figures are lower limits}
+        exact: {type: boolean, description: False if the figures are lower limits or include an estimate of archived entries}
     GroupStatistics:
       type: object
       required: [members, moves, checkpoints, meanCheckpointMillis, stateBytes, parked]
@@ -7567,7 +7580,7 @@ components:
         role: {type: string, enum: [writer, custodian], description: A custodian vouches only that it holds the log}
         witnesses: {type: array, items: {type: string}, description: The key names of the cosigners}
         unsigned: {type: integer, format: int64, description: The entries that this node has beyond the head}
-        firstIndex: {type: integer, format: int64, description: The first entry that this node has; retention has cut the earlier ones}
+        firstIndex: {type: integer, format: int64, description: The first entry in this node or its archive; retention has cut the earlier ones}
     SignedLogPage:
       type: object
       required: [items]
@@ -7777,7 +7790,7 @@ components:
       description: '`backup-running`: wait for the backup `name`. `backup-unavailable`: the folder is not set, missing or read-only, or the database is not H2.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     RetentionConflict:
-      description: '`confirmation-required`: the policy would drop `entries` and `bytes` at once; repeat with `confirm=true`. `erasure-forbidden`: the stream forbids erasure permanently.
+      description: '`confirmation-required`: the policy would drop `entries` and `bytes` at once; repeat with `confirm=true`. `erasure-forbidden`: the stream forbids erasure permanently. `no-archive`: `parley.archive.url` is not set.
         `merge-conflict`: the Idempotency-Key was used for another request.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Gone:
@@ -7964,7 +7977,7 @@ components:
         Parley-Nodes:
           $ref: '#/components/headers/Parley-Nodes'
     Unavailable:
-      description: '`replication`: this node cannot do it now, nothing has changed, it is safe to try again. `behind`: it lacks what `Parley-Cursor` names, or is still fetching a payload. `not-signed`: it does not have the signed head, cosignatures or keys yet.'
+      description: '`replication`: this node cannot do it now, nothing has changed, it is safe to try again. `behind`: it lacks what `Parley-Cursor` names, or is still fetching a payload. `archive-unavailable`: it cannot read the archive that `detail` names. `not-signed`: it does not have the signed head, cosignatures or keys yet.'
       content:
         application/problem+json:
           schema:

@@ -21,6 +21,7 @@ final class MemberCalls {
   static final String STALE_EPOCH = "urn:parley:problem:stale-epoch";
   static final String NOT_OWNER = "urn:parley:problem:not-owner";
   static final String STATE_MISSING = "urn:parley:problem:state-missing";
+  static final String ARCHIVE_UNAVAILABLE = "urn:parley:problem:archive-unavailable";
 
   private static final Duration POLL_WAIT = Duration.ofSeconds(5);
 
@@ -139,6 +140,11 @@ final class MemberCalls {
           is(e, Calls.UNKNOWN_NAME) && target != null && knowGroup.contains(target.name());
       throw Calls.isPassing(e) || (needsRenewal(e) && !deleted) ? node.failOver(lane, e) : e;
     }
+  }
+
+  /** Sends further requests to the next node. The application's writes stay where they are. */
+  void tryNextNode(Throwable cause) {
+    var unused = node.failOver(node.current(), cause);
   }
 
   void leave(Duration timeout) throws InterruptedException {

@@ -15,6 +15,12 @@ final class Poller {
   private static final int MAX_GROWTH = 8;
   private static final int MAX_REPLAYS = 100;
 
+  /**
+   * Another node may reach the archive. Changing nodes abandons open requests, so it is not done at
+   * once.
+   */
+  private static final int ARCHIVE_TRIES = 5;
+
   /** Checkpoints and hand-overs wait for the end of a page, so a slow handler gets small pages. */
   private static final Duration PAGE_TIME = Duration.ofMillis(500);
 
@@ -32,6 +38,7 @@ final class Poller {
   /** The last poll, if it found nothing. */
   private @Nullable Poll empty;
 
+  private int archiveFailures;
   private int limit = FIRST_PAGE;
   private long handled;
   private long handlingNanos;
@@ -106,6 +113,7 @@ final class Poller {
     try {
       MemberCalls.Page page = MemberCalls.await(poll.response());
       retries.reset();
+      archiveFailures = 0;
       if (page.overrun()) {
         context.events().warn("continues at the cut; retention dropped unhandled entries", null);
       }
@@ -120,6 +128,10 @@ final class Poller {
     } catch (ParleyException e) {
       if (!context.retries(e, retries)) {
         throw e;
+      }
+      if (MemberCalls.is(e, MemberCalls.ARCHIVE_UNAVAILABLE)
+          && ++archiveFailures % ARCHIVE_TRIES == 0) {
+        context.calls().tryNextNode(e);
       }
       if (retries.staysBehind()) {
         retries.reset();

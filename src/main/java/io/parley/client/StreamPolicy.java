@@ -8,13 +8,19 @@ import java.util.List;
  *
  * @param retention applies to entries that nobody needs any more
  * @param hardLimit applies to all entries
+ * @param archive entries beyond these limits move to the archive
  * @param erasable whether its entries may be erased
  * @param heldBy who keeps entries beyond the retention
  */
 public record StreamPolicy(
-    RetentionLimits retention, RetentionLimits hardLimit, boolean erasable, List<Hold> heldBy) {
+    RetentionLimits retention,
+    RetentionLimits hardLimit,
+    RetentionLimits archive,
+    boolean erasable,
+    List<Hold> heldBy) {
   static final StreamPolicy DEFAULT =
-      new StreamPolicy(RetentionLimits.NONE, RetentionLimits.NONE, true, List.of());
+      new StreamPolicy(
+          RetentionLimits.NONE, RetentionLimits.NONE, RetentionLimits.NONE, true, List.of());
 
   /**
    * Something that holds retention up.
@@ -35,6 +41,7 @@ public record StreamPolicy(
     return new StreamPolicy(
         RetentionLimits.of(stream.object("retention")),
         RetentionLimits.of(stream.object("hardLimit")),
+        RetentionLimits.of(stream.object("archive")),
         !stream.has("erasable") || stream.isTrue("erasable"),
         stream.objects(
             "heldBy",

@@ -65,6 +65,19 @@ public final class StreamRetention {
     return patch("hardLimit", limits.patch());
   }
 
+  /**
+   * Replaces how much stays in the nodes' databases. Older entries move to the archive, where
+   * consumers still find them. A node without an archive refuses this.
+   */
+  public StreamPolicy archive(RetentionLimits limits) {
+    return Outcome.of(archiveAsync(limits));
+  }
+
+  /** As {@link #archive}, without waiting. */
+  public CompletableFuture<StreamPolicy> archiveAsync(RetentionLimits limits) {
+    return patch("archive", limits.patch());
+  }
+
   /** Forbids erasure in this stream. This cannot be undone. */
   public StreamPolicy forbidErasure() {
     return Outcome.of(forbidErasureAsync());

@@ -11,13 +11,17 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the size of their payloads
  * @param firstWrite the earliest timestamp; null if it has no entries
  * @param lastWrite the latest timestamp; null if it has no entries
+ * @param archivedEntries how many of the entries are in the archive
+ * @param archivedBytes the size of their payloads
  */
 public record StreamSummary(
     String name,
     long entries,
     long bytes,
     @Nullable Instant firstWrite,
-    @Nullable Instant lastWrite) {
+    @Nullable Instant lastWrite,
+    long archivedEntries,
+    long archivedBytes) {
   static StreamSummary of(String json) {
     JsonObject stream = Json.members(json);
     return new StreamSummary(
@@ -25,6 +29,12 @@ public record StreamSummary(
         stream.number("entries"),
         stream.number("bytes"),
         stream.find("firstWrite").map(Instant::parse).orElse(null),
-        stream.find("lastWrite").map(Instant::parse).orElse(null));
+        stream.find("lastWrite").map(Instant::parse).orElse(null),
+        archived(stream, "entries"),
+        archived(stream, "bytes"));
+  }
+
+  private static long archived(JsonObject stream, String field) {
+    return stream.has("archived") ? stream.object("archived").number(field) : 0;
   }
 }

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * One request with which a member stores its progress. A cursor that has passed no entry of the
@@ -34,6 +35,7 @@ public final class Progress {
 
   private final WriteBatch batch;
   private final LogIndex index;
+  private final Function<EntryFilter, VersionVector> readable;
   private final Group group;
   private final EntryFilter filter;
   private final String member;
@@ -43,6 +45,23 @@ public final class Progress {
 
   /** Refuses an unknown group, and another epoch than its present one. */
   public Progress(WriteBatch batch, LogIndex index, String group, String epoch, String member) {
+    this(batch, index, filter -> batch.result().cuts(), group, epoch, member);
+  }
+
+  /**
+   * The same for a log with an archive.
+   *
+   * @param index must not read the archive
+   * @param readable gives the first position that a consumer can read
+   */
+  public Progress(
+      WriteBatch batch,
+      LogIndex index,
+      Function<EntryFilter, VersionVector> readable,
+      String group,
+      String epoch,
+      String member) {
+    this.readable = readable;
     this.batch = batch;
     this.index = index;
     this.group = Group.get(batch, group);
@@ -88,7 +107,12 @@ public final class Progress {
 
   /** Counts a failure in a partition without state, and parks the entry at the group's limit. */
   public FailedEntry fail(EntryRef ref, String error) {
-    Partition partition = stateless(partitionOf(ref));
+    return fail(ref, Optional.empty(), error);
+  }
+
+  /** The same with the entry as it was read before, which is needed below the cut. */
+  public FailedEntry fail(EntryRef ref, Optional<Entry> known, String error) {
+    Partition partition = stateless(partitionOf(ref, known));
     group.requireOwner(member, partition.number());
     VersionVector cursor = partition.latest().cursor();
     SortedMap<EntryRef, FailedEntry> failed = failed(partition, cursor);
@@ -129,7 +153,9 @@ public final class Progress {
     SortedMap<EntryRef, FailedEntry> failed = new TreeMap<>();
     for (FailedEntry one : parked) {
       FailedEntry before = stored.get(one.ref());
-      if (before == null && !isCut(one.ref()) && partitionOf(one.ref()) != number) {
+      if (before == null
+          && !isCut(one.ref())
+          && partitionOf(one.ref(), Optional.empty()) != number) {
         throw new InvalidInputException(
             "parked: got " + one.ref() + ", want an entry of partition " + number);
       }
@@ -198,10 +224,17 @@ public final class Progress {
                 || passesCutEntries(from, to));
   }
 
-  /** Only their expiries tell whether cut entries were the group's. */
+  /**
+   * Any progress in the archive counts, because it is slow to repeat. Of other cut entries, only
+   * their expiries tell whether they were the group's.
+   */
   private boolean passesCutEntries(VersionVector from, VersionVector to) {
-    return !from.covers(to.minimum(batch.result().cuts()))
-        && index.streams().keySet().stream()
+    VersionVector cut = to.minimum(batch.result().cuts());
+    if (from.covers(cut)) {
+      return false;
+    }
+    return !from.merge(readable.apply(filter)).covers(cut)
+        || index.streams().keySet().stream()
             .filter(filter::matchesStream)
             .flatMap(stream -> batch.named(ExpiryCell.KIND, stream).stream())
             .map(ExpiryCell::upTo)
@@ -228,14 +261,16 @@ public final class Progress {
                     .findFirst());
   }
 
-  private int partitionOf(EntryRef ref) {
+  private int partitionOf(EntryRef ref, Optional<Entry> known) {
     requireHere(ref.origin(), ref.version());
-    if (isCut(ref)) {
+    if (isCut(ref) && known.isEmpty()) {
       throw new GroupRefusedException(
           Reason.CONFLICT, "Retention has removed entry " + ref + "; continue with the next one");
     }
     Entry entry =
-        first(ref.origin(), ref.version() - 1, ref.version())
+        (isCut(ref)
+                ? known.filter(filter::matches)
+                : first(ref.origin(), ref.version() - 1, ref.version()))
             .orElseThrow(
                 () ->
                     new InvalidInputException(

@@ -1,5 +1,6 @@
 package io.parley.node;
 
+import io.parley.archive.ArchiveReader;
 import io.parley.node.config.Settings;
 import io.parley.node.group.GroupLag;
 import io.parley.node.group.GroupService;
@@ -14,16 +15,19 @@ import io.parley.node.state.FeedService;
 import io.parley.node.state.RegisterService;
 import io.parley.node.state.StorageLimits;
 import io.parley.node.state.StreamService;
+import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Writes;
 import io.parley.persistence.StoredKeys;
 import io.parley.replica.LogIndex;
 import io.parley.replica.Store;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The services of the replicated data, on a server or in the in-memory cluster. */
 public record DataServices(
     Settings settings,
     EventLog log,
+    WholeLog wholeLog,
     FeedService feed,
     StreamService streams,
     CellService cells,
@@ -44,21 +48,35 @@ public record DataServices(
       LogIndex index,
       StoredKeys keys,
       LongSupplier time) {
+    return of(settings, writer, store, index, keys, time, null);
+  }
+
+  /** The same, with reads that go through to an archive. */
+  public static DataServices of(
+      Settings settings,
+      Writes writer,
+      Store store,
+      LogIndex index,
+      StoredKeys keys,
+      LongSupplier time,
+      @Nullable ArchiveReader archive) {
+    WholeLog whole = new WholeLog(writer, store, index, archive);
     StorageLimits limits = StorageLimits.of(settings);
     CellService cells = new CellService(writer, store, limits);
     return new DataServices(
         settings,
         new EventLog(writer, index, keys, limits),
-        new FeedService(writer, store, index),
+        whole,
+        new FeedService(writer, store, whole),
         new StreamService(index),
         cells,
         new CounterService(writer, cells),
         new RegisterService(store, limits, time),
         new BatchService(writer),
-        new GroupService(cells, store, index, time),
-        new PollService(writer, store, index),
-        new GroupLag(writer, index),
+        new GroupService(cells, store, whole, time),
+        new PollService(writer, store, whole.index()),
+        new GroupLag(writer, whole),
         new Overruns(store),
-        new RetentionService(writer, store, index, time));
+        new RetentionService(writer, store, whole, time));
   }
 }

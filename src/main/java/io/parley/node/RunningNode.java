@@ -206,7 +206,8 @@ final class RunningNode implements AutoCloseable {
             executor.getThreadFactory());
     this.verifier = new Verifier(store, writer, executor, integrity::verified);
     this.data =
-        DataServices.of(settings, writer, store, store.index(), store.answers(), clock::time);
+        DataServices.of(
+            settings, writer, store, store.index(), store.answers(), clock::time, archive.reader());
     this.checkpoints =
         new NodeCheckpoints(
             settings,

@@ -1,6 +1,7 @@
 package io.parley.retention;
 
 import io.parley.crdt.VersionVector;
+import io.parley.replica.ArchiveCell;
 import io.parley.replica.EntryRef;
 import io.parley.replica.EntrySummary;
 import io.parley.replica.ExpiryCell;
@@ -15,11 +16,18 @@ import java.util.stream.Collectors;
  * What a policy would drop of this node's entries, once no peer or group needs them.
  *
  * @param bytes of the payloads
- * @param exact false if there is too much to count; the numbers are then lower bounds
+ * @param exact false if there is too much to count, or the archive would have to be read; the
+ *     numbers are then lower bounds
+ * @param archived an upper bound of the archived entries that would go
  */
-public record RetentionPreview(long entries, long bytes, boolean exact) {
+public record RetentionPreview(long entries, long bytes, boolean exact, long archived) {
 
   private static final int MAX_READ = 500_000;
+
+  /** For entries that are all local. */
+  public RetentionPreview(long entries, long bytes, boolean exact) {
+    this(entries, bytes, exact, 0);
+  }
 
   /** Reads the headers of those entries. Safe for any thread. */
   public static RetentionPreview of(
@@ -44,12 +52,7 @@ public record RetentionPreview(long entries, long bytes, boolean exact) {
     long bytes = 0;
     for (int read = 0; limits.stream().anyMatch(oldest::exceeds); read++) {
       if (read >= MAX_READ && entries > 0) {
-        for (RetentionLimits limit : limits) {
-          entries =
-              Math.max(entries, limit.entries() == 0 ? 0 : totals.entries() - limit.entries());
-          bytes = Math.max(bytes, limit.bytes() == 0 ? 0 : totals.bytes() - limit.bytes());
-        }
-        return new RetentionPreview(entries, bytes, false);
+        return new RetentionPreview(entries, bytes, false).atLeastExcess(totals, limits);
       }
       EntrySummary entry = oldest.take();
       if (entry.hasBody()) {
@@ -58,5 +61,49 @@ public record RetentionPreview(long entries, long bytes, boolean exact) {
       }
     }
     return new RetentionPreview(entries, bytes, true);
+  }
+
+  /**
+   * Extends this preview of the local entries to the archived ones, without reading those.
+   *
+   * @param totals of the local and the archived entries
+   * @param cells the stream's records that count any entries
+   */
+  public RetentionPreview withArchived(
+      LogIndex.StreamSummary totals, List<ArchiveCell> cells, StreamPolicy policy, long now) {
+    List<RetentionLimits> limits = List.of(policy.retention(), policy.hardLimit());
+    long leastEntries = entries;
+    long leastBytes = bytes;
+    long reached = 0;
+    for (ArchiveCell cell : cells) {
+      if (limits.stream()
+          .anyMatch(one -> one.isExceeded(now - cell.first(), totals.entries(), totals.bytes()))) {
+        reached += cell.entries();
+      }
+      if (limits.stream().anyMatch(one -> one.isExceeded(now - cell.latest(), 0, 0))) {
+        leastEntries += cell.entries();
+        leastBytes += cell.bytes();
+      }
+    }
+    return reached == 0
+        ? this
+        : new RetentionPreview(
+                Math.max(1, Math.min(leastEntries, totals.entries())),
+                Math.min(leastBytes, totals.bytes()),
+                false,
+                reached)
+            .atLeastExcess(totals, limits);
+  }
+
+  private RetentionPreview atLeastExcess(
+      LogIndex.StreamSummary totals, List<RetentionLimits> limits) {
+    long leastEntries = entries;
+    long leastBytes = bytes;
+    for (RetentionLimits limit : limits) {
+      leastEntries =
+          Math.max(leastEntries, limit.entries() == 0 ? 0 : totals.entries() - limit.entries());
+      leastBytes = Math.max(leastBytes, limit.bytes() == 0 ? 0 : totals.bytes() - limit.bytes());
+    }
+    return new RetentionPreview(leastEntries, leastBytes, false, archived);
   }
 }

@@ -107,7 +107,7 @@ public record GroupReads(DataServices data, Rights rights) {
             .add("time", Times.rfc3339(failed.time()))
             .add("replay", parked.partition().toReplay().contains(failed))
             .add("origin", failed.ref().origin().toString());
-    Optional<Entry> entry = data.groups().entry(failed.ref());
+    Optional<Entry> entry = data.wholeLog().entry(failed.ref());
     entry.ifPresent(one -> json.add("sequence", one.sequence()).add("stream", one.stream()));
     entry.map(one -> one.attributes().key()).ifPresent(key -> json.add("key", key));
     entry.ifPresent(one -> EntryJson.addAbsence(json, one));

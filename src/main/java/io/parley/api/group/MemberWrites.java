@@ -5,6 +5,7 @@ import io.parley.api.text.Json;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.group.Members;
+import io.parley.node.writer.Operation;
 import io.parley.replica.EntryRef;
 import io.parley.replica.FailedEntry;
 import io.parley.replica.Partitions;
@@ -87,12 +88,13 @@ public final class MemberWrites {
     String epoch = GroupFields.epoch(fields);
     EntryRef ref = GroupFields.ref(fields);
     String error = fields.text("error", "a string").orElse("");
+    Operation<FailedEntry> failing =
+        request.data().groups().failing(group.name(), epoch, member, ref, error);
     return request.once(
         group,
         List.of("group-failure", group.name(), member, epoch, ref, error),
         batch -> {
-          FailedEntry failed =
-              request.data().groups().progress(batch, group.name(), epoch, member).fail(ref, error);
+          FailedEntry failed = failing.stage(batch);
           return Json.object().add("tries", failed.tries()).add("parked", failed.parked());
         });
   }

@@ -10,6 +10,7 @@ import io.parley.crdt.Origin;
 import io.parley.node.error.UnknownNameException;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
+import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -29,16 +30,20 @@ public final class EntryAccess {
     return Long.parseLong(text);
   }
 
-  /** Why the log does not have an entry: it was cut, or has not arrived. */
-  public static RuntimeException unknown(ReplicaState state, Origin origin, long sequence) {
-    long first = state.of(origin).pruning().firstSequence();
+  /**
+   * Why the log does not have an entry: it has expired, or has not arrived.
+   *
+   * @param first where the log begins, with its archived part
+   */
+  public static RuntimeException unknown(OriginState log, long first, long sequence) {
+    Origin origin = log.origin();
     if (sequence < first) {
       return new RequestException(
           ProblemKind.EXPIRED,
           "Entry %s/%d has expired; this log begins at %d.".formatted(origin, sequence, first),
           Json.object().add("firstSequence", first).build());
     }
-    long size = state.of(origin).log().size();
+    long size = log.log().size();
     return new UnknownNameException(
         "entry: got %d of %s, this node has %s"
             .formatted(

@@ -101,9 +101,13 @@ public final class EntryJson {
         Json.object().add("next", FeedCursor.encode(feed.next())).add("more", feed.more()));
   }
 
-  /** A page of a list, in either direction. */
-  public static byte[] list(LogPage page) {
-    JsonObjectBuilder next = Json.object();
+  /**
+   * A page of a list, in either direction.
+   *
+   * @param archived whether the list leaves out archived entries
+   */
+  public static byte[] list(LogPage page, boolean archived) {
+    JsonObjectBuilder next = listFields(archived);
     if (page.more()) {
       next.add("next", cursor(page.entries().get(page.entries().size() - 1)));
     }
@@ -111,11 +115,15 @@ public final class EntryJson {
   }
 
   /** A page of the latest entries, with the feed's cursor at the end of the log. */
-  public static byte[] latest(LogPage page, VersionVector end) {
+  public static byte[] latest(LogPage page, VersionVector end, boolean archived) {
     return page(
         page.entries(),
         entry -> of(entry, false),
-        Json.object().add("feed", FeedCursor.encode(end)).add("more", page.more()));
+        listFields(archived).add("feed", FeedCursor.encode(end)).add("more", page.more()));
+  }
+
+  private static JsonObjectBuilder listFields(boolean archived) {
+    return archived ? Json.object().add("archived", true) : Json.object();
   }
 
   /** The array of these entries, and the fields after it. */

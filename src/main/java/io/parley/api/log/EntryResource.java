@@ -9,10 +9,12 @@ import io.parley.api.route.RequestContext;
 import io.parley.api.stream.FilterQuery;
 import io.parley.api.text.Quoted;
 import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.error.UnknownNameException;
-import io.parley.node.state.CellService;
+import io.parley.node.state.WholeLog;
 import io.parley.persistence.query.LogPage;
 import io.parley.persistence.query.LogPosition;
 import io.parley.persistence.query.LogReader;
@@ -31,7 +33,9 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,7 +49,7 @@ public class EntryResource {
   @Inject private NodeStatus node;
   @Inject private Service<LogReader> logReader;
   @Inject private PageBudget budget;
-  @Inject private Service<CellService> cells;
+  @Inject private Service<DataServices> data;
 
   /** A page in log order, or in its reverse. */
   @GET
@@ -73,9 +77,21 @@ public class EntryResource {
         request,
         () ->
             EntryJson.list(
-                descending
-                    ? backwards(state, filter, one, start, max)
-                    : forwards(state, filter, one, start, max)));
+                resolved(
+                    descending
+                        ? backwards(state, filter, one, start, max)
+                        : forwards(state, filter, one, start, max)),
+                omitsArchived(state, filter, one)));
+  }
+
+  private LogPage resolved(LogPage page) {
+    return data.get().wholeLog().resolve(page, PageBudget.PAGE_BYTES);
+  }
+
+  private boolean omitsArchived(ReplicaState state, EntryFilter filter, Optional<Origin> only) {
+    Map<Origin, Long> unlisted = new HashMap<>(only.isEmpty() ? Map.of() : state.version().asMap());
+    only.ifPresent(unlisted::remove);
+    return data.get().wholeLog().counts().after(VersionVector.of(unlisted), filter).entries() > 0;
   }
 
   private LogPage forwards(
@@ -145,7 +161,9 @@ public class EntryResource {
                   .filter(id -> !id.isEmpty())
                   .map(id -> LogPosition.of(readable(find(state, id), request)));
           return EntryJson.latest(
-              backwards(state, filter, Optional.empty(), end, max), state.version());
+              resolved(backwards(state, filter, Optional.empty(), end, max)),
+              state.version(),
+              omitsArchived(state, filter, Optional.empty()));
         });
   }
 
@@ -163,11 +181,13 @@ public class EntryResource {
   }
 
   private Entry find(ReplicaState state, Origin origin, long sequence) {
-    // A cut may be newer than the state.
+    WholeLog log = data.get().wholeLog();
     return logReader
         .get()
         .entry(state, origin, sequence)
-        .orElseThrow(() -> EntryAccess.unknown(cells.get().visibleState(), origin, sequence));
+        .or(() -> log.cutHeader(origin, sequence))
+        .orElseThrow(
+            () -> EntryAccess.unknown(state.of(origin), log.firstSequence(origin), sequence));
   }
 
   /** The payload as it was written. */
@@ -181,7 +201,8 @@ public class EntryResource {
     Origin origin = Origin.parse(originText);
     long sequence = EntryAccess.sequence(sequenceText);
     ReplicaState state = node.state();
-    Entry entry = EntryAccess.withBody(state, readable(find(state, origin, sequence), request));
+    Entry found = readable(find(state, origin, sequence), request);
+    Entry entry = EntryAccess.withBody(state, data.get().wholeLog().resolve(found));
     Response response = StoredBytes.of(entry).read(headers, request);
     PayloadHeaders.of(entry).forEach(response.getHeaders()::add);
     return response;

@@ -6,12 +6,15 @@ import io.parley.api.stream.FeedCursor;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.crdt.VersionVector;
+import io.parley.node.DataServices;
+import io.parley.node.state.ArchivedCounts;
 import io.parley.node.state.CursorExpiredException;
 import io.parley.node.state.FeedService;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.Feed;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -36,17 +39,22 @@ public final class FeedPages {
   }
 
   /**
-   * A consumer's lag.
+   * A consumer's lag. It does not read the archive.
    *
-   * @param oldest its next entry
-   * @param count counts the selected entries after its cursor
+   * @param count counts the selected local entries after its cursor
    */
-  public static byte[] lag(Optional<Entry> oldest, LongSupplier count, long now) {
-    long age = oldest.map(entry -> Math.max(0, now - entry.timestamp())).orElse(0L);
-    return Json.bytes(
+  public static byte[] lag(
+      DataServices data, VersionVector after, EntryFilter filter, LongSupplier count, long now) {
+    requireUncut(data.feed(), after, filter);
+    Optional<Entry> next = data.feed().oldest(after, filter);
+    long local = next.isEmpty() ? 0 : count.getAsLong();
+    ArchivedCounts.Estimate archived = data.wholeLog().counts().after(after, filter);
+    long oldest = Math.min(archived.oldest(), next.map(Entry::timestamp).orElse(now));
+    JsonObjectBuilder json =
         Json.object()
-            .add("entries", oldest.isEmpty() ? 0 : count.getAsLong())
-            .add("age", Times.duration(age)));
+            .add("entries", local + archived.entries())
+            .add("age", Times.duration(Math.max(0, now - oldest)));
+    return Json.bytes(archived.entries() > 0 ? json.add("estimated", true) : json);
   }
 
   /**

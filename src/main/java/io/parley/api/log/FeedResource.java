@@ -142,9 +142,10 @@ public class FeedResource {
         after,
         () -> {
           VersionVector cursor = FeedCursor.decode(after);
-          FeedPages.requireUncut(data.get().feed(), cursor, filter);
           return FeedPages.lag(
-              data.get().feed().oldest(cursor, filter),
+              data.get(),
+              cursor,
+              filter,
               () -> logReader.get().countAfter(node.state(), filter, cursor),
               node.time());
         });

@@ -1,6 +1,9 @@
 package io.parley.api.log;
 
+import io.parley.api.problem.Problems;
 import io.parley.api.stream.EventSource;
+import io.parley.api.text.Json;
+import io.parley.archive.ArchiveException;
 import io.parley.crdt.VersionVector;
 import io.parley.node.state.CursorExpiredException;
 import io.parley.node.state.FeedService;
@@ -10,6 +13,7 @@ import io.parley.replica.Feed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.jboss.arquillian.core.api.Event;
 
 /** The feed as events, one for each entry. */
 public final class LogEvents implements EventSource {
@@ -42,12 +46,17 @@ public final class LogEvents implements EventSource {
       // It has no id, so that a client which ignores it gets 410 when it reconnects.
       return new EventPage(
           List.of(new Event(null, FeedPages.first(e)::toString, "cursor-expired")), false, true);
+    } catch (ArchiveException e) {
+      // The status has been sent. A client reconnects by itself, from its last id.
+      String problem = Json.object().add("detail", Problems.of(e).detail()).build().toString();
+      return new EventPage(
+          List.of(new Event(null, () -> problem, "archive-unavailable")), false, true);
     }
   }
 
   private EventPage read() {
     // An id that lacked another origin's cut would count as expired.
-    VersionVector at = position.merge(feed.cuts());
+    VersionVector at = position.merge(feed.first(filter));
     Feed page = feed.read(position, filter, PAGE);
     List<Event> events = new ArrayList<>();
     for (Entry entry : page.entries()) {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.NullMarked;
 record PolicyPatch(
     SortedMap<String, Long> retention,
     SortedMap<String, Long> hardLimit,
+    SortedMap<String, Long> archive,
     Optional<Boolean> erasable) {
   private static final List<String> LIMITS = List.of("age", "entries", "bytes");
   private static final Duration MAX_AGE = Duration.ofDays(365_000);
@@ -30,6 +31,7 @@ record PolicyPatch(
     return new PolicyPatch(
         limits(fields, "retention"),
         limits(fields, "hardLimit"),
+        limits(fields, "archive"),
         fields.isNull("erasable") ? Optional.of(true) : fields.flag("erasable"));
   }
 
@@ -71,12 +73,17 @@ record PolicyPatch(
     return TimeUnit.MICROSECONDS.convert(age);
   }
 
+  boolean needsArchive() {
+    return archive.values().stream().anyMatch(limit -> limit > 0);
+  }
+
   StreamPolicy applyTo(StreamPolicy policy) {
     return new StreamPolicy(
         policy.stream(),
         apply(retention, policy.retention()),
         apply(hardLimit, policy.hardLimit()),
-        erasable.orElse(policy.erasable()));
+        erasable.orElse(policy.erasable()),
+        apply(archive, policy.archive()));
   }
 
   private static RetentionLimits apply(Map<String, Long> changed, RetentionLimits limits) {
@@ -88,6 +95,12 @@ record PolicyPatch(
 
   /** Identifies the request under an idempotency key. */
   String text() {
-    return retention + " " + hardLimit + " " + erasable.map(String::valueOf).orElse("");
+    return retention
+        + " "
+        + hardLimit
+        + " "
+        + archive
+        + " "
+        + erasable.map(String::valueOf).orElse("");
   }
 }

@@ -39,6 +39,7 @@ public final class RetentionJson {
     JsonObjectBuilder json = Json.object();
     limits(policy.retention()).ifPresent(limits -> json.add("retention", limits));
     limits(policy.hardLimit()).ifPresent(limits -> json.add("hardLimit", limits));
+    limits(policy.archive()).ifPresent(limits -> json.add("archive", limits));
     return json.add("erasable", policy.erasable());
   }
 

@@ -9,6 +9,7 @@ import io.parley.api.response.DataWrite;
 import io.parley.api.text.Json;
 import io.parley.crdt.Origin;
 import io.parley.node.DataServices;
+import io.parley.node.config.ArchiveSettings;
 import io.parley.replica.StreamPattern;
 import io.parley.retention.CleanerStatus;
 import io.parley.retention.Erasures;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class RetentionWrites {
-  public static final List<String> POLICY_FIELDS = List.of("retention", "hardLimit", "erasable");
+  public static final List<String> POLICY_FIELDS =
+      List.of("retention", "hardLimit", "archive", "erasable");
   public static final List<String> KEY_FIELDS = List.of("key", "reason", "stream");
 
   private static final String REASON = "why the data is erased";
@@ -40,6 +42,12 @@ public final class RetentionWrites {
       @Nullable String confirm) {
     StreamPattern.requireName(stream);
     PolicyPatch patch = PolicyPatch.of(fields);
+    if (patch.needsArchive() && data.settings().get(ArchiveSettings.URL).isEmpty()) {
+      throw new RequestException(
+          ProblemKind.NO_ARCHIVE,
+          "This node has no archive. Set %s to the same folder or bucket on every node, and restart them."
+              .formatted(ArchiveSettings.URL.name()));
+    }
     Optional<RetentionPreview> unconfirmed =
         QueryFlag.of("confirm", confirm)
             ? Optional.empty()
@@ -56,19 +64,27 @@ public final class RetentionWrites {
                   }
                   return patch.applyTo(present);
                 }),
-        policy -> StreamJson.of(data, cleaner, Rights.ALL, policy),
+        policy -> StreamJson.of(data, data.wholeLog().counts(), cleaner, Rights.ALL, policy),
         List.of("retention", stream, patch.text()));
   }
 
   private static RequestException confirmationRequired(String stream, RetentionPreview due) {
     return new RequestException(
         ProblemKind.CONFIRMATION_REQUIRED,
-        "This would drop %s%d entries with %d bytes from stream \"%s\". To accept that, repeat the request with ?confirm=true."
-            .formatted(due.exact() ? "" : "at least ", due.entries(), due.bytes(), stream),
+        "This would drop %s%d entries with %d bytes from stream \"%s\"%s. To accept that, repeat the request with ?confirm=true."
+            .formatted(
+                due.exact() ? "" : "at least ",
+                due.entries(),
+                due.bytes(),
+                stream,
+                due.archived() == 0
+                    ? ""
+                    : ", and up to " + due.archived() + " of its archived entries"),
         Json.object()
             .add("entries", due.entries())
             .add("bytes", due.bytes())
             .add("exact", due.exact())
+            .add("archived", due.archived())
             .build());
   }
 
@@ -88,7 +104,9 @@ public final class RetentionWrites {
                 sequence,
                 reason,
                 by,
-                state -> EntryAccess.unknown(state, origin, sequence)),
+                state ->
+                    EntryAccess.unknown(
+                        state.of(origin), data.wholeLog().firstSequence(origin), sequence)),
         RetentionJson::result,
         List.of("erase", origin, sequence, reason));
   }

@@ -12,6 +12,7 @@ import io.parley.api.text.Times;
 import io.parley.node.DataServices;
 import io.parley.node.error.UnknownNameException;
 import io.parley.node.retention.RetentionService;
+import io.parley.node.state.ArchivedCounts;
 import io.parley.node.state.StreamService;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
@@ -51,12 +52,15 @@ public final class StreamJson {
     Map<String, StreamPolicy> policies = data.retention().policies();
     NavigableSet<String> names = new TreeSet<>(data.streams().all().keySet());
     names.addAll(policies.keySet());
+    ArchivedCounts archived = data.wholeLog().counts();
+    names.addAll(archived.streams());
     return Paging.first(
         max,
         names.tailSet(last, false).stream().filter(filter::matchesStream).limit(max + 1L).toList(),
         name ->
             of(
                 data,
+                archived,
                 cleaner,
                 rights,
                 policies.getOrDefault(name, RetentionService.byDefault(name))),
@@ -67,18 +71,24 @@ public final class StreamJson {
       DataServices data, CleanerStatus cleaner, Rights rights, String name) {
     rights.requireReadStream(StreamPattern.requireName(name));
     StreamPolicy policy = data.retention().policy(name);
+    ArchivedCounts archived = data.wholeLog().counts();
     if (!data.streams().all().containsKey(name)
+        && !archived.streams().contains(name)
         && policy.equals(RetentionService.byDefault(name))) {
       throw new UnknownNameException(
           "stream: got %s, of which this node has no entry".formatted(Quoted.of(name)));
     }
-    return of(data, cleaner, rights, policy);
+    return of(data, archived, cleaner, rights, policy);
   }
 
   static JsonObjectBuilder of(
-      DataServices data, CleanerStatus cleaner, Rights rights, StreamPolicy policy) {
+      DataServices data,
+      ArchivedCounts archived,
+      CleanerStatus cleaner,
+      Rights rights,
+      StreamPolicy policy) {
     String name = policy.stream();
-    StreamSummary summary = data.streams().all().getOrDefault(name, new StreamSummary(0, 0, 0, 0));
+    StreamSummary summary = archived.total(name, data.streams().all().get(name));
     JsonObjectBuilder json =
         Json.object()
             .add("name", name)
@@ -87,6 +97,11 @@ public final class StreamJson {
     if (summary.entries() > 0) {
       json.add("firstWrite", Times.rfc3339(summary.first()))
           .add("lastWrite", Times.rfc3339(summary.last()));
+    }
+    if (archived.entries(name) > 0) {
+      json.add(
+          "archived",
+          Json.object().add("entries", archived.entries(name)).add("bytes", archived.bytes(name)));
     }
     List<Hold> holds = cleaner.holds().stream().filter(hold -> hold.stream().equals(name)).toList();
     return json.addAll(RetentionJson.policy(policy))

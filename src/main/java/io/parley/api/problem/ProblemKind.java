@@ -21,6 +21,7 @@ public enum ProblemKind {
   ERASURE_FORBIDDEN("erasure-forbidden", 409, "The stream forbids erasure"),
   BACKUP_RUNNING("backup-running", 409, "A backup is already running"),
   BACKUP_UNAVAILABLE("backup-unavailable", 409, "This node cannot take a backup"),
+  NO_ARCHIVE("no-archive", 409, "This node has no archive"),
   ERASED("erased", 410, "The payload was erased"),
   EXPIRED("expired", 410, "Retention has removed this"),
   LOST("lost", 410, "No node has the payload"),
@@ -38,6 +39,7 @@ public enum ProblemKind {
   UNKNOWN_TRANSFER_CODING("unknown-transfer-coding", 501, "The transfer coding is not known"),
   REPLICATION("replication", 503, "This node cannot do it now; nothing has changed"),
   BEHIND("behind", 503, "This node does not have that yet"),
+  ARCHIVE_UNAVAILABLE("archive-unavailable", 503, "This node cannot read the archive now"),
   NOT_SIGNED("not-signed", 503, "This node does not have the signatures yet"),
   /** Not 503, which HTTP libraries and proxies repeat by themselves. */
   UNCONFIRMED("unconfirmed", 500, "The outcome of the request is unknown"),

@@ -1,6 +1,7 @@
 package io.parley.api.problem;
 
 import io.parley.access.ForbiddenException;
+import io.parley.archive.ArchiveException;
 import io.parley.crdt.InvalidInputException;
 import io.parley.group.GroupRefusedException;
 import io.parley.node.error.CheckpointVerificationFailedException;
@@ -76,6 +77,9 @@ public final class Problems {
     }
     if (cause instanceof GroupRefusedException refused) {
       return Problem.of(kind(refused.reason()), String.valueOf(refused.getMessage()));
+    }
+    if (cause instanceof ArchiveException) {
+      return Problem.of(ProblemKind.ARCHIVE_UNAVAILABLE, String.valueOf(cause.getMessage()));
     }
     if (cause instanceof ErasureForbiddenException) {
       return Problem.of(ProblemKind.ERASURE_FORBIDDEN, String.valueOf(cause.getMessage()));

@@ -1,6 +1,7 @@
 package io.parley.api.tlog;
 
 import io.parley.crdt.Origin;
+import io.parley.head.LogTiles;
 import io.parley.replica.Entry;
 import io.parley.replica.ReplicaState;
 import java.util.List;
@@ -11,7 +12,7 @@ public interface LogEntries {
   /** The state as of the last commit. */
   ReplicaState state();
 
-  /** Where a log is cut; 0 if it is whole. */
+  /** All entries before this one have expired. */
   default long firstSequence(Origin origin) {
     return state().of(origin).pruning().firstSequence();
   }
@@ -24,4 +25,9 @@ public interface LogEntries {
    * all.
    */
   List<Entry> headers(Origin origin, long from, long to);
+
+  /** The node's tiles, extended to {@link #firstSequence}. */
+  default LogTiles tiles(LogTiles own) {
+    return own;
+  }
 }

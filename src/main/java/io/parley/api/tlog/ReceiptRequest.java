@@ -88,8 +88,11 @@ public final class ReceiptRequest {
   }
 
   private Entry readable(Optional<Entry> found) {
-    return EntryAccess.readable(
-        found.orElseThrow(() -> EntryAccess.unknown(entries.state(), origin, sequence)), caller);
+    return EntryAccess.readable(found.orElseThrow(this::unknown), caller);
+  }
+
+  private RuntimeException unknown() {
+    return EntryAccess.unknown(entries.state().of(origin), entries.firstSequence(origin), sequence);
   }
 
   Duration timeout() {
@@ -138,12 +141,13 @@ public final class ReceiptRequest {
   public byte[] read() {
     // The log may have been cut while the request waited.
     if (sequence < entries.firstSequence(origin)) {
-      throw EntryAccess.unknown(entries.state(), origin, sequence);
+      throw unknown();
     }
     SignedLog log = heads.state().log(origin);
     Head head = head(log).orElseThrow(() -> notSigned(log));
     Entry entry = withBody ? readable(entries.entry(origin, sequence)) : header;
-    InclusionProof proof = heads.tiles().tree(origin, head.size()).inclusion(sequence);
+    InclusionProof proof =
+        entries.tiles(heads.tiles()).tree(origin, head.size()).inclusion(sequence);
     // Its holder may not verify it for years.
     if (!proof.verify(entry.leaf(), head.root())) {
       throw SignedLogs.mismatch(origin);

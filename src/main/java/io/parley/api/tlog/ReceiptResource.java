@@ -6,6 +6,7 @@ import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.PageBudget;
 import io.parley.api.route.RequestContext;
 import io.parley.api.server.Scheduler;
+import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.head.HeadService;
@@ -29,6 +30,7 @@ public class ReceiptResource {
   @Inject private NodeStatus node;
   @Inject private Service<HeadService> heads;
   @Inject private Service<LogReader> logReader;
+  @Inject private Service<DataServices> data;
   @Inject private PageBudget budget;
   @Inject private Scheduler scheduler;
   @Inject private AsyncResponses responses;
@@ -44,7 +46,8 @@ public class ReceiptResource {
       @QueryParam("payload") @Nullable String payload,
       @Context HttpServletRequest request) {
     RequestContext call = RequestContext.of(request);
-    SignedLogs logs = new SignedLogs(heads.get(), new StoredEntries(node, logReader));
+    SignedLogs logs =
+        new SignedLogs(heads.get(), new StoredEntries(node, logReader, data.get().wholeLog()));
     ReceiptRequest receipt =
         new ReceiptRequest(
             logs,

@@ -49,7 +49,7 @@ public record SignedLogs(HeadService heads, LogEntries entries) {
     Origin origin = Origin.parse(originText);
     Tile tile = signedTile(origin, "tile/" + level + "/" + index, Tile::parse);
     try {
-      return Tile.encode(heads.tiles().read(origin, tile));
+      return Tile.encode(entries.tiles(heads.tiles()).read(origin, tile));
     } catch (PrunedException e) {
       throw pruned(origin, tile.path());
     }

@@ -1,16 +1,19 @@
 package io.parley.api.tlog;
 
 import io.parley.crdt.Origin;
+import io.parley.head.LogTiles;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
+import io.parley.node.state.WholeLog;
 import io.parley.persistence.query.LogReader;
 import io.parley.replica.Entry;
 import io.parley.replica.ReplicaState;
 import java.util.List;
 import java.util.Optional;
 
-/** The entries in a node's database. */
-record StoredEntries(NodeStatus node, Service<LogReader> reader) implements LogEntries {
+/** The entries in a node's database and its archive. */
+record StoredEntries(NodeStatus node, Service<LogReader> reader, WholeLog log)
+    implements LogEntries {
   @Override
   public ReplicaState state() {
     return node.state();
@@ -18,11 +21,26 @@ record StoredEntries(NodeStatus node, Service<LogReader> reader) implements LogE
 
   @Override
   public Optional<Entry> entry(Origin origin, long sequence) {
-    return reader.get().entry(state(), origin, sequence);
+    return reader
+        .get()
+        .entry(state(), origin, sequence)
+        .or(() -> log.cutHeader(origin, sequence))
+        .map(log::resolve);
   }
 
   @Override
   public List<Entry> headers(Origin origin, long from, long to) {
-    return reader.get().headers(state(), origin, from, to);
+    List<Entry> local = reader.get().headers(state(), origin, from, to);
+    return local.isEmpty() ? log.cutHeaders(origin, from, to) : local;
+  }
+
+  @Override
+  public long firstSequence(Origin origin) {
+    return log.firstSequence(origin);
+  }
+
+  @Override
+  public LogTiles tiles(LogTiles own) {
+    return log.tiles(own);
   }
 }

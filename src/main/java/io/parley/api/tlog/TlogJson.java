@@ -13,7 +13,6 @@ import io.parley.head.PublicKeys;
 import io.parley.merkle.Hash;
 import io.parley.node.head.HeadService;
 import io.parley.node.head.WitnessStatus;
-import io.parley.replica.ReplicaState;
 import jakarta.json.JsonObjectBuilder;
 import java.util.Comparator;
 import java.util.List;
@@ -30,10 +29,11 @@ public final class TlogJson {
 
   /** A page of the logs that have a head, by origin. */
   public static JsonObjectBuilder logs(
-      HeadsState heads, ReplicaState state, @Nullable String limit, @Nullable String after) {
+      SignedLogs logs, @Nullable String limit, @Nullable String after) {
     int max = Paging.limit(limit);
     NavigableMap<String, Head> latest = new TreeMap<>();
-    heads
+    logs.heads()
+        .state()
         .logs()
         .forEach(
             (origin, log) -> log.latest().ifPresent(head -> latest.put(origin.toString(), head)));
@@ -41,23 +41,23 @@ public final class TlogJson {
     return Paging.first(
         max,
         List.copyOf(latest.tailMap(last, false).values()),
-        head -> log(head, state),
+        head -> log(head, logs.entries()),
         head -> Cursor.encode(LIST, head.origin().toString()));
   }
 
-  private static JsonObjectBuilder log(Head head, ReplicaState state) {
+  private static JsonObjectBuilder log(Head head, LogEntries entries) {
     HeadSignature signature = head.signature();
     return Json.object()
         .add("origin", head.origin().toString())
         .add("name", KeyNames.log(head.origin()))
         .add("vkey", signature.key().toString())
         .add("size", head.size())
-        .add("firstIndex", state.of(head.origin()).pruning().firstSequence())
+        .add("firstIndex", entries.firstSequence(head.origin()))
         .add("root", head.root().hex())
         .add("signer", signature.signer())
         .add("role", Json.label(signature.role()))
         .add("witnesses", Json.strings(head.witnesses()))
-        .add("unsigned", Math.max(0, state.of(head.origin()).log().size() - head.size()));
+        .add("unsigned", Math.max(0, entries.state().of(head.origin()).log().size() - head.size()));
   }
 
   /** The nodes' keys, each node's oldest first, and this node's outside witnesses. */

@@ -7,6 +7,7 @@ import io.parley.api.response.PageBudget;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.api.text.Json;
+import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.head.HeadService;
@@ -37,13 +38,14 @@ public class TlogResource {
   @Inject private NodeStatus node;
   @Inject private Service<HeadService> heads;
   @Inject private Service<LogReader> logReader;
+  @Inject private Service<DataServices> data;
   @Inject private PageBudget budget;
 
   @GET
   @Produces(MediaType.APPLICATION_JSON)
   public Response list(
       @QueryParam("limit") @Nullable String limit, @QueryParam("after") @Nullable String after) {
-    return Responses.json(TlogJson.logs(heads.get().state(), node.state(), limit, after));
+    return Responses.json(TlogJson.logs(logs(), limit, after));
   }
 
   @GET
@@ -112,6 +114,6 @@ public class TlogResource {
   }
 
   private SignedLogs logs() {
-    return new SignedLogs(heads.get(), new StoredEntries(node, logReader));
+    return new SignedLogs(heads.get(), new StoredEntries(node, logReader, data.get().wholeLog()));
   }
 }

@@ -37,21 +37,18 @@ final class LogRoutes {
   static Reply lag(MemoryNode node, Call call) {
     VersionVector cursor = cursor(call);
     EntryFilter filter = filter(call);
-    FeedPages.requireUncut(node.data().feed(), cursor, filter);
     return Reply.json(
         FeedPages.lag(
-            node.data().feed().oldest(cursor, filter),
-            () -> stored(node, cursor, filter).count(),
-            node.time()));
+            node.data(), cursor, filter, () -> stored(node, cursor, filter).count(), node.time()));
   }
 
   static Reply latest(MemoryNode node, Call call) {
-    return Reply.json(EntryJson.latest(page(node, call, true), node.state().version()));
+    return Reply.json(EntryJson.latest(page(node, call, true), node.state().version(), false));
   }
 
   static Reply list(MemoryNode node, Call call) {
     return Reply.json(
-        EntryJson.list(page(node, call, Paging.isDescending(call.parameter("order")))));
+        EntryJson.list(page(node, call, Paging.isDescending(call.parameter("order"))), false));
   }
 
   private static LogPage page(MemoryNode node, Call call, boolean descending) {
@@ -75,7 +72,12 @@ final class LogRoutes {
     return node.entries(origin, sequence, sequence + 1).stream()
         .findFirst()
         .map(entry -> payload(EntryAccess.withBody(node.state(), entry)))
-        .orElseThrow(() -> EntryAccess.unknown(node.state(), origin, sequence));
+        .orElseThrow(
+            () ->
+                EntryAccess.unknown(
+                    node.state().of(origin),
+                    node.data().wholeLog().firstSequence(origin),
+                    sequence));
   }
 
   static Reply streams(MemoryNode node, Call call) {

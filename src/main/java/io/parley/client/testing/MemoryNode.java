@@ -8,6 +8,7 @@ import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.checkpoint.CheckpointService;
 import io.parley.node.checkpoint.KeptStates;
+import io.parley.node.config.ArchiveSettings;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.state.EventLog;
@@ -28,7 +29,13 @@ import java.util.concurrent.TimeUnit;
 
 /** A node's services on a replica in memory. */
 final class MemoryNode implements NodeStatus {
-  private static final Settings DEFAULTS = Settings.read(name -> Optional.empty(), "memory");
+  /**
+   * Names an archive so that policies may use one. Nothing opens it: all entries stay in memory.
+   */
+  private static final Settings DEFAULTS =
+      Settings.read(
+          name -> Optional.of("s3://memory").filter(url -> name.equals(ArchiveSettings.URL.name())),
+          "memory");
 
   private final MemoryStore store = new MemoryStore();
   private final MemoryKeys keys = new MemoryKeys();

@@ -35,12 +35,7 @@ final class TlogRoutes {
   }
 
   private static Reply list(SignedLogs logs, Call call) {
-    return Reply.json(
-        TlogJson.logs(
-            logs.heads().state(),
-            logs.entries().state(),
-            call.parameter("limit"),
-            call.parameter("after")));
+    return Reply.json(TlogJson.logs(logs, call.parameter("limit"), call.parameter("after")));
   }
 
   private static Reply policy(SignedLogs logs, Call call) {

@@ -2,9 +2,10 @@ package io.parley.node.group;
 
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
+import io.parley.node.state.ArchivedCounts;
+import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Writes;
 import io.parley.replica.GroupEpoch;
-import io.parley.replica.LogIndex;
 import io.parley.replica.ReplicaState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +28,7 @@ public final class GroupLag {
    * The lag of a partition or a group.
    *
    * @param seconds the age of the oldest of those entries; 0 if there is none
-   * @param exact otherwise the figures are lower limits
+   * @param exact otherwise the figures are lower limits, or include an estimate of archived entries
    */
   public record Lag(long entries, double seconds, boolean exact) {
     private Lag plus(Lag other) {
@@ -42,12 +43,12 @@ public final class GroupLag {
   private record Known(GroupEpoch epoch, long generation, Backlog backlog, long used) {}
 
   private final Writes writer;
-  private final LogIndex index;
+  private final WholeLog log;
   private final Map<String, Known> byGroup = new HashMap<>();
 
-  public GroupLag(Writes writer, LogIndex index) {
+  public GroupLag(Writes writer, WholeLog log) {
     this.writer = writer;
-    this.index = index;
+    this.log = log;
   }
 
   public Report of(Group group) {
@@ -57,32 +58,45 @@ public final class GroupLag {
   /** The reports in the same order. They share one limit on reads. */
   public List<Report> of(List<Group> groups) {
     Backlog.Budget budget = new Backlog.Budget(BLOCKS_PER_REQUEST);
-    return groups.stream().map(group -> report(group, budget)).toList();
+    ArchivedCounts archived = log.counts();
+    return groups.stream().map(group -> report(group, budget, archived)).toList();
   }
 
-  private Report report(Group group, Backlog.Budget budget) {
+  private Report report(Group group, Backlog.Budget budget, ArchivedCounts archived) {
     ReplicaState state = writer.state();
-    // A group continues at the cut.
+    // Only the headers above the cut can be counted.
     List<VersionVector> cursors =
         group.partitions().stream()
             .map(partition -> partition.latest().cursor().merge(state.cuts()))
             .toList();
     Backlog.Result counted = backlog(group).count(state, cursors, budget);
     List<Lag> lags = new ArrayList<>();
+    Map<VersionVector, ArchivedCounts.Estimate> estimates = new HashMap<>();
     for (int partition = 0; partition < cursors.size(); partition++) {
-      long millis = Math.max(0, group.now() - counted.counts().oldest()[partition]) / 1000;
-      lags.add(new Lag(counted.counts().entries()[partition], millis / 1000.0, counted.exact()));
+      ArchivedCounts.Estimate cut =
+          estimates.computeIfAbsent(
+              group.partition(partition).latest().cursor(),
+              cursor -> archived.after(cursor, group.definition().filter()));
+      // With equal cursors, the shares add up to the estimate.
+      long share = (cut.entries() + partition) / cursors.size();
+      long oldest = Math.min(cut.oldest(), counted.counts().oldest()[partition]);
+      long millis = Math.max(0, group.now() - oldest) / 1000;
+      lags.add(
+          new Lag(
+              counted.counts().entries()[partition] + share,
+              millis / 1000.0,
+              counted.exact() && cut.entries() == 0));
     }
     return new Report(lags.stream().reduce(Lag::plus).orElseThrow(), List.copyOf(lags));
   }
 
   private synchronized Backlog backlog(Group group) {
-    long generation = index.generation();
+    long generation = log.local().generation();
     Known known = byGroup.get(group.name());
     Backlog backlog =
         known != null && known.epoch().equals(group.epoch()) && known.generation() == generation
             ? known.backlog()
-            : new Backlog(index, group.definition());
+            : new Backlog(log.local(), group.definition());
     byGroup.put(group.name(), new Known(group.epoch(), generation, backlog, group.now()));
     byGroup.values().removeIf(other -> group.now() - other.used() > FORGET_MICROS);
     return backlog;

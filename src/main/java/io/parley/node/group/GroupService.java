@@ -6,13 +6,14 @@ import io.parley.group.Groups;
 import io.parley.group.Progress;
 import io.parley.node.config.Limit;
 import io.parley.node.state.CellService;
+import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
+import io.parley.replica.FailedEntry;
 import io.parley.replica.GroupCell;
 import io.parley.replica.GroupDefinition;
-import io.parley.replica.LogIndex;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
@@ -31,14 +32,14 @@ public final class GroupService {
 
   private final CellService cells;
   private final Store store;
-  private final LogIndex index;
+  private final WholeLog log;
   private final LongSupplier time;
 
   /** {@code time} gives the node's time in microseconds, which leases are compared with. */
-  public GroupService(CellService cells, Store store, LogIndex index, LongSupplier time) {
+  public GroupService(CellService cells, Store store, WholeLog log, LongSupplier time) {
     this.cells = cells;
     this.store = store;
-    this.index = index;
+    this.log = log;
     this.time = time;
   }
 
@@ -52,7 +53,7 @@ public final class GroupService {
     return Group.all(store, time.getAsLong());
   }
 
-  /** The entry, if this node has it. */
+  /** The entry as this node's database has it. */
   public Optional<Entry> entry(EntryRef ref) {
     return store.entries(ref.origin(), ref.version() - 1, ref.version(), 1, 1).stream().findFirst();
   }
@@ -117,6 +118,16 @@ public final class GroupService {
 
   /** A member's progress, for an operation of {@link #changing}. */
   public Progress progress(WriteBatch batch, String group, String epoch, String member) {
-    return new Progress(batch, index, group, epoch, member);
+    return new Progress(batch, log.local(), log::first, group, epoch, member);
+  }
+
+  /**
+   * Counts a failure, for {@link #changing}. This call reads the archive if the entry is only
+   * there.
+   */
+  public Operation<FailedEntry> failing(
+      String group, String epoch, String member, EntryRef ref, String error) {
+    Optional<Entry> entry = entry(ref).or(() -> log.entry(ref));
+    return batch -> progress(batch, group, epoch, member).fail(ref, entry, error);
   }
 }

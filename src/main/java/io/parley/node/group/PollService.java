@@ -243,7 +243,7 @@ public final class PollService {
    * Whether a poll has skipped cut entries. Ask after its read, because a cut may race with that.
    */
   boolean isOverrun(Group group, Start start) {
-    VersionVector cuts = store.visible(writer.state()).cuts();
+    VersionVector cuts = index.cuts(store.visible(writer.state()), start.definition().filter());
     return start.replay().stream().anyMatch(ref -> ref.isCoveredBy(cuts))
         || new Overruns(store)
             .any(
@@ -265,10 +265,10 @@ public final class PollService {
                         Partitions.of(entry, start.definition().partitions()),
                         PartitionFeed.hasConflict(index, writer.state(), filter, entry),
                         true))
-            .filter(item -> start.cursors().containsKey(item.partition()))
             .findFirst();
-    if (found.isEmpty()
-        && !index
+    if (found.isPresent()
+        ? !start.cursors().containsKey(found.get().partition())
+        : !index
             .headers(EntryFilter.ALL, ref.origin(), ref.version() - 1, ref.version(), 1)
             .isEmpty()) {
       throw new InvalidInputException(

@@ -2,10 +2,13 @@ package io.parley.node.retention;
 
 import io.parley.crdt.Origin;
 import io.parley.node.error.ReplicationException;
+import io.parley.node.state.ArchivedCounts;
+import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Absence;
+import io.parley.replica.ArchiveCell;
 import io.parley.replica.Entry;
 import io.parley.replica.EntrySummary;
 import io.parley.replica.ErasureCell;
@@ -17,6 +20,7 @@ import io.parley.replica.RetentionCell;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.Store;
 import io.parley.replica.UnknownKindException;
+import io.parley.replica.WriteBatch;
 import io.parley.retention.Erasures;
 import io.parley.retention.RetentionPreview;
 import io.parley.retention.StreamPolicy;
@@ -24,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -38,15 +43,15 @@ public final class RetentionService {
 
   private final Writes writer;
   private final Store store;
-  private final LogIndex index;
+  private final WholeLog whole;
   private final LongSupplier time;
   private final DroppedBodies dropped = new DroppedBodies();
 
   /** {@code time} gives the node's time in microseconds. */
-  public RetentionService(Writes writer, Store store, LogIndex index, LongSupplier time) {
+  public RetentionService(Writes writer, Store store, WholeLog whole, LongSupplier time) {
     this.writer = writer;
     this.store = store;
-    this.index = index;
+    this.whole = whole;
     this.time = time;
   }
 
@@ -67,13 +72,16 @@ public final class RetentionService {
   public Map<String, StreamPolicy> policies() {
     Map<String, StreamPolicy> all = new HashMap<>();
     for (RetentionCell cell : store.all(RetentionCell.KIND)) {
-      all.put(cell.name(), new StreamPolicy(cell.name(), cell.retention(), cell.hardLimit(), true));
+      all.put(
+          cell.name(),
+          new StreamPolicy(cell.name(), cell.retention(), cell.hardLimit(), true, cell.archive()));
     }
     for (ErasureLockCell lock : store.all(ErasureLockCell.KIND)) {
       StreamPolicy limits = all.getOrDefault(lock.name(), byDefault(lock.name()));
       all.put(
           lock.name(),
-          new StreamPolicy(lock.name(), limits.retention(), limits.hardLimit(), false));
+          new StreamPolicy(
+              lock.name(), limits.retention(), limits.hardLimit(), false, limits.archive()));
     }
     all.values().removeIf(policy -> policy.equals(byDefault(policy.stream())));
     return all;
@@ -89,7 +97,13 @@ public final class RetentionService {
             lowered(present.retention(), next.retention()),
             lowered(present.hardLimit(), next.hardLimit()),
             true);
-    return RetentionPreview.of(store, index, writer.state(), stream, lowered, time.getAsLong());
+    long now = time.getAsLong();
+    RetentionPreview local =
+        RetentionPreview.of(store, whole.local(), writer.state(), stream, lowered, now);
+    // In this order, entries that move meanwhile are not missed.
+    LogIndex.StreamSummary totals = whole.local().streams().get(stream);
+    ArchivedCounts archived = whole.counts();
+    return local.withArchived(archived.total(stream, totals), archived.of(stream), lowered, now);
   }
 
   private static RetentionLimits lowered(RetentionLimits present, RetentionLimits next) {
@@ -114,7 +128,7 @@ public final class RetentionService {
   }
 
   /**
-   * Erases one entry's body.
+   * Erases one entry's body. This call reads the archive if the header is only there.
    *
    * @param absent the refusal if the log does not have the entry
    */
@@ -124,12 +138,28 @@ public final class RetentionService {
       String reason,
       @Nullable String by,
       Function<ReplicaState, RuntimeException> absent) {
+    Optional<Entry> known =
+        header(writer.state().of(origin), sequence).or(() -> whole.cutHeader(origin, sequence));
     return writing(
         batch -> {
           ReplicaState state = writer.state();
-          Entry entry = header(state.of(origin), sequence).orElseThrow(() -> absent.apply(state));
-          return Erasures.entry(batch, entry, reason, by);
+          OriginState log = state.of(origin);
+          Entry entry =
+              (sequence < log.pruning().firstSequence() ? known : header(log, sequence))
+                  .orElseThrow(() -> absent.apply(state));
+          long before = batch.version(batch.current());
+          Erasures.Result result = Erasures.entry(batch, entry, reason, by);
+          return batch.version(batch.current()) > before && isInArchive(batch, entry)
+              ? new Erasures.Result(result.absence(), 1, true, result.skippedStreams())
+              : result;
         });
+  }
+
+  private static boolean isInArchive(WriteBatch batch, Entry entry) {
+    return entry.isArchived()
+        || batch.named(ArchiveCell.KIND, entry.stream()).stream()
+            .anyMatch(
+                cell -> cell.upTo().origin().equals(entry.origin()) && cell.covers(entry.stamp()));
   }
 
   /** Bisects the versions, which grow at least as fast as the sequences. */
@@ -154,7 +184,17 @@ public final class RetentionService {
   /** See {@link Erasures#key}. */
   public Write<Erasures.Result> erasingKey(
       String key, @Nullable String stream, String reason, @Nullable String by) {
-    return writing(batch -> Erasures.key(batch, store, key, stream, reason, by));
+    Set<String> archived = whole.counts().streams();
+    return writing(
+        batch -> {
+          Erasures.Result local = Erasures.key(batch, store, key, stream, reason, by);
+          boolean follows =
+              stream == null
+                  ? !local.skippedStreams().containsAll(archived)
+                  : archived.contains(stream);
+          return new Erasures.Result(
+              local.absence(), local.entries(), local.more() || follows, local.skippedStreams());
+        });
   }
 
   /** All records of erasures, in no order. */
@@ -167,10 +207,10 @@ public final class RetentionService {
         batch -> {
           try {
             batch.require(Absence.SINCE);
+            return operation.stage(batch);
           } catch (UnknownKindException e) {
             throw new ReplicationException(e.getMessage(), e);
           }
-          return operation.stage(batch);
         },
         WEIGHT);
   }

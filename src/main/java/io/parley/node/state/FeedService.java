@@ -20,13 +20,18 @@ public final class FeedService {
 
   private final Writes writer;
   private final Store store;
-  private final LogIndex index;
+  private final WholeLog log;
 
   /** Reads what the writer has committed to {@code store}. */
   public FeedService(Writes writer, Store store, LogIndex index) {
+    this(writer, store, new WholeLog(writer, store, index, null));
+  }
+
+  /** The same, through to the log's archive. */
+  public FeedService(Writes writer, Store store, WholeLog log) {
     this.writer = writer;
     this.store = store;
-    this.index = index;
+    this.log = log;
   }
 
   /**
@@ -37,11 +42,11 @@ public final class FeedService {
    */
   public Feed read(VersionVector after, EntryFilter filter, int max) {
     for (int tries = 1; ; tries++) {
-      VersionVector from = after.size() == 0 ? cuts() : after;
+      VersionVector from = after.size() == 0 ? first(filter) : after;
       Feed page =
           Feed.read(
               store,
-              index,
+              log.index(),
               writer.state(),
               from,
               filter,
@@ -53,7 +58,7 @@ public final class FeedService {
         requireUncut(after, filter);
         return page;
       }
-      if (from.covers(cuts())) {
+      if (from.covers(first(filter))) {
         return page;
       }
       if (tries == MAX_TRIES) {
@@ -66,23 +71,24 @@ public final class FeedService {
   /** Throws a {@link CursorExpiredException} if selected entries after the cursor were cut. */
   public void requireUncut(VersionVector after, EntryFilter filter) {
     Optional<VersionVector> first =
-        CutCursors.firstPosition(store, store.visible(writer.state()), after, filter);
+        CutCursors.firstPosition(store, log.index(), store.visible(writer.state()), after, filter);
     if (first.isPresent()) {
       throw new CursorExpiredException(first.get());
     }
   }
 
   /** The first position that exists. */
-  public VersionVector cuts() {
-    return store.visible(writer.state()).cuts();
+  public VersionVector first(EntryFilter filter) {
+    return log.first(filter);
   }
 
   /**
-   * The oldest entry that a consumer has yet to read, for its lag. It may be a duplicate, because
-   * this neither waits for missing writes nor searches beyond one page.
+   * The oldest local entry that a consumer has yet to read, for its lag. It may be a duplicate,
+   * because this neither waits for missing writes nor searches beyond one page.
    */
   public Optional<Entry> oldest(VersionVector after, EntryFilter filter) {
     ReplicaState state = writer.state();
+    LogIndex index = log.local();
     LostWrites noWait = (origin, from, upTo) -> true;
     Feed page = Feed.read(store, index, state, after, filter, noWait, 1, EventLog.PAGE_BYTES);
     if (!page.entries().isEmpty() || !page.more()) {

@@ -31,7 +31,7 @@ public final class StreamService {
     this.index = index;
   }
 
-  /** The streams that have entries, by name. */
+  /** The totals of the local entries, by stream. It costs no query. */
   public SortedMap<String, StreamSummary> all() {
     return index.streams();
   }

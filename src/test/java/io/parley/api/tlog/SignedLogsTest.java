@@ -102,17 +102,14 @@ class SignedLogsTest {
     }
     assertArrayEquals(upper, logs.tile(origin, "1", "000.p/1"));
     assertArrayEquals(bundle, logs.bundle(origin, "001.p/34", Rights.ALL));
-    assertEquals(
-        256,
-        first(TlogJson.logs(node.state(), node.node.state(), null, null), "items")
-            .getInt("firstIndex"));
+    assertEquals(256, first(TlogJson.logs(node.logs, null, null), "items").getInt("firstIndex"));
   }
 
   @Test
   void theListSaysWhoVouchesAndHowMuchIsUnsigned() {
     Head head = node.head(290, "n2", "n3");
     node.publish(head);
-    JsonObject log = first(TlogJson.logs(node.state(), node.node.state(), null, null), "items");
+    JsonObject log = first(TlogJson.logs(node.logs, null, null), "items");
     assertEquals("n2", log.getString("signer"));
     assertEquals("custodian", log.getString("role"));
     assertEquals(10, log.getInt("unsigned"));

@@ -53,7 +53,8 @@ public interface RetentionContract extends ClientContract {
   default void aPolicyIsSetBeforeTheFirstEntryAndReplacedWhole() {
     StreamRetention retention = client("n1").retention(name("s"));
     assertEquals(
-        new StreamPolicy(RetentionLimits.NONE, RetentionLimits.NONE, true, List.of()),
+        new StreamPolicy(
+            RetentionLimits.NONE, RetentionLimits.NONE, RetentionLimits.NONE, true, List.of()),
         retention.policy());
     RetentionLimits all =
         RetentionLimits.ofAge(Duration.ofDays(30)).withEntries(5).withBytes(1L << 40);
@@ -62,9 +63,10 @@ public interface RetentionContract extends ClientContract {
     RetentionLimits age = RetentionLimits.ofAge(Duration.ofMinutes(90));
     retention.withLevel(ReplicationLevel.ALL).keep(age);
     assertEquals(
-        new StreamPolicy(age, all, true, List.of()), client("n3").retention(name("s")).policy());
+        new StreamPolicy(age, all, RetentionLimits.NONE, true, List.of()),
+        client("n3").retention(name("s")).policy());
     assertEquals(
-        List.of(new StreamSummary(name("s"), 0, 0, null, null)),
+        List.of(new StreamSummary(name("s"), 0, 0, null, null, 0, 0)),
         client("n3").listStreams(name("s")));
     refused("invalid-request", () -> retention.keep(RetentionLimits.ofBytes(-1)));
     refused("invalid-request", () -> retention.keep(RetentionLimits.ofAge(Duration.ofDays(-1))));

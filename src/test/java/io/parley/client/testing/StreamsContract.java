@@ -79,8 +79,8 @@ public interface StreamsContract extends ClientContract {
     }
     assertEquals(
         List.of(
-            new StreamSummary(name("orders.berlin"), 2, 2, a.timestamp(), d.timestamp()),
-            new StreamSummary(name("orders.rome"), 1, 1, c.timestamp(), c.timestamp())),
+            new StreamSummary(name("orders.berlin"), 2, 2, a.timestamp(), d.timestamp(), 0, 0),
+            new StreamSummary(name("orders.rome"), 1, 1, c.timestamp(), c.timestamp(), 0, 0)),
         reader.listStreams(name("orders.*")));
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Groups;
 import io.parley.node.group.GroupLag.Lag;
+import io.parley.node.state.WholeLog;
 import io.parley.replica.Damage;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
@@ -29,7 +30,8 @@ class GroupLagTest {
       Collections.nCopies(PolledNode.PARTITIONS, VersionVector.EMPTY);
 
   private final PolledNode node = new PolledNode();
-  private final GroupLag lag = new GroupLag(node, node.index);
+  private final GroupLag lag =
+      new GroupLag(node, new WholeLog(node, node.replica.store(), node.index, null));
   private final Backlog backlog = new Backlog(node.index, node.group().definition());
   private final Random random = new Random(1);
 

@@ -17,6 +17,7 @@ import io.parley.node.error.ReplicationException;
 import io.parley.node.state.CellService;
 import io.parley.node.state.Staging;
 import io.parley.node.state.StorageLimits;
+import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Write;
 import io.parley.replica.Replicas;
 import io.parley.replica.WriteBatch;
@@ -36,7 +37,10 @@ class GroupServiceTest {
   private GroupService service(Limit names, Limit bytes) {
     StorageLimits limits = new StorageLimits(names, bytes, AMPLE, AMPLE);
     return new GroupService(
-        new CellService(Staging.NO_WRITER, store, limits), store, store.index(), network::time);
+        new CellService(Staging.NO_WRITER, store, limits),
+        store,
+        new WholeLog(Staging.NO_WRITER, store, store.index(), null),
+        network::time);
   }
 
   private Write<Boolean> putting(String name, String stream) {
