@@ -1,5 +1,12 @@
 package io.parley.cli;
 
+import io.parley.cli.admin.BackupCommand;
+import io.parley.cli.admin.DrainCommand;
+import io.parley.cli.admin.StatusCommand;
+import io.parley.cli.admin.StreamsCommand;
+import io.parley.cli.admin.UsersCommand;
+import io.parley.cli.log.AppendCommand;
+import io.parley.cli.log.TailCommand;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Terminal;
@@ -12,28 +19,50 @@ import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The entry point of {@code parley-cli.jar}. */
 @Command(
     name = "parley",
-    description = "Verifies Parley's receipts, logs and checkpoints.",
-    subcommands = {VerifyCommand.class, AuditCommand.class, CommandLine.HelpCommand.class},
+    description = {
+      "Reads, writes, administers and audits Parley.",
+      "Set PARLEY_URL, PARLEY_USER and PARLEY_PASSWORD_FILE, or give a command --url, --user and --password-file.%n"
+    },
+    subcommands = {
+      StatusCommand.class,
+      StreamsCommand.class,
+      AppendCommand.class,
+      TailCommand.class,
+      BackupCommand.class,
+      DrainCommand.class,
+      UsersCommand.class,
+      VerifyCommand.class,
+      AuditCommand.class,
+      CommandLine.HelpCommand.class
+    },
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
     versionProvider = Main.Version.class,
     sortOptions = false,
     exitCodeListHeading = "%nExit codes:%n")
-public final class Main {
+public final class Main implements Terminal.Owner {
   final Terminal terminal;
 
   private Main(Terminal terminal) {
     this.terminal = terminal;
+  }
+
+  @Override
+  public Terminal terminal() {
+    return terminal;
   }
 
   /** Ends the process with one of the exit codes that {@code --help} lists. */
@@ -46,18 +75,53 @@ public final class Main {
 
   static int run(Terminal terminal, String... args) {
     CommandLine line = new CommandLine(new Main(terminal));
-    Map<String, String> codes = new TreeMap<>();
-    for (Exit exit : Exit.values()) {
-      codes.put("%2s".formatted(exit.code), exit.meaning);
-    }
-    Stream.concat(Stream.of(line), line.getSubcommands().values().stream())
-        .forEach(command -> command.getCommandSpec().usageMessage().exitCodeList(codes));
+    listExitCodes(line, exit -> true);
+    line.getSubcommands()
+        .forEach((name, command) -> listExitCodes(command, exit -> exit.appliesTo(name)));
     return line.setOut(new PrintWriter(terminal.out(), true, Charset.defaultCharset()))
         .setErr(new PrintWriter(terminal.err(), true, Charset.defaultCharset()))
         .setExpandAtFiles(false)
         .registerConverter(Duration.class, Main::duration)
         .setExecutionExceptionHandler((e, command, parsed) -> report(e, terminal).code)
+        .setParameterExceptionHandler((e, given) -> reportUsage(e, terminal).code)
         .execute(args);
+  }
+
+  private static void listExitCodes(CommandLine command, Predicate<Exit> applies) {
+    Map<String, String> codes = new TreeMap<>();
+    Stream.of(Exit.values())
+        .filter(applies)
+        .forEach(exit -> codes.put("%2s".formatted(exit.code), exit.meaning));
+    command.getCommandSpec().usageMessage().exitCodeList(codes);
+    command.getSubcommands().values().forEach(below -> listExitCodes(below, applies));
+  }
+
+  private static Exit reportUsage(ParameterException failure, Terminal terminal) {
+    CommandLine command = failure.getCommandLine();
+    String message = failure.getMessage();
+    if (failure instanceof UnmatchedArgumentException unmatched
+        && !unmatched.getUnmatched().isEmpty()) {
+      // What follows may be a password.
+      String first = unmatched.getUnmatched().get(0).replaceFirst("(?s)=.*", "");
+      if (first.matches("-p.*|--(new-)?password")) {
+        message = "a password is never an argument; use a file, the environment or the prompt";
+      } else if (unmatched.isUnknownOption()) {
+        message =
+            "Unknown option: '"
+                + first
+                + "'"
+                + (command.getParent() == null ? "; put options after the command" : "");
+      }
+    }
+    terminal.error("error: " + message);
+    UnmatchedArgumentException.printSuggestions(failure, command.getErr());
+    if (command.getParent() == null) {
+      command.usage(command.getErr());
+    } else {
+      terminal.error("Usage: " + command.getHelp().synopsis(0).strip().replaceAll("\\s+", " "));
+      terminal.error("See '" + command.getCommandSpec().qualifiedName() + " --help'.");
+    }
+    return Exit.USAGE;
   }
 
   private static Duration duration(String text) {

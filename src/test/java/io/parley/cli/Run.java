@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.cli.support.Terminal;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -19,11 +20,17 @@ public record Run(int code, String out, String err) {
     return in(Map.of(), false, arguments);
   }
 
-  static Run in(Map<String, String> environment, boolean interactive, Object... arguments) {
+  public static Run in(Map<String, String> environment, boolean interactive, Object... arguments) {
+    return reading(InputStream.nullInputStream(), environment, interactive, arguments);
+  }
+
+  public static Run reading(
+      InputStream in, Map<String, String> environment, boolean interactive, Object... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Terminal terminal =
         new Terminal(
+            in,
             new PrintStream(out, true, UTF_8),
             new PrintStream(err, true, UTF_8),
             environment,

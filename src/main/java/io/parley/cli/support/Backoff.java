@@ -30,4 +30,9 @@ public final class Backoff {
       return false;
     }
   }
+
+  /** For work that only the user ends. */
+  public static Duration forever() {
+    return Duration.ofDays(36_500);
+  }
 }

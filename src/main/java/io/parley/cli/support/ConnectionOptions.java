@@ -15,6 +15,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -33,9 +34,9 @@ public final class ConnectionOptions {
       names = {"-u", "--user"},
       paramLabel = "NAME",
       description =
-          "Log in as this user. The password comes from --password-file, "
+          "Log in as this user (default: PARLEY_USER). The password comes from --password-file, "
               + PASSWORD
-              + " or a prompt.")
+              + ", PARLEY_PASSWORD_FILE or a prompt.")
   @Nullable String user;
 
   @Option(names = "--password-file", paramLabel = "FILE", description = "The user's password.")
@@ -63,12 +64,47 @@ public final class ConnectionOptions {
       names = "--retry",
       paramLabel = "DURATION",
       description =
-          "How long to retry after a temporary failure, such as 429, 503 or missing cosignatures (default: 10s).")
+          "How long to retry after a temporary failure, such as 429 or 503 (default: 10s).")
   public Duration retry = Duration.ofSeconds(10);
 
   public Http connect(Terminal terminal) {
-    SSLSocketFactory tls = authorities == null ? null : trusting(authorities).getSocketFactory();
+    SSLSocketFactory tls = tls().map(SSLContext::getSocketFactory).orElse(null);
     return new Http(authorization(terminal), tls, timeout, retry);
+  }
+
+  /** Uses the environment's login only at the server in {@code PARLEY_URL}. */
+  public Http connect(Terminal terminal, String target) {
+    terminal
+        .variable("PARLEY_URL")
+        .filter(own -> url(own).resolve("/").equals(url(target).resolve("/")))
+        .ifPresent(own -> defaultsFrom(terminal));
+    return connect(terminal);
+  }
+
+  /** Takes from the environment what the options leave open. */
+  public void defaultsFrom(Terminal terminal) {
+    String usual = terminal.variable("PARLEY_USER").orElse(null);
+    if (user == null && tokenFile == null) {
+      user = usual;
+      tokenFile = terminal.variable("PARLEY_TOKEN_FILE").map(Path::of).orElse(null);
+      if (user != null && tokenFile != null) {
+        throw CommandException.usage("set either PARLEY_USER or PARLEY_TOKEN_FILE");
+      }
+    }
+    if (user != null
+        && passwordFile == null
+        && (usual == null || usual.equals(user))
+        && terminal.variable(PASSWORD).isEmpty()) {
+      passwordFile = terminal.variable("PARLEY_PASSWORD_FILE").map(Path::of).orElse(null);
+    }
+    if (authorities == null) {
+      authorities = terminal.variable("PARLEY_CACERT").map(Path::of).orElse(null);
+    }
+  }
+
+  /** Empty if Java's own certificates are trusted. */
+  public Optional<SSLContext> tls() {
+    return Optional.ofNullable(authorities).map(ConnectionOptions::trusting);
   }
 
   /** Parses a server's URL. Messages do not repeat it, because it may hold a password. */
@@ -91,12 +127,13 @@ public final class ConnectionOptions {
     }
   }
 
-  private @Nullable String authorization(Terminal terminal) {
+  /** The header that logs in; may prompt for the password. */
+  public @Nullable String authorization(Terminal terminal) {
     if (user == null) {
       if (passwordFile != null) {
         throw CommandException.usage("--password-file needs --user");
       }
-      return tokenFile == null ? null : "Bearer " + secret(tokenFile);
+      return tokenFile == null ? null : "Bearer " + UserFiles.secret(tokenFile);
     }
     if (tokenFile != null) {
       throw CommandException.usage("give either --user or --token-file");
@@ -111,28 +148,19 @@ public final class ConnectionOptions {
 
   private String password(Terminal terminal) {
     if (passwordFile != null) {
-      return secret(passwordFile);
+      return UserFiles.secret(passwordFile);
     }
     String password = terminal.environment().get(PASSWORD);
     if (password != null) {
       return password;
     }
-    return Terminal.console()
-        .filter(console -> terminal.interactive())
-        .map(console -> console.readPassword("Password for %s: ", user))
-        .map(String::new)
+    return terminal
+        .askPassword("Password for " + user)
         .orElseThrow(() -> CommandException.usage("--user needs --password-file or " + PASSWORD));
   }
 
-  private static String secret(Path file) {
-    String secret = UserFiles.parse(file, String::strip);
-    if (secret.contains("\n")) {
-      throw CommandException.usage(file + ": got several lines, want one");
-    }
-    return secret;
-  }
-
-  private static SSLContext trusting(Path file) {
+  /** Trusts only the certificates in the file. */
+  public static SSLContext trusting(Path file) {
     try {
       byte[] bytes = UserFiles.bytes(file);
       // The JDK finds a PEM block only at the start of a line, so not after a byte order mark.

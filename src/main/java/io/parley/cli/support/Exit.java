@@ -1,9 +1,13 @@
 package io.parley.cli.support;
 
+import java.util.Set;
+
 /** How a command ends, from the best outcome to the worst. */
 public enum Exit {
-  OK(0, "Verified"),
-  UNAVAILABLE(3, "The log could not be read: network, login or a missing tile"),
+  OK(0, "Done, or verified"),
+  NOT_READY(7, "Not ready, not drained or not replicated yet"),
+  REFUSED(6, "The node refused the request, or it was not confirmed"),
+  UNAVAILABLE(3, "Unavailable: network, login, server or a missing tile"),
   UNLINKED(5, "With --strict: the link to an earlier head is pruned"),
   BEHIND(4, "The source lacks entries or logs that an earlier audit saw"),
   USAGE(2, "Wrong arguments, or a local file that cannot be used"),
@@ -20,5 +24,16 @@ public enum Exit {
 
   public Exit worst(Exit other) {
     return compareTo(other) >= 0 ? this : other;
+  }
+
+  /** Whether the help of this command lists the code. */
+  public boolean appliesTo(String command) {
+    return switch (this) {
+      case UNLINKED, BEHIND -> command.equals("audit");
+      case FAILED -> Set.of("verify", "audit", "export", "import").contains(command);
+      case REFUSED -> !Set.of("verify", "audit").contains(command);
+      case NOT_READY -> Set.of("status", "drain", "append").contains(command);
+      default -> true;
+    };
   }
 }

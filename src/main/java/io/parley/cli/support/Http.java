@@ -23,7 +23,9 @@ import org.jspecify.annotations.Nullable;
  * {@link HttpURLConnection} also times out in the middle of a body.
  */
 public final class Http {
-  private static final Set<Integer> TEMPORARY = Set.of(429, 502, 503, 504);
+  /** The statuses after which a request is repeated. */
+  public static final Set<Integer> TEMPORARY = Set.of(429, 502, 503, 504);
+
   private static final int MAX_PROBLEM_BYTES = 8192;
 
   private final @Nullable String authorization;
@@ -67,17 +69,21 @@ public final class Http {
         Duration wanted = Duration.ofSeconds(connection.getHeaderFieldInt("Retry-After", 0));
         if (!TEMPORARY.contains(status) || !backoff.pause(wanted)) {
           throw new CommandException(
-              Exit.UNAVAILABLE, url + ": HTTP " + status + detail + hint(status, connection));
+              Exit.UNAVAILABLE,
+              url
+                  + ": HTTP "
+                  + status
+                  + detail
+                  + hint(status, connection.getHeaderField("Location")));
         }
       } catch (IOException e) {
         boolean brokenOff =
             e instanceof EOFException
                 || (e instanceof SocketException && !(e instanceof ConnectException));
         if (!brokenOff || !backoff.pause(Duration.ZERO)) {
-          String hint =
-              e instanceof SSLHandshakeException ? " (for a private CA, use --cacert)" : "";
+
           throw new CommandException(
-              Exit.UNAVAILABLE, url + ": " + CommandException.reason(e) + hint, e);
+              Exit.UNAVAILABLE, url + ": " + CommandException.reason(e) + hint(e), e);
         }
       }
     }
@@ -122,10 +128,15 @@ public final class Http {
     }
   }
 
-  private static String hint(int status, HttpURLConnection connection) {
+  /** What to do about a failure, to be added to its message. */
+  public static String hint(IOException failure) {
+    return failure instanceof SSLHandshakeException ? " (for a private CA, use --cacert)" : "";
+  }
+
+  /** What to do about a status, to be added to its message. */
+  public static String hint(int status, @Nullable String location) {
     if (status / 100 == 3) {
-      return " (the redirect to %s is not followed)"
-          .formatted(connection.getHeaderField("Location"));
+      return " (the redirect to %s is not followed)".formatted(location);
     }
     if (status == 401) {
       return " (check --user and its password, or --token-file)";

@@ -2,9 +2,13 @@ package io.parley.cli.support;
 
 import java.io.PrintStream;
 import java.util.Locale;
+import java.util.function.Supplier;
 
 /** One line on standard error that redraws itself, and is erased at the end. */
 public final class ProgressBar implements AutoCloseable {
+  /** The total of work whose end is not known. */
+  public static final long UNKNOWN = Long.MAX_VALUE;
+
   private static final int CELLS = 20;
 
   /** A line that wraps cannot be redrawn. */
@@ -26,24 +30,33 @@ public final class ProgressBar implements AutoCloseable {
     this.total = total;
   }
 
+  /** Shows a count and its rate. */
   public void show(long done) {
+    show(done, () -> String.format(Locale.ROOT, "of %,d  %,.0f/s", total, rate(done)));
+  }
+
+  /** Shows the share that is done, if the total is known, and a text. */
+  public void show(long done, Supplier<String> text) {
     long now = System.nanoTime();
-    if (!visible || (now - drawn < REDRAW_NANOS && done < total)) {
+    if (!visible || (now - drawn < REDRAW_NANOS && done != total)) {
       return;
     }
     drawn = now;
-    double share = (double) done / total;
+    double share = Math.min(1, (double) done / total);
     int filled = (int) (share * CELLS);
-    draw(
-        String.format(
-            Locale.ROOT,
-            "[%s%s] %3d%% of %,d  %,.0f/s  %s",
-            "#".repeat(filled),
-            "-".repeat(CELLS - filled),
-            (int) (100 * share),
-            total,
-            done * 1e9 / Math.max(1, now - start),
-            label));
+    String bar =
+        "[%s%s] %3s%% "
+            .formatted("#".repeat(filled), "-".repeat(CELLS - filled), (int) (100 * share));
+    draw((total == UNKNOWN ? "" : bar) + text.get() + "  " + Terminal.escaped(label));
+  }
+
+  /** Shows a size and its rate. */
+  public void showBytes(long done) {
+    show(done, () -> "%s  %s/s".formatted(Units.bytes(done), Units.bytes((long) rate(done))));
+  }
+
+  private double rate(long done) {
+    return done * 1e9 / Math.max(1, System.nanoTime() - start);
   }
 
   private void draw(String line) {

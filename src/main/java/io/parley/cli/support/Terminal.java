@@ -1,10 +1,18 @@
 package io.parley.cli.support;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
 import java.io.Console;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The surroundings of a command.
@@ -12,12 +20,78 @@ import java.util.regex.Pattern;
  * @param interactive whether a person is watching
  */
 public record Terminal(
-    PrintStream out, PrintStream err, Map<String, String> environment, boolean interactive) {
+    InputStream in,
+    PrintStream out,
+    PrintStream err,
+    Map<String, String> environment,
+    boolean interactive) {
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
+  /** The top command, where the others find their terminal. */
+  public interface Owner {
+    Terminal terminal();
+  }
+
   public static Terminal system() {
-    boolean interactive = console().isPresent() && !"dumb".equals(System.getenv("TERM"));
-    return new Terminal(System.out, System.err, System.getenv(), interactive);
+    boolean interactive =
+        (console().isPresent() || printsToTerminal()) && !"dumb".equals(System.getenv("TERM"));
+    return new Terminal(System.in, System.out, System.err, System.getenv(), interactive);
+  }
+
+  /** Java has no console if only the input is redirected. */
+  private static boolean printsToTerminal() {
+    try {
+      return Path.of("/dev/stdout").toRealPath().toString().matches("/dev/(pts/|tty).*");
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** An environment variable, unless it is empty. */
+  public Optional<String> variable(String name) {
+    return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
+  }
+
+  /** Empty if there is no one to ask. */
+  public Optional<String> askPassword(String prompt) {
+    return console()
+        .filter(console -> interactive)
+        .map(console -> console.readPassword("%s: ", prompt))
+        .map(String::new);
+  }
+
+  /** False if there is no one to ask. */
+  public boolean confirm(String question) {
+    if (!interactive) {
+      return false;
+    }
+    err.print(escaped(question) + " [y/N] ");
+    err.flush();
+    try {
+      String reply = new BufferedReader(new InputStreamReader(in, UTF_8)).readLine();
+      return reply != null && reply.strip().matches("(?i)y(es)?");
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Prints a line as it is, in UTF-8 whatever the locale. */
+  public void data(String line) {
+    out.writeBytes((line + "\n").getBytes(UTF_8));
+  }
+
+  /** Prints compact JSON, with JSON's own escapes for what a terminal would interpret. */
+  public void json(String json) {
+    data(
+        INVISIBLE
+            .matcher(json)
+            .replaceAll(
+                found ->
+                    found
+                        .group()
+                        .chars()
+                        .mapToObj(unit -> "\\\\u%04x".formatted(unit))
+                        .collect(Collectors.joining())));
   }
 
   public static Optional<Console> console() {
@@ -35,7 +109,7 @@ public record Terminal(
   }
 
   /** Text from a receipt or a server must not move the cursor or pass for another line. */
-  private static String escaped(String line) {
+  public static String escaped(String line) {
     return INVISIBLE
         .matcher(line)
         .replaceAll(found -> "<U+%04X>".formatted(found.group().codePointAt(0)));

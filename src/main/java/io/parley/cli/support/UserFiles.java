@@ -3,9 +3,11 @@ package io.parley.cli.support;
 import io.parley.text.EncodingException;
 import io.parley.text.TextFile;
 import io.parley.text.Utf8;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -45,6 +47,26 @@ public final class UserFiles {
     } catch (EncodingException | IllegalArgumentException e) {
       throw CommandException.file(file, e);
     }
+  }
+
+  /**
+   * Unlike {@link Files#newInputStream}, the result can tell whether a pipe has bytes available.
+   */
+  public static InputStream open(Path file) throws IOException {
+    file.getFileSystem().provider().checkAccess(file, AccessMode.READ);
+    if (Files.isDirectory(file)) {
+      throw new IOException("got a folder, want a file");
+    }
+    return new FileInputStream(file.toFile());
+  }
+
+  /** A password or token. */
+  public static String secret(Path file) {
+    String secret = parse(file, String::strip);
+    if (secret.contains("\n")) {
+      throw CommandException.usage(file + ": got several lines, want one");
+    }
+    return secret;
   }
 
   /** After a crash, the file has either its old text or the new one. */

@@ -1,0 +1,90 @@
+package io.parley.cli.admin;
+
+import io.parley.cli.remote.Api;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.NodeCommand;
+import io.parley.cli.support.Backoff;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.ProgressBar;
+import io.parley.cli.support.Table;
+import io.parley.cli.support.Units;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Starts a backup and waits for it. */
+@Command(
+    name = "backup",
+    description = {
+      "Backs up a running node's H2 database.",
+      "The node writes the file to its parley.backup.folder.%n"
+    })
+public final class BackupCommand extends NodeCommand {
+  @Option(names = "--list", description = "Only list the node's backups.")
+  boolean list;
+
+  @Override
+  protected Exit run() {
+    Fields backups = api().get("/backups");
+    if (list) {
+      print(backups, () -> show(backups));
+      return Exit.OK;
+    }
+    Fields backup =
+        await(
+            api()
+                .retrying(() -> api().send(api().request("/backups").POST(BodyPublishers.noBody())))
+                .body());
+    if (!backup.text("state").equals("complete")) {
+      throw new CommandException(Exit.UNAVAILABLE, "the backup failed: " + backup.text("error"));
+    }
+    print(
+        backup,
+        "The node wrote %s/%s (%s)"
+            .formatted(
+                backups.text("folder"), backup.text("name"), Units.bytes(backup.number("bytes"))));
+    return Exit.OK;
+  }
+
+  private Fields await(Fields started) {
+    Fields backup = started;
+    Backoff backoff = new Backoff(Backoff.forever());
+    try (ProgressBar bar = progress(started.text("name"), 100)) {
+      while (backup.text("state").equals("running") && backoff.pause(Duration.ZERO)) {
+        backup =
+            api()
+                .find("/backups/" + Api.encode(started.text("name")))
+                .orElseGet(
+                    () ->
+                        Fields.of("error", "the node no longer knows it, and may have restarted"));
+        long bytes = backup.number("bytes");
+        bar.show(backup.number("percent"), () -> Units.bytes(bytes));
+      }
+    }
+    return backup;
+  }
+
+  private void show(Fields backups) {
+    Table facts = new Table();
+    if (backups.has("reason")) {
+      facts.row("unavailable", backups.text("reason"));
+    }
+    facts.row("folder", backups.text("folder"));
+    facts.row("keep", backups.text("keep"));
+    facts.row(
+        "next", Units.time(backups.text("next")) + (backups.flag("overdue") ? " (overdue)" : ""));
+    facts.print(terminal());
+    terminal().print("");
+    Table table = new Table("BACKUP", "STARTED", ">SIZE", "STATE");
+    for (Fields backup : backups.objects("items")) {
+      table.row(
+          backup.text("name"),
+          Units.time(backup.text("started")),
+          Units.bytes(backup.number("bytes")),
+          backup.text("state") + (backup.has("error") ? ": " + backup.text("error") : ""));
+    }
+    table.print(terminal());
+  }
+}

@@ -1,0 +1,92 @@
+package io.parley.cli.admin;
+
+import io.parley.cli.remote.ApiException;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.NodeCommand;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.Table;
+import io.parley.cli.support.Units;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+
+/** Shows a node and its view of the cluster. */
+@Command(
+    name = "status",
+    description = "Shows whether the node is ready, its peers and its warnings.")
+public final class StatusCommand extends NodeCommand {
+  @Override
+  protected Exit run() {
+    Fields status = api().get("/status");
+    try {
+      status.json().add("cluster", api().send(api().request("/cluster")).body().json());
+    } catch (ApiException e) {
+      // A monitor may not read it, and a node that failed to start has none.
+      if (e.status != 403 && e.status != 503) {
+        throw e;
+      }
+    }
+    print(status, () -> show(status, status.object("cluster")));
+    return status.flag("ready") ? Exit.OK : Exit.NOT_READY;
+  }
+
+  private void show(Fields status, Fields cluster) {
+    Table facts = new Table();
+    facts.row("node", status.text("node") + (status.flag("ready") ? ", ready" : ", not ready"));
+    if (cluster.has("usage")) {
+      Fields usage = cluster.object("usage");
+      facts.row(
+          "stored",
+          "%s, %s of %s"
+              .formatted(
+                  Units.entries(usage.number("entries")),
+                  Units.bytes(usage.number("storedBytes")),
+                  Units.bytes(usage.number("maxStoredBytes"))));
+    }
+    if (status.has("archive")) {
+      Fields archive = status.object("archive");
+      facts.row(
+          "archive",
+          "%s, %s, %s in %s"
+              .formatted(
+                  archive.text("state"),
+                  Units.entries(archive.number("entries")),
+                  Units.bytes(archive.number("bytes")),
+                  archive.text("url")));
+    }
+    status.texts("problems").forEach(problem -> facts.row("problem", problem));
+    Stream.of(status, cluster)
+        .flatMap(source -> source.texts("warnings").stream())
+        .distinct()
+        .forEach(warning -> facts.row("warning", warning));
+    facts.print(terminal());
+    if (cluster.has("nodes")) {
+      terminal().print("");
+      nodes(cluster).print(terminal());
+    }
+  }
+
+  private static Table nodes(Fields cluster) {
+    Table table = new Table("NODE", "STATE", ">LAG", ">WRITES/S", "DIGEST", "RELEASE", "PROBLEM");
+    for (Fields node : cluster.objects("nodes")) {
+      boolean live = node.text("state").equals("live");
+      String digest = node.text("stateDigest");
+      table.row(
+          node.text("node"),
+          state(node),
+          live ? Units.number(node.number("lacks")) : "",
+          live ? Units.number(node.number("writes")) : "",
+          digest.substring(0, Math.min(8, digest.length())),
+          node.text("release"),
+          node.text("problem"));
+    }
+    return table;
+  }
+
+  private static String state(Fields node) {
+    return switch (node.text("state")) {
+      case "live" -> !node.has("ready") ? "live" : node.flag("ready") ? "ready" : "not ready";
+      case "silent", "gone" -> "unreachable";
+      default -> node.text("state");
+    };
+  }
+}

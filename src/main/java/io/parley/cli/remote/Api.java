@@ -1,0 +1,249 @@
+package io.parley.cli.remote;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.JsonArray;
+import io.parley.cli.support.Backoff;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.ConnectionOptions;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.Terminal;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodySubscribers;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls the API of one node. It needs {@link HttpClient}, because the class behind {@link Http}
+ * cannot send PATCH.
+ */
+public final class Api {
+  private static final int MAX_RESPONSE_BYTES = 64 << 20;
+
+  private final URI node;
+  private final HttpClient client;
+  private final @Nullable String authorization;
+  private final ConnectionOptions options;
+  private volatile long lastActive;
+  private boolean reached;
+
+  /** A successful response. The body is empty for 204. */
+  public record Reply(int status, Fields body) {}
+
+  Api(String url, ConnectionOptions options, Terminal terminal) {
+    // People give the URL of the server, of the page or of the API.
+    URI given = ConnectionOptions.url(url);
+    String path = given.getRawPath().replaceFirst("/+$", "");
+    if (!path.endsWith("/api/v1")) {
+      path = path.replaceFirst("/parley(/api|/index\\.html)?$", "") + "/parley/api/v1";
+    }
+    if (given.getHost() == null) {
+      throw CommandException.usage("the URL's host or port is invalid");
+    }
+    this.node = URI.create(given.getScheme() + "://" + given.getRawAuthority() + path);
+    this.options = options;
+    options.defaultsFrom(terminal);
+    this.authorization = options.authorization(terminal);
+    if (authorization != null && !authorization.matches("\\p{Print}+")) {
+      throw CommandException.usage("the token has characters that are not printable ASCII");
+    }
+    HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+    options.tls().ifPresent(builder::sslContext);
+    this.client = builder.build();
+  }
+
+  /** Encodes a segment of a path, or a value in a query. */
+  public static String encode(String text) {
+    return URLEncoder.encode(text, UTF_8).replace("+", "%20");
+  }
+
+  /** Begins a GET of a path below the API's root. */
+  public HttpRequest.Builder request(String path) {
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node + path));
+    return authorization == null ? request : request.header("Authorization", authorization);
+  }
+
+  /** Begins a request with a text as its body. */
+  public HttpRequest.Builder request(String method, String path, String mediaType, String body) {
+    return request(path)
+        .header("Content-Type", mediaType)
+        .method(method, BodyPublishers.ofString(body));
+  }
+
+  /** Reads, with retries. */
+  public Fields get(String path) {
+    return retrying(() -> send(request(path))).body();
+  }
+
+  /** Empty if the node does not know the name in the path. */
+  public Optional<Fields> find(String path) {
+    try {
+      return Optional.of(get(path));
+    } catch (ApiException e) {
+      if (e.is("unknown-name")) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /** The {@code items} of all pages. Each parameter in {@code query} starts with an ampersand. */
+  public Fields list(String path, String query) {
+    JsonArray items = new JsonArray();
+    String after = "";
+    do {
+      Fields page = get(path + "?limit=1000&after=" + encode(after) + query);
+      page.objects("items").forEach(item -> items.add(item.json()));
+      after = page.text("next");
+    } while (!after.isEmpty());
+    return Fields.of("items", items);
+  }
+
+  /** Makes a change that is safe to repeat, with retries. */
+  public Fields change(String method, String path, Fields body) {
+    return retrying(() -> send(request(method, path, "application/json", body.toString()))).body();
+  }
+
+  /** Deletes, with retries. */
+  public Fields delete(String path) {
+    return retrying(() -> send(request(path).DELETE())).body();
+  }
+
+  /** Repeats calls after temporary failures, for as long as {@code --retry} says. */
+  public <T> T retrying(Supplier<T> calls) {
+    return retrying(options.retry, failure -> {}, calls);
+  }
+
+  /** The limit counts from the first failure, which {@code waiting} is told. */
+  public <T> T retrying(Duration limit, Consumer<ApiException> waiting, Supplier<T> calls) {
+    Backoff backoff = null;
+    while (true) {
+      try {
+        return calls.get();
+      } catch (ApiException e) {
+        // If no call has succeeded, a wrong URL is likelier than a restart.
+        if (!e.temporary || (!reached && (e.status == 0 || e.status == 404))) {
+          throw e;
+        }
+        if (backoff == null) {
+          backoff = new Backoff(limit);
+          waiting.accept(e);
+        }
+        if (!backoff.pause(e.retryAfter)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Sends once, and reads JSON. */
+  public Reply send(HttpRequest.Builder request) {
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    HttpResponse<Void> response = stream(request, bytes -> collect(body, bytes));
+    String text = response.statusCode() == 204 ? "{}" : body.toString(UTF_8);
+    return new Reply(
+        response.statusCode(),
+        Fields.parse(text)
+            .orElseThrow(
+                () ->
+                    new CommandException(
+                        Exit.UNAVAILABLE,
+                        response.uri()
+                            + ": the response is not a JSON object; is this a Parley node?")));
+  }
+
+  /**
+   * Sends once. Another thread passes a successful response's body to {@code sink}, which may throw
+   * a {@link CommandException}.
+   */
+  public HttpResponse<Void> stream(HttpRequest.Builder request, Consumer<byte[]> sink) {
+    ByteArrayOutputStream problem = new ByteArrayOutputStream();
+    CompletableFuture<HttpResponse<Void>> result = new CompletableFuture<>();
+    BodyHandler<Void> handler =
+        head ->
+            receiver(
+                head.statusCode() / 100 == 2 ? sink : bytes -> collect(problem, bytes), result);
+    active();
+    CompletableFuture<HttpResponse<Void>> call = client.sendAsync(request.build(), handler);
+    try {
+      HttpResponse<Void> response = await(result.applyToEither(call, same -> same));
+      if (response.statusCode() / 100 != 2) {
+        throw new ApiException(
+            response, Fields.parse(problem.toString(UTF_8)).orElseGet(Fields::of));
+      }
+      reached = true;
+      return response;
+    } finally {
+      result.cancel(true);
+      call.cancel(true);
+    }
+  }
+
+  private HttpResponse.BodySubscriber<Void> receiver(
+      Consumer<byte[]> sink, CompletableFuture<?> result) {
+    return BodySubscribers.ofByteArrayConsumer(
+        bytes -> {
+          try {
+            if (!result.isDone()) {
+              bytes.ifPresent(sink);
+              active();
+            }
+          } catch (RuntimeException e) {
+            result.completeExceptionally(e);
+          }
+        });
+  }
+
+  /**
+   * Restarts the timeout, which limits silence and not a whole transfer. Any thread may call it.
+   */
+  public void active() {
+    lastActive = System.nanoTime();
+  }
+
+  private <T> T await(Future<T> response) {
+    while (true) {
+      try {
+        return response.get(100, TimeUnit.MILLISECONDS);
+      } catch (TimeoutException e) {
+        if (!options.timeout.isZero()
+            && System.nanoTime() - lastActive > options.timeout.toNanos()) {
+          throw new ApiException(node, new HttpTimeoutException("timed out (see --timeout)"));
+        }
+      } catch (ExecutionException e) {
+        if (e.getCause() instanceof CommandException expected) {
+          throw expected;
+        }
+        throw new ApiException(
+            node, e.getCause() instanceof IOException io ? io : new IOException(e.getCause()));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new CommandException(Exit.UNAVAILABLE, "interrupted", e);
+      }
+    }
+  }
+
+  private void collect(ByteArrayOutputStream body, byte[] bytes) {
+    if (body.size() > MAX_RESPONSE_BYTES) {
+      throw new CommandException(Exit.UNAVAILABLE, node + ": the response is too large");
+    }
+    body.writeBytes(bytes);
+  }
+}

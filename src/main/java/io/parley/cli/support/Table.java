@@ -1,0 +1,42 @@
+package io.parley.cli.support;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+
+/** Aligned columns. An empty cell shows a dash. */
+public final class Table {
+  private final List<List<String>> rows = new ArrayList<>();
+  private final List<String> headings;
+
+  /** A heading that starts with {@code >} aligns its column to the right. There may be none. */
+  public Table(String... headings) {
+    this.headings = List.of(headings);
+    if (headings.length > 0) {
+      rows.add(Stream.of(headings).map(heading -> heading.replace(">", "")).toList());
+    }
+  }
+
+  public void row(String... cells) {
+    rows.add(Stream.of(cells).map(cell -> cell.isEmpty() ? "-" : Terminal.escaped(cell)).toList());
+  }
+
+  public void print(Terminal terminal) {
+    int[] widths = new int[rows.stream().mapToInt(List::size).max().orElse(0)];
+    for (List<String> row : rows) {
+      for (int i = 0; i < row.size(); i++) {
+        widths[i] = Math.max(widths[i], row.get(i).length());
+      }
+    }
+    for (List<String> row : rows) {
+      StringJoiner line = new StringJoiner("  ");
+      for (int i = 0; i < row.size(); i++) {
+        String padding = " ".repeat(widths[i] - row.get(i).length());
+        boolean right = i < headings.size() && headings.get(i).startsWith(">");
+        line.add(right ? padding + row.get(i) : row.get(i) + padding);
+      }
+      terminal.print(line.toString().stripTrailing());
+    }
+  }
+}
