@@ -280,7 +280,7 @@ public final class Cluster {
                 : " PARLEY_USER=USER PARLEY_PASSWORD_FILE=FILE")
         .append("\n       parley() { java -jar ")
         .append(quoted(cli))
-        .append(" \"$@\"; }\n       parley status   # or --help\n\nStop:  Ctrl-C\n");
+        .append(" \"$@\"; }\n       parley --help\n       parley status\n\nStop:  Ctrl-C\n");
     System.out.println(text);
   }
 
