@@ -1118,6 +1118,7 @@
                   <include name="io/parley/archive/*.*"/>
                   <include name="io/parley/checkpoint/**"/>
                   <include name="io/parley/crdt/**"/>
+                  <include name="io/parley/export/**"/>
                   <include name="io/parley/gossip/**"/>
                   <include name="io/parley/group/**"/>
                   <include name="io/parley/head/**"/>
@@ -1626,6 +1627,7 @@
                 <include>io/parley/crdt/**</include>
                 <include>io/parley/merkle/**</include>
                 <include>io/parley/replica/**</include>
+                <include>io/parley/export/**</include>
                 <include>io/parley/gossip/**</include>
                 <include>io/parley/limit/**</include>
                 <include>io/parley/local/**</include>

@@ -4228,6 +4228,62 @@ paths:
           $ref: '#/components/responses/Internal'
         '503':
           $ref: '#/components/responses/Unavailable'
+  /api/v1/replica/export:
+    get:
+      operationId: exportReplica
+      tags: [replica]
+      summary: Download this node's data as one file
+      description: Entries, cells, signed heads and states, without erased bodies and password hashes. A failure midway closes the connection.
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - {name: after, in: query, description: Leaves out what this cursor covers, schema: {type: string}}
+      responses:
+        '200':
+          description: The file
+          content: {application/octet-stream: {schema: {type: string, format: binary}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/replica/import:
+    post:
+      operationId: importReplica
+      tags: [replica]
+      summary: Verify and merge an export
+      description: Each part is verified and then merged, and stays merged after any error. Send the file again to resume.
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      - {name: foreign, in: query, description: Accepts a file that has nothing in common with this node's data, schema: {type: boolean, default: false}}
+      requestBody:
+        required: true
+        content: {application/octet-stream: {schema: {type: string, format: binary}}}
+      responses:
+        '200':
+          description: The whole file is merged
+          content: {application/json: {schema: {$ref: '#/components/schemas/ImportResult'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
   /api/v1/replica/restamping:
     post:
       operationId: restamp
@@ -5903,6 +5959,7 @@ components:
         entry: {$ref: '#/components/schemas/Entry'}
         firstSequence: {type: integer, format: int64, description: 'With `expired`, below the cut: the first entry that this node has of the log'}
         name: {type: string, description: 'With `backup-running`: that backup'}
+        position: {type: integer, format: int64, description: 'From an import: the offset in the file'}
         first: {type: string, description: 'With `cursor-expired`: the cursor to continue with'}
       required:
       - type
@@ -6848,9 +6905,25 @@ components:
       - headers
       - headerPath
       - combinedRoot
+    ImportResult:
+      type: object
+      required: [node, bytes, entries, cells, states, skipped, removed, unsignedEntries, archivedEntries, missingStates, cursor]
+      properties:
+        node: {$ref: '#/components/schemas/NodeId'}
+        bytes: {type: integer, format: int64, description: Of the file}
+        entries: {type: integer, format: int64, description: That were new here}
+        cells: {type: integer, format: int64, description: Other writes that were new here}
+        states: {type: integer, format: int64, description: That were new here}
+        skipped: {type: integer, format: int64, description: Entries and cells that were here already}
+        removed: {type: integer, format: int64, description: Values that the exporting node had deleted}
+        unsignedEntries: {type: integer, format: int64, description: New entries that no head by their writer's key covered}
+        archivedEntries: {type: integer, format: int64, description: Entries that need the exporting cluster's archive}
+        missingStates: {type: integer, format: int64, description: States whose bytes the exporting node did not have}
+        cursor: {type: string, description: Covers all that this node has now}
     Replica:
       type: object
       properties:
+        cursor: {type: string, description: Covers all that this node has}
         node:
           $ref: '#/components/schemas/NodeId'
         origin:

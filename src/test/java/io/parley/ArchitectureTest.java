@@ -54,7 +54,7 @@ class ArchitectureTest {
           List.of("access", "wire"),
           List.of("archive"),
           List.of("identity", "concurrent"),
-          List.of("retention"),
+          List.of("export", "retention"),
           List.of("checkpoint", "gossip", "group"),
           List.of("head"),
           List.of("replica"),
@@ -65,7 +65,7 @@ class ArchitectureTest {
   /** The layers within {@code node}. Its own classes are on top. */
   private static final List<List<String>> NODE_ROWS =
       List.of(
-          List.of("node.admin", "node.monitor"),
+          List.of("node.admin", "node.export", "node.monitor"),
           List.of("node.archive", "node.fork", "node.group", "node.head", "node.retention"),
           List.of("node.checkpoint"),
           List.of("node.state"),
@@ -76,7 +76,7 @@ class ArchitectureTest {
   /** The layers within {@code api}. Its own classes are on top. */
   private static final List<List<String>> API_ROWS =
       List.of(
-          List.of("api.admin"),
+          List.of("api.admin", "api.export"),
           List.of("api.group", "api.tlog"),
           List.of("api.batch", "api.checkpoint"),
           List.of("api.log"),
@@ -99,7 +99,7 @@ class ArchitectureTest {
           List.of("persistence.transaction"));
 
   private static final String[] CORE =
-      packages(ROWS.subList(ROWS.indexOf(List.of("retention")), ROWS.size()));
+      packages(ROWS.subList(ROWS.indexOf(List.of("export", "retention")), ROWS.size()));
 
   /** Shares a package with the core's limiter, but the core must not use it. */
   private static final DescribedPredicate<JavaClass> LOCKS = belongToAnyOf(FairShares.class);

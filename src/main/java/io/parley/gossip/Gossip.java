@@ -459,6 +459,14 @@ public final class Gossip {
     return group;
   }
 
+  Turn turn() {
+    return turn;
+  }
+
+  Incarnations incarnations() {
+    return incarnations;
+  }
+
   void keep(CounterBaselines kept) {
     baselines = kept;
   }
@@ -529,7 +537,8 @@ public final class Gossip {
         clock(),
         compatibility.maxOrigins(),
         group.stability.stable(),
-        compatibility.highest());
+        compatibility.highest(),
+        group.isImporting());
   }
 
   /** The statistics so far. */

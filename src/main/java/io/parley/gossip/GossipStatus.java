@@ -20,6 +20,7 @@ import java.util.Set;
  * @param stable what every peer has, as of reports that this node has caught up with. Empty while a
  *     peer is not a member, because it may have lost its database
  * @param protocol the highest version whose kinds of writes the peers allow
+ * @param importing whether a file is partly imported
  */
 public record GossipStatus(
     boolean writable,
@@ -31,7 +32,8 @@ public record GossipStatus(
     ClockStatus clock,
     int maxOrigins,
     VersionVector stable,
-    int protocol) {
+    int protocol,
+    boolean importing) {
   /** A status in which nothing is stable, and all nodes speak the newest protocol. */
   public GossipStatus(
       boolean writable,
@@ -52,7 +54,8 @@ public record GossipStatus(
         clock,
         maxOrigins,
         VersionVector.EMPTY,
-        ProtocolVersions.ALL.highest());
+        ProtocolVersions.ALL.highest(),
+        false);
   }
 
   /** Copies the collections. */

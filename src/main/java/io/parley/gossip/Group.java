@@ -2,9 +2,11 @@ package io.parley.gossip;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -28,6 +30,12 @@ final class Group {
 
   /** Passed from the repairs to the cleaner. */
   final Map<Origin, CutDamage> cutDamage = new TreeMap<>();
+
+  /** The cuts that come from a file, and so prove no fork with a peer. */
+  final Set<RetentionPeers.Cut> importedCuts = new HashSet<>();
+
+  /** Until when the rest of a partly imported file is expected; 0: none is. */
+  long importingUntil;
 
   final Clocks clocks;
   final TimestampLimit timestamps;
@@ -104,5 +112,9 @@ final class Group {
 
   boolean hasForks() {
     return !faults.forks(settings.get().staleRounds()).isEmpty();
+  }
+
+  boolean isImporting() {
+    return importingUntil > 0 && clocks.time() < importingUntil;
   }
 }

@@ -142,6 +142,18 @@ public final class Heads {
     offer(false);
   }
 
+  /** Takes the heads of a file as relayed ones, and the keys of unknown nodes, and saves them. */
+  public void adopt(String from, List<PublicKeys> offeredKeys, List<Head> offered) {
+    HeadsState before = state();
+    offeredKeys.stream().filter(one -> before.current(one.node()).isEmpty()).forEach(heads::learn);
+    for (Head head : offered) {
+      if (accept(from, head, false).isEmpty()) {
+        throw new StoreException("The log of " + head.origin() + " cannot be read", failure);
+      }
+    }
+    heads.save();
+  }
+
   void receive(HeadMessage message) {
     String from = message.sender().node();
     writing.put(from, message.sender());
@@ -205,12 +217,16 @@ public final class Heads {
 
   /** Returns nothing if the log cannot be read. */
   private Optional<Outcome> accept(String from, Head head) {
+    return accept(from, head, from.equals(head.origin().node()));
+  }
+
+  private Optional<Outcome> accept(String from, Head head, boolean fromWriter) {
     Origin origin = head.origin();
     ReplicaState state = replica.get();
     SignedLog before = state().log(origin);
     // The key of a lost node can only be learned from others.
     boolean anyKey =
-        from.equals(origin.node())
+        fromWriter
             || (before.latestByWriter().isEmpty()
                 && !origin.equals(state.current())
                 && !origin.equals(writing.get(origin.node())));

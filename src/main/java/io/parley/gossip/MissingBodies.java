@@ -109,6 +109,7 @@ final class MissingBodies {
     Search search = searches.get(entry.stamp().origin());
     return search != null
         && search.missing > 0
+        && !group.isImporting()
         && isCaughtUp(search)
         && group.peers.expected().stream()
             .allMatch(peer -> search.lacking.getOrDefault(peer, 0L) > entry.header().sequence());

@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
  * @param more whether the peer has further pages
  * @param elapsed when the last page arrived
  */
-record PageRun(VersionVector needs, List<Delta> deltas, PageEnd end, boolean more, long elapsed) {
+public record PageRun(
+    VersionVector needs, List<Delta> deltas, PageEnd end, boolean more, long elapsed) {
   /** How much may wait for the replacements of skipped cells. Writes wait while it commits. */
   static final long MAX_SKIPPING_BYTES = 16L << 20;
 
@@ -49,7 +50,7 @@ record PageRun(VersionVector needs, List<Delta> deltas, PageEnd end, boolean mor
    *
    * @throws IllegalArgumentException if they contradict each other
    */
-  PageRun then(PageRun next) {
+  public PageRun then(PageRun next) {
     Map<Origin, Delta> joined = new TreeMap<>();
     deltas.forEach(delta -> joined.put(delta.origin(), delta));
     Set<Origin> open = new HashSet<>(end.open());
@@ -72,7 +73,7 @@ record PageRun(VersionVector needs, List<Delta> deltas, PageEnd end, boolean mor
    *
    * @param forReplacements whether skipped cells are a reason to wait
    */
-  boolean awaitsPage(boolean forReplacements) {
+  public boolean awaitsPage(boolean forReplacements) {
     if (!more || end.equals(PageEnd.CLEAN) || deltas.size() > MAX_ORIGINS) {
       return false;
     }

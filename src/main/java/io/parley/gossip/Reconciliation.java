@@ -179,13 +179,22 @@ final class Reconciliation {
       return theirs.from();
     }
     Set<Long> present = theirs.cells().stream().map(Cell::version).collect(Collectors.toSet());
+    removeAbsent(ours, present, replica.state(), batch);
+    return ours.isEmpty() ? upTo : ours.get(ours.size() - 1).version();
+  }
+
+  /** Returns how many cells it has removed. */
+  static int removeAbsent(
+      List<NamedCell> ours, Set<Long> present, ReplicaState state, WriteBatch batch) {
+    int removed = 0;
     for (NamedCell cell : ours) {
       if (cell.live()
-          && cell.deletableFrom() <= replica.state().purgedTimestamp()
+          && cell.deletableFrom() <= state.purgedTimestamp()
           && !present.contains(cell.version())) {
         batch.pruner().dropDeleted(cell);
+        removed++;
       }
     }
-    return ours.isEmpty() ? upTo : ours.get(ours.size() - 1).version();
+    return removed;
   }
 }

@@ -100,6 +100,11 @@ public final class Repairs {
     if (message instanceof RepairMessage.Request request) {
       // A missing cell would pass for a replaced one.
       boolean incomplete = !request.entries() && known.contains(Damage.cellSet(request.origin()));
+      // An absent body would pass for a lost one, although the rest of a file has its record.
+      incomplete |=
+          request.entries()
+              && gossip.group().isImporting()
+              && replica.state().unverified().get(request.origin()) > 0;
       if (!gossip.restamping() && !incomplete) {
         RepairResponder.respond(request, replica, store)
             .ifPresent(response -> transport.send(request.sender().node(), response));

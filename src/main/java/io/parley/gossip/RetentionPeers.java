@@ -48,7 +48,7 @@ public final class RetentionPeers {
 
   /** As {@link GossipStatus#stable}. Empty during a fork, when a version may name two writes. */
   public VersionVector stable() {
-    return group.hasForks()
+    return group.hasForks() || group.isImporting()
         ? VersionVector.EMPTY
         : group.stability.stable().minimum(state.version());
   }
@@ -92,7 +92,7 @@ public final class RetentionPeers {
    * policies. A node that starts alone may be an old backup, so it waits for a peer first.
    */
   public boolean isCaughtUp() {
-    if (group.hasForks() || !(peers.isEmpty() || group.isInformed())) {
+    if (group.hasForks() || group.isImporting() || !(peers.isEmpty() || group.isInformed())) {
       return false;
     }
     return peers.stream()
@@ -125,6 +125,9 @@ public final class RetentionPeers {
   public void refuse(Cut cut) {
     OriginState log = state.of(cut.start().origin());
     group.cuts.remove(log.origin());
+    if (group.importedCuts.remove(cut)) {
+      return;
+    }
     group.faults.fork(
         cut.peer(),
         new Fork(log.origin(), log.version(), log.log().root(), cut.start().frontier().root()));

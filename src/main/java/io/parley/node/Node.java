@@ -9,6 +9,7 @@ import io.parley.node.archive.NodeArchive;
 import io.parley.node.checkpoint.NodeCheckpoints;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
+import io.parley.node.export.NodeExports;
 import io.parley.node.fork.ForkService;
 import io.parley.node.group.PartitionStates;
 import io.parley.node.head.HeadService;
@@ -77,6 +78,7 @@ public class Node implements NodeStatus {
   @Produces final Service<LogReader> logReader = () -> running().logReader;
   @Produces final Service<NamedCellReader> cellReader = () -> running().cellReader;
   @Produces final Service<HeadService> heads = () -> running().heads;
+  @Produces final Service<NodeExports> exports = () -> running().exports;
   @Produces final Service<Verifier> verifier = () -> running().verifier;
   @Produces final Service<Backups> backups = () -> running().backups;
   @Produces final Service<ForkService> forks = () -> running().forks;

@@ -3,6 +3,7 @@ package io.parley.node;
 import io.parley.crdt.Origin;
 import io.parley.gossip.Gossip;
 import io.parley.gossip.Heads;
+import io.parley.gossip.Imports;
 import io.parley.hazelcast.HazelcastTransport;
 import io.parley.head.Evidence;
 import io.parley.head.LogTiles;
@@ -18,6 +19,7 @@ import io.parley.node.config.LimitSettings;
 import io.parley.node.config.MemberSettings;
 import io.parley.node.config.ProtocolSettings;
 import io.parley.node.config.Settings;
+import io.parley.node.export.NodeExports;
 import io.parley.node.fork.ForkService;
 import io.parley.node.group.PartitionStates;
 import io.parley.node.head.NodeHeads;
@@ -89,6 +91,7 @@ final class RunningNode implements AutoCloseable {
   final CleanerTask cleaner;
   final NodeArchive archive;
   final Verifier verifier;
+  final NodeExports exports;
   private final Integrity integrity;
 
   static RunningNode start(
@@ -228,6 +231,18 @@ final class RunningNode implements AutoCloseable {
             writer::state,
             checkpoints.storage(),
             clock::elapsed);
+    this.exports =
+        new NodeExports(
+            settings,
+            new NodeExports.Parts(
+                replica,
+                core.committer,
+                new Imports(gossip, new LocalRecords(store)),
+                writer,
+                heads,
+                checkpoints.storage(),
+                cleaner::tick,
+                () -> !integrity.damage().isEmpty()));
     this.replication =
         new ReplicationWaits(
             () -> writer.tell(one -> one.acknowledgements().request()),
@@ -275,6 +290,7 @@ final class RunningNode implements AutoCloseable {
             database.warnings(),
             heads.warnings(clock.time()),
             archive.warnings(),
+            NodeExports.warnings(writer.status()),
             backups.warnings())
         .flatMap(List::stream)
         .toList();

@@ -194,6 +194,17 @@ public final class WriteBatch {
     return new Pruner(writeSet);
   }
 
+  /**
+   * Issues a version that counts as a purged tombstone, so that peers compare their cells (I20).
+   */
+  public void announcePurge() {
+    OriginState own = writeSet.state(current);
+    long version = nextVersion();
+    writeSet.advance(
+        own.with(version, own.timestamp(), own.log())
+            .with(own.pruning().purged(version, Math.max(0, base.purgedTimestamp()))));
+  }
+
   boolean hasPurged() {
     return writeSet.hasPurged();
   }
@@ -448,7 +459,8 @@ public final class WriteBatch {
 
   /** The local writes of this batch as a delta to push; empty if there are none. */
   public Optional<Delta> written() {
-    if (!wrote) {
+    // Only a page can announce a purge.
+    if (!wrote || writeSet.state(current).pruning().purgedVersion() > base.version(current)) {
       return Optional.empty();
     }
     List<Cell> cells =

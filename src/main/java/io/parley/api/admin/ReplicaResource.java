@@ -4,6 +4,7 @@ import io.parley.api.http.RequestBody;
 import io.parley.api.response.AsyncResponses;
 import io.parley.api.response.PageBudget;
 import io.parley.api.response.Responses;
+import io.parley.api.stream.FeedCursor;
 import io.parley.api.text.Json;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
@@ -68,6 +69,7 @@ public class ReplicaResource {
             .add("node", state.current().node())
             .add("origin", state.current().toString())
             .add("stateDigest", state.digest().stateDigest().hex())
+            .add("cursor", FeedCursor.encode(state.version()))
             .add("origins", origins));
   }
 

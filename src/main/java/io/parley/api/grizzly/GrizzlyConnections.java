@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.Transport;
 import org.glassfish.grizzly.nio.NIOConnection;
 import org.glassfish.grizzly.nio.NIOTransport;
@@ -115,5 +116,10 @@ public final class GrizzlyConnections {
     strangers.release();
     stalls.release();
     listeners.values().forEach(Listener::release);
+  }
+
+  /** Closes one of Grizzly's connections after what is queued for it. */
+  public static void abort(Object connection) {
+    ((Connection<?>) connection).closeSilently();
   }
 }

@@ -12,6 +12,7 @@ import io.parley.api.route.RequestContext;
 import io.parley.api.route.Route;
 import io.parley.api.server.AnsweredListener;
 import io.parley.api.server.PayaraConnections;
+import io.parley.api.server.UndertowConnection;
 import io.parley.node.error.ParleyException;
 import jakarta.inject.Inject;
 import jakarta.servlet.AsyncContext;
@@ -154,6 +155,9 @@ public class RequestGuard extends HttpFilter {
       // A proxy that caches, compresses or buffers a stream holds its events back.
       response.setHeader("Cache-Control", "no-cache, no-transform");
       response.setHeader("X-Accel-Buffering", "no");
+    }
+    if (context.route().is(Route.Trait.UNLIMITED_BODY)) {
+      UndertowConnection.liftBodyLimit(request);
     }
     Optional<IntConsumer> audit = access.audited(request);
     HttpServletResponse watched = readers.watched(response, caller.name(), welcome);

@@ -15,7 +15,7 @@ public final class LimitedBody extends InputStream {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private final InputStream body;
-  private final int limit;
+  private final long limit;
   private final String setting;
   private final LongSupplier nanos;
   private final Pace pace = new Pace(PATIENCE);
@@ -25,14 +25,19 @@ public final class LimitedBody extends InputStream {
    * @param setting the limit's name, for the message
    * @param nanos a monotonic clock
    */
-  LimitedBody(InputStream body, int limit, String setting, LongSupplier nanos) {
+  LimitedBody(InputStream body, long limit, String setting, LongSupplier nanos) {
     this.body = body;
     this.limit = limit;
     this.setting = setting;
     this.nanos = nanos;
   }
 
-  public static RequestException tooLarge(String got, int limit, String setting) {
+  /** A body of any size. */
+  public static InputStream paced(InputStream body) {
+    return new LimitedBody(body, Long.MAX_VALUE, "", System::nanoTime);
+  }
+
+  public static RequestException tooLarge(String got, long limit, String setting) {
     return RequestException.tooLarge(
         "body: got %s, want at most %d (%s)".formatted(got, limit, setting));
   }

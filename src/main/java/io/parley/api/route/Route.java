@@ -24,6 +24,8 @@ public record Route(Role role, Set<ParleyHeader> headers, Set<Trait> traits) {
     CONDITIONAL,
     /** The resource streams and limits the body itself. Other bodies are held in memory. */
     STREAMED_BODY,
+    /** The server's own limit on bodies does not apply. */
+    UNLIMITED_BODY,
     /** Responds with server-sent events. */
     EVENT_STREAM
   }

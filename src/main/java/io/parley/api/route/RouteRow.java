@@ -106,7 +106,8 @@ final class RouteRow {
     spellings.forEach(
         (trait, ending) -> {
           if (matchesAt(ending, sent, sent.size() - ending.size())
-              && (trait != Trait.STREAMED_BODY || isListedWrite(method))) {
+              && ((trait != Trait.STREAMED_BODY && trait != Trait.UNLIMITED_BODY)
+                  || isListedWrite(method))) {
             traits.add(trait);
           }
         });

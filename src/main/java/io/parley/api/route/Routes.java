@@ -77,6 +77,11 @@ public final class Routes {
           path("checkpoints/*/nodes/**", READER).accepts(NODES, ROOT),
           path("checkpoints/**", READER),
           path("replica/forks/**", ADMIN),
+          path("replica/export/**", ADMIN),
+          path("replica/import/**", ADMIN)
+              .allow(ADMIN, "POST")
+              .with(Trait.STREAMED_BODY, "v1/replica/import")
+              .with(Trait.UNLIMITED_BODY, "v1/replica/import"),
           path("replica/**", READER).indexed(),
           path("peers/**", READER).indexed(),
           path("gossip/**", READER).indexed(),

@@ -16,6 +16,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,16 @@ public class PayaraConnections {
 
   /** Looks after the request's connection from now on. Call it on the request's first thread. */
   public void called(HttpServletRequest request, boolean loggedIn) {
+    withConnection(request, (all, connection) -> all.called(connection, loggedIn));
+  }
+
+  /** Closes a suspended request's connection without completing the response. */
+  public void abort(HttpServletRequest request) {
+    withConnection(request, (all, connection) -> GrizzlyConnections.abort(connection));
+  }
+
+  private void withConnection(
+      HttpServletRequest request, BiConsumer<GrizzlyConnections, Object> action) {
     Watch current = watch;
     if (current == null) {
       return;
@@ -84,7 +95,7 @@ public class PayaraConnections {
       for (Method getter : current.getters()) {
         reached = getter.invoke(reached);
       }
-      current.connections().called(reached, loggedIn);
+      action.accept(current.connections(), reached);
     } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
       warn(e);
     }

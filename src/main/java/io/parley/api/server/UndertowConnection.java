@@ -28,14 +28,34 @@ public final class UndertowConnection {
     try {
       // An injected request is a proxy, which cannot be unwrapped.
       ServletRequest original = request.getAsyncContext().getRequest();
-      while (original instanceof ServletRequestWrapper wrapper) {
-        original = wrapper.getRequest();
-      }
-      return new UndertowConnection((Closeable) get(get(original, "getExchange"), "getConnection"));
+
+      return new UndertowConnection((Closeable) get(exchange(original), "getConnection"));
     } catch (ReflectiveOperationException | RuntimeException e) {
       LOG.log(System.Logger.Level.DEBUG, "Only the server's write timeout applies", e);
       return new UndertowConnection(null);
     }
+  }
+
+  /** Exempts a request from {@code max-post-size}. Call it before anything opens the body. */
+  public static void liftBodyLimit(ServletRequest request) {
+    if (Payara.IS_SERVER) {
+      return;
+    }
+    try {
+      Object exchange = exchange(request);
+      exchange
+          .getClass()
+          .getMethod("setMaxEntitySize", long.class)
+          .invoke(exchange, Long.MAX_VALUE);
+    } catch (ReflectiveOperationException | RuntimeException e) {
+      LOG.log(System.Logger.Level.DEBUG, "The server's limit on bodies applies", e);
+    }
+  }
+
+  private static Object exchange(ServletRequest request) throws ReflectiveOperationException {
+    return request instanceof ServletRequestWrapper wrapper
+        ? exchange(wrapper.getRequest())
+        : get(request, "getExchange");
   }
 
   private static Object get(Object from, String getter) throws ReflectiveOperationException {

@@ -87,7 +87,10 @@ final class SnapshotSubmitter {
     ReplicaState state = writer.state();
     String self = state.current().node();
     // A node that lost its database must not resubmit: a complete checkpoint would conflict.
-    long after = writer.status().lacksOwn(state) ? clock.time() - (clock.elapsed() - started) : 0;
+    long after =
+        writer.status().lacksOwn(state) || writer.status().importing()
+            ? clock.time() - (clock.elapsed() - started)
+            : 0;
     List<String> waiting =
         Checkpoints.awaiting(state.checkpoints(), self, clock.time()).stream()
             .filter(checkpoint -> checkpoint.openedAt() > after)

@@ -14,12 +14,14 @@ import io.parley.node.config.MemberSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.config.SigningSettings;
 import io.parley.node.config.WitnessSettings;
+import io.parley.node.error.ReplicationException;
 import io.parley.persistence.admin.ClusterEvent;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
@@ -89,6 +91,26 @@ public final class NodeHeads implements HeadService {
   /** Call it before the writer's first turn. */
   public void connect(Gossip gossip) {
     gossip.onHeads(this::state, tiles, this::submit);
+  }
+
+  /** Runs a task, and completes once its result is published. */
+  public CompletableFuture<HeadsState> call(Consumer<Heads> task) {
+    CompletableFuture<HeadsState> done = new CompletableFuture<>();
+    Consumer<Heads> reporting =
+        same -> {
+          try {
+            task.accept(same);
+            publish();
+            done.complete(state);
+          } catch (RuntimeException e) {
+            done.completeExceptionally(e);
+          }
+        };
+    if (!inbox.offer(reporting, 1)) {
+      throw new ReplicationException("The queue of signed heads is full. Try again later.");
+    }
+    running.ask();
+    return done;
   }
 
   void submit(Consumer<Heads> task) {

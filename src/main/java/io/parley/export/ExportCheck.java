@@ -1,0 +1,173 @@
+package io.parley.export;
+
+import io.parley.checkpoint.Manifest;
+import io.parley.checkpoint.StateHead;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.head.Head;
+import io.parley.head.PrefixProof;
+import io.parley.merkle.Hash;
+import io.parley.replica.Delta;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Verifies what needs no replica: hashes, the order of frames, signatures and states. */
+public final class ExportCheck {
+  /** Is called after each frame. */
+  @FunctionalInterface
+  public interface Progress {
+    /** The expected number of entries is an estimate. */
+    void update(long bytes, long entries, long expectedEntries);
+  }
+
+  private final FrameReader frames;
+  private final Frame.Header header;
+
+  /** A log's pages share their head, so it is verified once. */
+  private Set<Head> verified = Set.of();
+
+  private final List<Hash> chunks = new ArrayList<>();
+  private @Nullable StateHead state;
+  private VersionVector version;
+  private boolean more;
+  private long entries;
+  private long cells;
+  private long states;
+
+  ExportCheck(InputStream in) throws IOException {
+    this.frames = new FrameReader(in);
+    if (!(frames.next() instanceof Frame.Header first)) {
+      throw frames.malformed("the header is missing");
+    }
+    this.header = first;
+    this.version = first.after();
+  }
+
+  /**
+   * Reads a file to its end, in constant memory.
+   *
+   * @throws ExportException unless it is a whole, intact export
+   */
+  public static ExportSummary read(InputStream in, Progress progress) throws IOException {
+    ExportCheck file = new ExportCheck(in);
+    while (true) {
+      Frame frame = file.next();
+      progress.update(
+          file.frames.position(), file.entries, Math.max(file.entries, file.header.entries()));
+      if (frame instanceof Frame.Trailer trailer) {
+        return file.summary(trailer);
+      }
+    }
+  }
+
+  Frame.Header header() {
+    return header;
+  }
+
+  /** An exception at the last frame. */
+  ExportException refusal(ExportException.Kind kind, String cause) {
+    return new ExportException(kind, frames.start(), cause);
+  }
+
+  ExportSummary summary(Frame.Trailer end) {
+    return new ExportSummary(
+        header.node(),
+        version,
+        frames.position(),
+        entries,
+        cells,
+        states,
+        end.missingStates(),
+        end.archivedEntries());
+  }
+
+  Frame next() throws IOException {
+    Frame frame = frames.next();
+    if (frame instanceof Frame.Failure failure) {
+      throw frames.malformed(
+          "the file is incomplete, because its export failed: " + failure.cause());
+    }
+    if (state != null) {
+      checkChunk(state, frame);
+    } else if (frame instanceof Frame.State next) {
+      state = next.head();
+      states++;
+    } else if (frame instanceof Frame.Cells page) {
+      checkPage(page);
+    } else if (more) {
+      throw frames.malformed("a page is missing");
+    } else if (frame instanceof Frame.Kept kept) {
+      require(
+          kept.from() < kept.to() && kept.to() <= version.get(kept.origin()),
+          "a list of cells reaches beyond the pages");
+    } else if (frame instanceof Frame.Signed signed) {
+      signed.heads().forEach(this::checkSignatures);
+    } else {
+      require(frame instanceof Frame.Trailer, "the frame is out of place");
+      require(
+          header.logs().stream().allMatch(log -> log.version() <= version.get(log.origin())),
+          "a page is missing");
+      frames.end();
+    }
+    return frame;
+  }
+
+  private void checkChunk(StateHead head, Frame frame) {
+    if (!(frame instanceof Frame.Bytes next)
+        || next.chunk().bytes().length != head.chunkBytes(chunks.size())) {
+      throw frames.malformed("a chunk of the state " + head.root().hex() + " is missing");
+    }
+    chunks.add(next.chunk().name());
+    if (chunks.size() == head.chunks()) {
+      require(
+          Manifest.of(head, chunks).isPresent(),
+          "the chunks do not match the state " + head.root().hex());
+      chunks.clear();
+      state = null;
+    }
+  }
+
+  private void checkPage(Frame.Cells frame) {
+    Set<Origin> origins = new HashSet<>();
+    for (Delta delta : frame.page().deltas()) {
+      Origin origin = delta.origin();
+      require(
+          origins.add(origin) && delta.from() == version.get(origin) && delta.to() > delta.from(),
+          "the page does not continue " + origin);
+      int count = DeltaCodec.entries(delta).size();
+      require(count == 0 || delta.head() != null, "the page has no root for " + origin);
+      version = version.with(origin, delta.to());
+      entries += count;
+      cells += delta.cells().size() - count;
+    }
+    for (PrefixProof proof : frame.proofs()) {
+      require(
+          origins.contains(proof.head().origin()) && proof.isValid(),
+          "the proof for " + proof.head().origin() + " is invalid");
+      checkSignatures(proof.head());
+    }
+    verified = frame.proofs().stream().map(PrefixProof::head).collect(Collectors.toSet());
+    more = frame.page().more();
+  }
+
+  private void checkSignatures(Head head) {
+    require(
+        verified.contains(head)
+            || (!head.signatures().isEmpty()
+                && head.signatures().stream()
+                    .allMatch(one -> one.key().verifies(head.text(), one.bytes()))),
+        "a signature of the head of " + head.origin() + " is invalid");
+  }
+
+  private void require(boolean holds, String cause) {
+    if (!holds) {
+      throw frames.malformed(cause);
+    }
+  }
+}

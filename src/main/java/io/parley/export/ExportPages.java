@@ -1,0 +1,99 @@
+package io.parley.export;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.head.PrefixProof;
+import io.parley.head.SignedLog;
+import io.parley.merkle.Hash;
+import io.parley.replica.Cell;
+import io.parley.replica.Delta;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.LogHead;
+import io.parley.replica.Page;
+import io.parley.replica.Removals;
+import io.parley.replica.Replica;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/** Reads an export's pages. Only the writer may use it. */
+final class ExportPages {
+  private ExportPages() {}
+
+  static Frame.Cells next(ExportHost host, VersionVector have, long bytes) {
+    Replica replica = host.replica();
+    Page page = Page.read(replica.store(), replica.state(), have, Set.of(), bytes);
+    UnaryOperator<Cell> scrub = withoutRemovedBody(replica.removals());
+    List<Delta> deltas = new ArrayList<>();
+    List<PrefixProof> proofs = new ArrayList<>();
+    for (Delta delta : page.deltas()) {
+      List<Entry> entries = DeltaCodec.entries(delta);
+      LogHead head = delta.head();
+      if (!entries.isEmpty()) {
+        long first = entries.get(0).sequence();
+        long end = first + entries.size();
+        if (head == null) {
+          head = new LogHead(end, host.tiles().tree(delta.origin(), end).root());
+        }
+        prove(host, delta.origin(), first, end).ifPresent(proofs::add);
+      }
+      deltas.add(
+          new Delta(
+              delta.origin(),
+              delta.from(),
+              delta.to(),
+              delta.cells().stream().map(scrub).toList(),
+              head,
+              delta.start(),
+              delta.purged()));
+    }
+    return new Frame.Cells(new Page(deltas, page.more(), page.end()), proofs);
+  }
+
+  private static Optional<PrefixProof> prove(ExportHost host, Origin origin, long first, long end) {
+    SignedLog log = host.heads().log(origin);
+    return log.latestByWriter()
+        .filter(head -> head.size() > first)
+        .or(log::latest)
+        .filter(
+            head ->
+                head.size() > first
+                    && head.size() <= host.replica().state().of(origin).log().size())
+        .map(head -> PrefixProof.of(head, Math.min(head.size(), end), host.tiles()))
+        .filter(PrefixProof::isValid);
+  }
+
+  /** The cleaner may not have dropped every body that a record covers yet. */
+  private static UnaryOperator<Cell> withoutRemovedBody(Removals removals) {
+    Map<EntryRef, List<ErasureCell>> byEntry = new HashMap<>();
+    Map<Hash, List<ErasureCell>> byKey = new HashMap<>();
+    for (ErasureCell erasure : removals.pendingErasures()) {
+      if (erasure.entry() == null) {
+        byKey.computeIfAbsent(erasure.target(), unused -> new ArrayList<>()).add(erasure);
+      } else {
+        byEntry.computeIfAbsent(erasure.entry(), unused -> new ArrayList<>()).add(erasure);
+      }
+    }
+    return cell -> {
+      if (!(cell instanceof Entry entry) || !entry.hasBody()) {
+        return cell;
+      }
+      List<ErasureCell> erasures =
+          new ArrayList<>(byEntry.getOrDefault(EntryRef.of(entry), List.of()));
+      String key = entry.attributes().key();
+      if (key != null && !byKey.isEmpty()) {
+        erasures.addAll(byKey.getOrDefault(ErasureCell.hashOf(key), List.of()));
+      }
+      return Removals.absence(
+              entry, removals.expiries(entry.origin()).get(entry.stream()), () -> erasures)
+          .map(entry::without)
+          .orElse(entry);
+    };
+  }
+}

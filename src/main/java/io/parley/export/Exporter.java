@@ -1,0 +1,237 @@
+package io.parley.export;
+
+import io.parley.checkpoint.Chunk;
+import io.parley.checkpoint.StateHead;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.head.Head;
+import io.parley.head.HeadsState;
+import io.parley.replica.ArchiveCell;
+import io.parley.replica.Cell;
+import io.parley.replica.Delta;
+import io.parley.replica.HeaderCell;
+import io.parley.replica.Limits;
+import io.parley.replica.LogHead;
+import io.parley.replica.OriginState;
+import io.parley.replica.Page;
+import io.parley.replica.PartitionCell;
+import io.parley.replica.Removals;
+import io.parley.replica.ReplicaState;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes one export. It follows the replica as a peer would, until it has caught up: a cell that is
+ * replaced meanwhile is gone, so the file needs its replacement. Not thread-safe.
+ */
+public final class Exporter {
+  static final long PAGE_BYTES = 1 << 20;
+
+  /** An export whose lag grows by this many writes would never end. */
+  private static final long MAX_LAG_GROWTH = 1_000_000;
+
+  private static final int REMEMBERED_STATES = 16_384;
+
+  /** What one turn of the writer has read. */
+  private record Step(Frame.Cells cells, List<Frame.Kept> kept, @Nullable End end) {}
+
+  private record End(HeadsState heads, long archived, boolean reconciled) {}
+
+  private final ExportHost host;
+  private final long pageBytes;
+  private final Frame.Header header;
+
+  /** A reload replaces it, and may have changed what was exported. */
+  private final Removals loaded;
+
+  private final Set<StateHead> written = new HashSet<>();
+
+  /** The versions whose remaining cells are still to be listed; null before the last page. */
+  private @Nullable NavigableMap<Origin, Long> unlisted;
+
+  private VersionVector listed = VersionVector.EMPTY;
+  private VersionVector have;
+  private long leastLag = Long.MAX_VALUE;
+  private long missingStates;
+
+  /** Begins an export of all that a cursor does not cover. */
+  public Exporter(ExportHost host, VersionVector after) {
+    this(host, after, PAGE_BYTES);
+  }
+
+  Exporter(ExportHost host, VersionVector after, long pageBytes) {
+    this.host = host;
+    this.pageBytes = pageBytes;
+    this.loaded = host.read(() -> host.replica().removals());
+    this.header = header(host.read(() -> host.replica().state()), host.heads(), after);
+    this.have = header.after();
+  }
+
+  private static Frame.Header header(ReplicaState state, HeadsState heads, VersionVector after) {
+    List<Frame.Log> logs = new ArrayList<>();
+    long entries = 0;
+    for (OriginState one : state.origins().values()) {
+      long from = Math.min(after.get(one.origin()), one.version());
+      logs.add(
+          new Frame.Log(
+              one.origin(), from, one.version(), one.isBeforeCut() ? LogHead.UNKNOWN : one.head()));
+      entries += Math.min(one.version() - from, one.log().size() - one.pruning().firstSequence());
+    }
+    String node = state.current().node();
+    return new Frame.Header(
+        node,
+        heads.keys().stream().filter(keys -> keys.node().equals(node)).toList(),
+        entries,
+        logs);
+  }
+
+  /** The id of the exporting node. */
+  public String node() {
+    return header.node();
+  }
+
+  /** Writes the file. If the node fails, the file ends with the cause, which is thrown too. */
+  public void writeTo(OutputStream target) throws IOException {
+    FrameWriter out = new FrameWriter(target);
+    out.write(header);
+    try {
+      End end = null;
+      while (end == null) {
+        Step step = host.read(() -> step(out.position()));
+        if (!step.cells().page().deltas().isEmpty()) {
+          writeStates(step.cells().page(), out);
+          out.write(step.cells());
+        }
+        for (Frame kept : step.kept()) {
+          out.write(kept);
+        }
+        end = step.end();
+      }
+      writeHeads(end.heads(), out);
+      out.write(new Frame.Trailer(missingStates, end.archived(), end.reconciled()));
+    } catch (RuntimeException e) {
+      out.write(new Frame.Failure(Objects.toString(e.getMessage(), e.toString())));
+      throw e;
+    }
+  }
+
+  private Step step(long position) {
+    ReplicaState state = host.replica().state();
+    if (!loaded.equals(host.replica().removals())) {
+      throw new ExportException(
+          ExportException.Kind.UNAVAILABLE,
+          position,
+          "the node has reloaded its replica; export again");
+    }
+    long lag = have.lacks(state.version());
+    leastLag = Math.min(leastLag, lag);
+    if (lag - leastLag > MAX_LAG_GROWTH) {
+      throw new ExportException(
+          ExportException.Kind.UNAVAILABLE,
+          position,
+          "writes arrive faster than the file is read; use a faster connection");
+    }
+    Frame.Cells cells = ExportPages.next(host, have, pageBytes);
+    for (Delta delta : cells.page().deltas()) {
+      have = have.with(delta.origin(), delta.to());
+      if (delta.purged() != null) {
+        // A cell that is listed already may have been deleted.
+        unlisted = null;
+      }
+    }
+    if (cells.page().more()) {
+      return new Step(cells, List.of(), null);
+    }
+    if (unlisted == null) {
+      unlisted = new TreeMap<>(state.purgedTimestamp() < 0 ? Map.of() : have.asMap());
+      listed = VersionVector.EMPTY;
+    }
+    if (!unlisted.isEmpty()) {
+      return new Step(cells, List.of(list(unlisted)), null);
+    }
+    long archived =
+        loaded.archiving().stream()
+            .flatMap(origin -> loaded.archived(origin).values().stream())
+            .mapToLong(ArchiveCell::entries)
+            .sum();
+    return new Step(cells, List.of(), new End(host.heads(), archived, state.isReconciled()));
+  }
+
+  /** The lists stand in for purged tombstones (I20). */
+  private Frame.Kept list(NavigableMap<Origin, Long> left) {
+    Origin origin = left.firstKey();
+    long upTo = left.firstEntry().getValue();
+    long from = listed.get(origin);
+    List<Long> versions =
+        host.replica().store().named(origin, from, upTo, Limits.MAX_PAGE_CELLS, pageBytes).stream()
+            .map(Cell::version)
+            .toList();
+    long to = versions.isEmpty() ? upTo : versions.get(versions.size() - 1);
+    listed = listed.with(origin, to);
+    left.remove(origin, to);
+    return new Frame.Kept(origin, from, to, versions);
+  }
+
+  private void writeStates(Page page, FrameWriter out) throws IOException {
+    if (written.size() > REMEMBERED_STATES) {
+      written.clear();
+    }
+    List<StateHead> states =
+        page.deltas().stream()
+            .flatMap(delta -> delta.cells().stream())
+            .flatMap(Exporter::states)
+            .filter(written::add)
+            .toList();
+    Runnable unpin = host.states().pin(states);
+    try {
+      for (StateHead state : states) {
+        if (!host.states().holds(state)) {
+          missingStates++;
+          continue;
+        }
+        out.write(new Frame.State(state));
+        IntFunction<byte[]> chunks = host.states().read(state);
+        for (int i = 0; i < state.chunks(); i++) {
+          out.write(new Frame.Bytes(Chunk.of(chunks.apply(i))));
+        }
+      }
+    } finally {
+      unpin.run();
+    }
+  }
+
+  private static Stream<StateHead> states(Cell cell) {
+    if (cell instanceof HeaderCell header) {
+      return Stream.of(new StateHead(header.size(), header.root()));
+    }
+    return cell instanceof PartitionCell partition
+        ? partition.states().stream()
+            .filter(state -> state.size() > 0)
+            .map(state -> new StateHead(state.size(), state.root()))
+        : Stream.empty();
+  }
+
+  private void writeHeads(HeadsState state, FrameWriter out) throws IOException {
+    out.write(new Frame.Signed(state.keys(), List.of()));
+    List<Head> heads =
+        have.asMap().keySet().stream()
+            .flatMap(origin -> state.log(origin).essential().stream())
+            .toList();
+    for (int i = 0; i < heads.size(); i += FrameCodec.MAX_HEADS) {
+      out.write(
+          new Frame.Signed(
+              List.of(), heads.subList(i, Math.min(heads.size(), i + FrameCodec.MAX_HEADS))));
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package io.parley.export;
+
+import io.parley.checkpoint.CheckpointPolicy;
+import io.parley.crdt.Origin;
+import io.parley.head.Head;
+import io.parley.head.HeadsState;
+import io.parley.head.PrefixProof;
+import io.parley.head.PrunedException;
+import io.parley.merkle.Frontier;
+import io.parley.merkle.Hash;
+import io.parley.replica.Cell;
+import io.parley.replica.Delta;
+import io.parley.replica.Entry;
+import io.parley.replica.Limits;
+import io.parley.replica.LogHead;
+import io.parley.replica.NamedCell;
+import io.parley.replica.OriginState;
+import io.parley.replica.Replica;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Compares a file with the committed replica. Only the writer may use it. */
+final class HistoryCheck {
+  private final ExportHost host;
+  private final ExportCheck file;
+
+  HistoryCheck(ExportHost host, ExportCheck file) {
+    this.host = host;
+    this.file = file;
+  }
+
+  private OriginState stored(Origin origin) {
+    return host.replica().state().of(origin);
+  }
+
+  void header(boolean foreign) {
+    Frame.Header header = file.header();
+    for (Frame.Log log : header.logs()) {
+      OriginState here = stored(log.origin());
+      if (here.version() < log.after()) {
+        throw conflict(
+            "there is a gap: the file continues "
+                + log.origin()
+                + " after version "
+                + log.after()
+                + ", and this node has version "
+                + here.version()
+                + "; import the earlier file first, or export after this node's cursor");
+      }
+      if (!log.head().equals(LogHead.UNKNOWN)
+          && (log.version() <= here.version() || log.head().size() <= here.log().size())) {
+        root(log.origin(), log.head());
+      }
+    }
+    if (!foreign && !header.logs().isEmpty() && !isRelated(header) && hasData()) {
+      throw conflict(
+          "the file of node "
+              + header.node()
+              + " seems to be from another cluster: this node has other data, and knows none of its origins or keys; a merge cannot be undone, and needs foreign=true");
+    }
+  }
+
+  private boolean isRelated(Frame.Header header) {
+    HeadsState heads = host.heads();
+    return header.logs().stream().anyMatch(log -> stored(log.origin()).version() > 0)
+        || !Collections.disjoint(header.keys(), heads.keys())
+        || (heads.current(header.node()).isEmpty()
+            && host.imports().peers().contains(header.node()));
+  }
+
+  /** Users, policies and checkpoints do not count, because a new node may have them. */
+  private boolean hasData() {
+    Replica replica = host.replica();
+    return replica.state().entries() > 0
+        || replica.state().origins().values().stream()
+            .flatMap(one -> named(one.origin(), 0, one.version()).stream())
+            .anyMatch(
+                cell ->
+                    cell.deletableFrom() != Long.MAX_VALUE
+                        && !cell.name().equals(CheckpointPolicy.REGISTER));
+  }
+
+  private List<NamedCell> named(Origin origin, long after, long upTo) {
+    return after >= upTo
+        ? List.of()
+        : host.replica()
+            .store()
+            .named(origin, after, upTo, Limits.MAX_PAGE_CELLS, Exporter.PAGE_BYTES);
+  }
+
+  /** Checks the part of a delta that is here already. Merging checks the rest. */
+  void overlap(Delta delta) {
+    Origin origin = delta.origin();
+    OriginState here = stored(origin);
+    LogHead head = delta.head();
+    if (head != null && delta.to() <= here.version()) {
+      root(origin, head);
+    }
+    Map<Long, Cell> known =
+        delta.cells().stream()
+            .filter(cell -> cell.version() <= here.version())
+            .collect(Collectors.toMap(Cell::version, cell -> cell));
+    long upTo = known.isEmpty() ? 0 : Collections.max(known.keySet());
+    for (List<NamedCell> ours = named(origin, delta.from(), upTo);
+        !ours.isEmpty();
+        ours = named(origin, ours.get(ours.size() - 1).version(), upTo)) {
+      for (NamedCell cell : ours) {
+        if (!Arrays.equals(
+            cell.canonical(), known.getOrDefault(cell.version(), cell).canonical())) {
+          throw contradiction(origin, "version " + cell.version() + " is another write");
+        }
+      }
+    }
+  }
+
+  /**
+   * Checks a delta's new entries against proofs, and returns the size that its writer has signed.
+   */
+  long signed(Delta delta, List<PrefixProof> proofs) {
+    Origin origin = delta.origin();
+    Frontier log = stored(origin).before(delta).log();
+    long first = log.size();
+    List<Hash> leaves =
+        DeltaCodec.entries(delta).stream()
+            .filter(entry -> entry.sequence() >= first)
+            .map(Entry::leaf)
+            .toList();
+    long signed = 0;
+    for (PrefixProof proof : proofs) {
+      if (proof.size() <= log.size()) {
+        continue;
+      }
+      log =
+          log.appendAll(
+              leaves.subList(
+                  (int) (log.size() - first), (int) Math.min(proof.size() - first, leaves.size())));
+      if (!log.root().equals(proof.root())) {
+        throw conflict(
+            "the entries of "
+                + origin
+                + " before sequence "
+                + proof.size()
+                + " contradict the signed head; the file was altered, or this node has another history");
+      }
+      if (isByWriter(proof.head())) {
+        signed = proof.size();
+      }
+    }
+    return signed;
+  }
+
+  /** The key of an unknown log can only be learned from the file. */
+  private boolean isByWriter(Head head) {
+    HeadsState known = host.heads();
+    return known.log(head.origin()).latestByWriter().isEmpty()
+        ? head.isSignedByWriter()
+        : known.isAuthentic(head);
+  }
+
+  /** Requires that the stored log begins with these entries, unless it is cut beyond them. */
+  void root(Origin origin, LogHead head) {
+    Frontier log = stored(origin).log();
+    try {
+      if (head.size() > 0
+          && !head.root()
+              .equals(
+                  head.size() >= log.size()
+                      ? log.root()
+                      : host.tiles().tree(origin, head.size()).root())) {
+        throw contradiction(origin, "the first " + head.size() + " entries differ");
+      }
+    } catch (PrunedException e) {
+      // Nothing is left to compare with, and none of these entries is merged.
+    }
+  }
+
+  ExportException contradiction(Origin origin, String detail) {
+    return conflict("the file contradicts this node's history of " + origin + ": " + detail);
+  }
+
+  private ExportException conflict(String cause) {
+    return file.refusal(ExportException.Kind.CONFLICT, cause);
+  }
+}

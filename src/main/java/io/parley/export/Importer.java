@@ -1,0 +1,149 @@
+package io.parley.export;
+
+import io.parley.checkpoint.StateHead;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.Limits;
+import io.parley.replica.LogHead;
+import io.parley.replica.NamedCell;
+import io.parley.replica.WriteBatch;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Verifies and merges a file, frame by frame. What was merged before a failure stays, and a
+ * repeated import skips it. One import may run on a node at a time.
+ */
+public final class Importer {
+  private final ExportHost host;
+  private final ExportCheck file;
+  private final HistoryCheck history;
+  private final PageMerger pages;
+
+  /** Keep the states until the cells that name them are committed. */
+  private final List<Runnable> pins = new ArrayList<>();
+
+  private long states;
+  private long removed;
+
+  private Importer(ExportHost host, ExportCheck file) {
+    this.host = host;
+    this.file = file;
+    this.history = new HistoryCheck(host, file);
+    this.pages = new PageMerger(host, file, history);
+  }
+
+  /**
+   * Imports a file in constant memory.
+   *
+   * @param foreign whether to accept a file that has nothing in common with this node's data
+   * @throws ExportException if the file is refused
+   */
+  public static ImportResult run(ExportHost host, InputStream in, boolean foreign)
+      throws IOException {
+    Importer importer = new Importer(host, new ExportCheck(in));
+    try {
+      return importer.merge(foreign);
+    } catch (UncheckedIOException e) {
+      throw new IOException(e.getMessage(), e);
+    } finally {
+      importer.unpin();
+    }
+  }
+
+  private ImportResult merge(boolean foreign) throws IOException {
+    turn(batch -> history.header(foreign));
+    while (true) {
+      Frame frame = file.next();
+      if (frame instanceof Frame.Cells page) {
+        if (pages.add(page)) {
+          unpin();
+        }
+      } else if (frame instanceof Frame.State state) {
+        store(state.head());
+      } else if (frame instanceof Frame.Kept kept) {
+        removeDeleted(kept);
+      } else if (frame instanceof Frame.Signed signed) {
+        turn(
+            batch ->
+                signed
+                    .heads()
+                    .forEach(
+                        head ->
+                            history.root(head.origin(), new LogHead(head.size(), head.root()))));
+        host.adopt(file.header().node(), signed.keys(), signed.heads());
+      } else if (frame instanceof Frame.Trailer trailer) {
+        return finish(trailer);
+      }
+    }
+  }
+
+  private ImportResult finish(Frame.Trailer trailer) {
+    VersionVector version = turn(batch -> host.imports().finish(trailer.reconciled(), batch));
+    ExportSummary summary = file.summary(trailer);
+    return new ImportResult(
+        summary,
+        pages.entries,
+        pages.cells,
+        states,
+        summary.entries() + summary.cells() - pages.entries - pages.cells,
+        removed,
+        pages.unsigned,
+        version);
+  }
+
+  private VersionVector turn(Consumer<WriteBatch> action) {
+    return host.write(
+        batch -> {
+          action.accept(batch);
+          return batch.result().version();
+        });
+  }
+
+  private void store(StateHead state) {
+    pins.add(host.states().pin(List.of(state)));
+    if (!host.states().holds(state)) {
+      host.states().store(state, this::nextChunk);
+      states++;
+    }
+  }
+
+  private byte[] nextChunk() {
+    try {
+      return ((Frame.Bytes) file.next()).chunk().bytes();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void unpin() {
+    pins.forEach(Runnable::run);
+    pins.clear();
+  }
+
+  private void removeDeleted(Frame.Kept kept) {
+    Set<Long> present = Set.copyOf(kept.versions());
+    for (long done = kept.from(); done < kept.to(); ) {
+      long after = done;
+      done =
+          host.write(
+              batch -> {
+                List<NamedCell> ours =
+                    host.replica()
+                        .store()
+                        .named(
+                            kept.origin(),
+                            after,
+                            kept.to(),
+                            Limits.MAX_PAGE_CELLS,
+                            Exporter.PAGE_BYTES);
+                removed += host.imports().removeAbsent(ours, present, batch);
+                return ours.isEmpty() ? kept.to() : ours.get(ours.size() - 1).version();
+              });
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package io.parley.export;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.gossip.PageRun;
+import io.parley.head.PrefixProof;
+import io.parley.replica.Cell;
+import io.parley.replica.Delta;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.Page;
+import io.parley.replica.Refusal;
+import io.parley.replica.RefusedException;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.UnknownKindException;
+import io.parley.replica.WriteBatch;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Joins a file's pages into whole commits (I13), and verifies and merges them. */
+final class PageMerger {
+  /** About half a minute without progress. */
+  private static final int MAX_PAUSES = 300;
+
+  /**
+   * What one turn has done.
+   *
+   * @param obstacle what it waits for
+   * @param progress changes while the cleaner works on the obstacle
+   */
+  private record Attempt(boolean done, @Nullable String obstacle, long progress) {}
+
+  private final ExportHost host;
+  private final ExportCheck file;
+  private final HistoryCheck history;
+  private final Map<Origin, List<PrefixProof>> proofs = new HashMap<>();
+  private @Nullable PageRun held;
+  private boolean announced;
+  long entries;
+  long cells;
+  long unsigned;
+
+  PageMerger(ExportHost host, ExportCheck file, HistoryCheck history) {
+    this.host = host;
+    this.file = file;
+    this.history = history;
+  }
+
+  /** Returns whether all pages so far are committed. */
+  boolean add(Frame.Cells frame) {
+    Page page = frame.page();
+    PageRun run = new PageRun(VersionVector.EMPTY, page.deltas(), page.end(), page.more(), 0);
+    PageRun before = held;
+    if (before != null) {
+      try {
+        run = before.then(run);
+      } catch (IllegalArgumentException e) {
+        // A log was cut between the pages. Any other misfit is refused when it is merged.
+        commit(before);
+      }
+    }
+    frame
+        .proofs()
+        .forEach(
+            proof ->
+                proofs
+                    .computeIfAbsent(proof.head().origin(), unused -> new ArrayList<>())
+                    .add(proof));
+    held = run.awaitsPage(true) ? run : null;
+    if (held == null) {
+      commit(run);
+    }
+    return held == null;
+  }
+
+  private void commit(PageRun run) {
+    if (run.more() && !announced) {
+      // In its own turn, so that background work knows of the import before it sees a cell.
+      announced =
+          host.write(
+              batch -> {
+                verify(run);
+                announce(batch);
+                return true;
+              });
+    }
+    Attempt last = null;
+    for (int pauses = 0; last == null || !last.done(); ) {
+      Attempt next = host.write(batch -> attempt(run, batch));
+      pauses = next.equals(last) ? pauses + 1 : 0;
+      last = next;
+      if (next.obstacle() != null) {
+        if (pauses > MAX_PAUSES) {
+          throw file.refusal(ExportException.Kind.UNAVAILABLE, next.obstacle());
+        }
+        host.pause();
+      }
+    }
+    proofs.clear();
+  }
+
+  private void announce(WriteBatch batch) {
+    file.header().logs().stream()
+        .filter(log -> log.version() > batch.version(log.origin()))
+        .max(Comparator.comparingLong(log -> log.version() - batch.version(log.origin())))
+        .ifPresent(log -> host.imports().expect(new EntryRef(log.origin(), log.version()), batch));
+  }
+
+  /** Returns the signed size of each log. */
+  private Map<Origin, Long> verify(PageRun run) {
+    Map<Origin, Long> signed = new HashMap<>();
+    for (Delta delta : run.deltas()) {
+      history.overlap(delta);
+      signed.put(
+          delta.origin(), history.signed(delta, proofs.getOrDefault(delta.origin(), List.of())));
+    }
+    return signed;
+  }
+
+  private Attempt attempt(PageRun run, WriteBatch batch) {
+    Map<Origin, Long> signed = verify(run);
+    ReplicaState before = batch.result();
+    try {
+      Optional<String> obstacle =
+          host.imports().obstacle(file.header().node(), run.deltas(), batch);
+      if (obstacle.isPresent()) {
+        return new Attempt(
+            false,
+            obstacle.get(),
+            run.deltas().stream()
+                .filter(delta -> delta.start() != null)
+                .mapToLong(delta -> before.of(delta.origin()).usage().bytes())
+                .sum());
+      }
+      WriteBatch.Applied applied = host.imports().apply(run.deltas(), batch);
+      Cell ahead = applied.ahead();
+      if (ahead != null) {
+        throw file.refusal(
+            ExportException.Kind.CONFLICT,
+            "a write of "
+                + ahead.origin()
+                + " is "
+                + TimeUnit.MICROSECONDS.toSeconds(ahead.timestamp() - batch.now())
+                + " s ahead of this node's clock; correct the clock, or restamp at the exporting node");
+      }
+      if (run.more()) {
+        announce(batch);
+      }
+      run.deltas()
+          .forEach(
+              delta ->
+                  count(
+                      delta,
+                      before.version(delta.origin()),
+                      batch.version(delta.origin()),
+                      signed.getOrDefault(delta.origin(), 0L)));
+      return new Attempt(!applied.isCut(), null, 0);
+    } catch (RefusedException e) {
+      String cause = String.valueOf(e.getMessage());
+      throw e.reason() == Refusal.FORK
+          ? history.contradiction(e.origin(), cause)
+          : file.refusal(ExportException.Kind.CONFLICT, cause);
+    } catch (UnknownKindException e) {
+      throw file.refusal(ExportException.Kind.UNAVAILABLE, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void count(Delta delta, long after, long upTo, long signed) {
+    for (Cell cell : delta.cells()) {
+      if (cell.version() <= after || cell.version() > upTo) {
+        continue;
+      }
+      if (cell instanceof Entry entry) {
+        entries++;
+        unsigned += entry.sequence() < signed ? 0 : 1;
+      } else {
+        cells++;
+      }
+    }
+  }
+}

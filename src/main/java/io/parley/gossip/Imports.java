@@ -1,0 +1,181 @@
+package io.parley.gossip;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.Delta;
+import io.parley.replica.EntryRef;
+import io.parley.replica.LocalRecord;
+import io.parley.replica.LogStart;
+import io.parley.replica.NamedCell;
+import io.parley.replica.Refusal;
+import io.parley.replica.RefusedException;
+import io.parley.replica.WriteBatch;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Merges deltas that come from a file, by the rules for a peer's. Call its methods within a turn,
+ * before any local write.
+ */
+public final class Imports {
+  private static final String RECORD = "import";
+
+  /** How long an interrupted import holds retention up. */
+  private static final long HOLD_MICROS = TimeUnit.DAYS.toMicros(1);
+
+  private final Gossip gossip;
+  private final Group group;
+
+  /** The cut of each log that the cleaner was asked to reach. */
+  private final Map<Origin, RetentionPeers.Cut> requested = new HashMap<>();
+
+  /** A write of the unfinished file, so that another file's end does not count as its end. */
+  private @Nullable EntryRef awaited;
+
+  /** Create it before the writer's first turn. */
+  public Imports(Gossip gossip, LocalRecord.Source records) {
+    this.gossip = gossip;
+    this.group = gossip.group();
+    String stored = records.read(RECORD).orElse(null);
+    if (stored != null) {
+      int space = stored.indexOf(' ');
+      group.importingUntil = Long.parseLong(stored.substring(0, space));
+      awaited = EntryRef.parse(stored.substring(space + 1));
+    }
+  }
+
+  /** The peers that are not removed. */
+  public List<String> peers() {
+    return gossip.peers().stream()
+        .filter(peer -> peer.state() != Peer.State.REMOVED)
+        .map(Peer::node)
+        .toList();
+  }
+
+  /**
+   * Notes that more pages follow. They may bring the records of absent bodies (I19), and groups
+   * that hold retention up (I21).
+   */
+  public void expect(EntryRef write, WriteBatch batch) {
+    if (awaited == null
+        || !group.isImporting()
+        || batch.version(awaited.origin()) >= awaited.version()) {
+      awaited = write;
+    }
+    group.importingUntil = batch.now() + HOLD_MICROS;
+    batch.attach(new LocalRecord(RECORD, group.importingUntil + " " + awaited));
+  }
+
+  /**
+   * Why the deltas cannot be applied yet. Asks the cleaner to expire logs that are behind a cut.
+   *
+   * @throws RefusedException if the cleaner has found that a cut is of another history
+   */
+  public Optional<String> obstacle(String from, List<Delta> deltas, WriteBatch batch)
+      throws RefusedException {
+    if (gossip.restamping() || group.hasForks()) {
+      return Optional.of("this node is restamping or has a fork; import again afterwards");
+    }
+    for (Delta delta : deltas) {
+      Origin origin = delta.origin();
+      LogStart start = delta.start();
+      long written = group.peers.written(origin, gossip.settings(), gossip.turn().round());
+      if (Math.max(delta.to(), start == null ? 0 : start.version())
+          > Math.max(written, batch.version(origin))) {
+        // Peers would refuse it (I12).
+        return Optional.of(
+            "the file has more of "
+                + origin
+                + " than that running node has announced; import it there");
+      }
+    }
+    Optional<String> obstacle = Optional.empty();
+    for (Delta delta : deltas) {
+      LogStart start = delta.start();
+      if (start != null && batch.pruner().blocksJump(delta)) {
+        leaveIfOutgrown(delta.origin(), start.version(), batch);
+        request(new RetentionPeers.Cut(from, start));
+        obstacle =
+            Optional.of(
+                "the entries of "
+                    + delta.origin()
+                    + " before the file's cut have not expired here yet");
+      } else {
+        group.importedCuts.remove(requested.remove(delta.origin()));
+      }
+    }
+    return obstacle;
+  }
+
+  private void request(RetentionPeers.Cut cut) throws RefusedException {
+    Origin origin = cut.start().origin();
+    if (cut.equals(requested.put(origin, cut)) && !group.importedCuts.contains(cut)) {
+      requested.remove(origin);
+      throw new RefusedException(
+          Refusal.FORK, origin, "its cut lacks a stream of the entries here");
+    }
+    group.importedCuts.add(cut);
+    group.cuts.put(origin, cut);
+  }
+
+  /** The database is older than the file (I7), and this node signs only what it appended (I18). */
+  private void leaveIfOutgrown(Origin origin, long version, WriteBatch batch) {
+    if (origin.equals(batch.current()) && Incarnations.outgrown(version, batch)) {
+      gossip.incarnations().start(batch);
+    }
+  }
+
+  /**
+   * As {@link WriteBatch#apply}.
+   *
+   * @throws io.parley.replica.UnknownKindException if a peer is too old for the deltas
+   */
+  public WriteBatch.Applied apply(List<Delta> deltas, WriteBatch batch) throws RefusedException {
+    for (Delta delta : deltas) {
+      if (delta.to() > batch.version(delta.origin()) && delta.since() > 0) {
+        batch.require(delta.since());
+      }
+      leaveIfOutgrown(delta.origin(), delta.to(), batch);
+    }
+    return batch.apply(deltas, Set.of(), origin -> Long.MAX_VALUE);
+  }
+
+  /**
+   * Removes the stored cells that the file's node has deleted (I20), and returns their number.
+   *
+   * @param present the versions that it still has; this node must have all its writes
+   */
+  public int removeAbsent(List<NamedCell> ours, Set<Long> present, WriteBatch batch) {
+    int removed = Reconciliation.removeAbsent(ours, present, gossip.state(), batch);
+    if (removed > 0 && !peers().isEmpty()) {
+      // They may have compared their cells with this node's before it had read the list.
+      batch.announcePurge();
+    }
+    return removed;
+  }
+
+  /**
+   * Notes the end of a file.
+   *
+   * @param reconciled whether its node held no deleted values
+   */
+  public void finish(boolean reconciled, WriteBatch batch) {
+    if (reconciled && peers().isEmpty()) {
+      batch.result().unreconciled().asMap().keySet().forEach(batch.pruner()::reconciled);
+    }
+    if (awaited != null && batch.version(awaited.origin()) >= awaited.version()) {
+      batch.attach(new LocalRecord(RECORD, null));
+      gossip
+          .turn()
+          .afterCommit(
+              () -> {
+                awaited = null;
+                group.importingUntil = 0;
+              });
+    }
+  }
+}

@@ -1,0 +1,177 @@
+package io.parley.node.export;
+
+import io.parley.export.ExportHost;
+import io.parley.gossip.Committer;
+import io.parley.gossip.Gossip;
+import io.parley.gossip.GossipStatus;
+import io.parley.gossip.Imports;
+import io.parley.head.Head;
+import io.parley.head.HeadsState;
+import io.parley.head.LogTiles;
+import io.parley.head.PublicKeys;
+import io.parley.node.checkpoint.StateStorage;
+import io.parley.node.config.Limit;
+import io.parley.node.config.Settings;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.head.NodeHeads;
+import io.parley.node.state.StorageLimits;
+import io.parley.node.writer.Writer;
+import io.parley.replica.Replica;
+import io.parley.replica.Usage;
+import io.parley.replica.WriteBatch;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Connects exports and imports to a running node. Thread-safe. */
+public final class NodeExports implements ExportHost {
+  /** A large write has a turn of its own, and leaves most of the writer's time to small ones. */
+  private static final int WRITE_BYTES = 1 << 20;
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final long PAUSE_MILLIS = 100;
+
+  /**
+   * The parts of one node.
+   *
+   * @param clean starts the cleaner's work
+   * @param damaged whether rows await repair
+   */
+  public record Parts(
+      Replica replica,
+      Committer committer,
+      Imports imports,
+      Writer writer,
+      NodeHeads heads,
+      StateStorage storage,
+      Runnable clean,
+      BooleanSupplier damaged) {}
+
+  private final Parts parts;
+  private final Writer writer;
+  private final StorageLimits limits;
+
+  public NodeExports(Settings settings, Parts parts) {
+    this.parts = parts;
+    this.writer = parts.writer();
+    this.limits = StorageLimits.of(settings);
+  }
+
+  /** For the node's status. */
+  public static List<String> warnings(GossipStatus status) {
+    return status.importing()
+        ? List.of(
+            "import: a file is partly merged. Retention waits until it is imported whole, or for a day.")
+        : List.of();
+  }
+
+  @Override
+  public Replica replica() {
+    return parts.replica();
+  }
+
+  @Override
+  public Imports imports() {
+    return parts.imports();
+  }
+
+  @Override
+  public LogTiles tiles() {
+    return parts.heads().tiles();
+  }
+
+  @Override
+  public HeadsState heads() {
+    return parts.heads().state();
+  }
+
+  @Override
+  public States states() {
+    return new ExportStates(parts.storage(), limits.bytes(), writer);
+  }
+
+  @Override
+  public <T> T read(Supplier<T> action) {
+    // A missing row would pass for a deleted value.
+    if (parts.damaged().getAsBoolean()) {
+      throw new ReplicationException(
+          "This node has damaged rows. Export after their repair, or at another node.");
+    }
+    return await(
+        writer.control(
+            gossip -> {
+              parts.committer().refresh();
+              return action.get();
+            }));
+  }
+
+  @Override
+  public <T> T write(Function<WriteBatch, T> action) {
+    T result = await(writer.submit(batch -> stage(action, batch), WRITE_BYTES));
+    // Publishes whether an import is unfinished.
+    await(writer.control(Gossip::writable));
+    return result;
+  }
+
+  private <T> T stage(Function<WriteBatch, T> action, WriteBatch batch) {
+    String draining = writer.draining();
+    if (draining != null) {
+      throw new ReplicationException(draining);
+    }
+    List<T> result = new ArrayList<>();
+    Usage before = batch.usage();
+    batch.together(
+        () -> {
+          result.add(action.apply(batch));
+          requireRoom(limits.bytes(), before.bytes(), batch.usage().bytes());
+          requireRoom(limits.names(), before.names(), batch.usage().names());
+        });
+    return result.get(0);
+  }
+
+  private static void requireRoom(Limit limit, long before, long after) {
+    if (after > before) {
+      limit.require(before, after - before);
+    }
+  }
+
+  @Override
+  public void adopt(String from, List<PublicKeys> keys, List<Head> heads) {
+    await(parts.heads().call(one -> one.adopt(from, keys, heads)));
+  }
+
+  @Override
+  public void pause() {
+    parts.clean().run();
+    try {
+      Thread.sleep(PAUSE_MILLIS);
+    } catch (InterruptedException e) {
+      throw interrupted(e);
+    }
+  }
+
+  private static <T> T await(CompletableFuture<T> result) {
+    try {
+      return result.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+    } catch (TimeoutException e) {
+      throw new ReplicationException(
+          "The store has not responded for " + TIMEOUT.toSeconds() + " s. Try again.", e);
+    } catch (InterruptedException e) {
+      throw interrupted(e);
+    }
+  }
+
+  private static ReplicationException interrupted(InterruptedException e) {
+    Thread.currentThread().interrupt();
+    return new ReplicationException("This node is stopping.", e);
+  }
+}
