@@ -63,7 +63,10 @@ class GossipSimulationTest {
         seed -> new RetentionWorld(seed).run(), RetentionWorld.RETENTION_REACHED, (SEEDS + 4) / 5);
   }
 
-  private static void simulate(LongFunction<SimulatedWorld.Outcome> world, List<String> reached) {
+  @Test void i22WhatLeavesANodeCanBeReadFromTheArchive() {
+ simulate(seed -> new ArchiveWorld(seed).run(), ArchiveWorld.REACHED, (SEEDS + 9) / 10); }
+
+private static void simulate(LongFunction<SimulatedWorld.Outcome> world, List<String> reached) {
     simulate(world, reached, SEEDS);
   }
 
@@ -110,6 +113,6 @@ class GossipSimulationTest {
     }
     assertEquals(new ProcessorWorld(0).run(), new ProcessorWorld(0).run());
     assertEquals(new HeadWorld(0).run(), new HeadWorld(0).run());
-    assertEquals(new RetentionWorld(0).run(), new RetentionWorld(0).run());
+    assertEquals(new RetentionWorld(0).run(), new RetentionWorld(0).run()); assertEquals(new ArchiveWorld(0).run(), new ArchiveWorld(0).run());
   }
 }
