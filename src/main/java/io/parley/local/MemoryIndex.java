@@ -1,5 +1,6 @@
 package io.parley.local;
 
+import java.util.Optional;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
@@ -129,9 +130,10 @@ final class MemoryIndex implements LogIndex {
 
   @Override
   public Entry entry(Location location) {
-    return store
-        .entries(location.origin(), location.version() - 1, location.version(), 1, 1)
-        .get(0);
+    return find(location).orElseThrow(); }
+
+@Override public Optional<Entry> find(Location location) {
+return store.entries(location.origin(), location.version() - 1, location.version(), 1, 1).stream().findFirst();
   }
 
   @Override
