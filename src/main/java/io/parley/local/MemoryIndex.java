@@ -1,6 +1,5 @@
 package io.parley.local;
 
-import java.util.Optional;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;
@@ -17,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -130,10 +130,15 @@ final class MemoryIndex implements LogIndex {
 
   @Override
   public Entry entry(Location location) {
-    return find(location).orElseThrow(); }
+    return find(location).orElseThrow();
+  }
 
-@Override public Optional<Entry> find(Location location) {
-return store.entries(location.origin(), location.version() - 1, location.version(), 1, 1).stream().findFirst();
+  @Override
+  public Optional<Entry> find(Location location) {
+    return store
+        .entries(location.origin(), location.version() - 1, location.version(), 1, 1)
+        .stream()
+        .findFirst();
   }
 
   @Override

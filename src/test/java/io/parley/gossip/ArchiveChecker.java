@@ -1,46 +1,48 @@
 package io.parley.gossip;
 
-import java.util.Optional;
-import io.parley.archive.MemoryObjects;
-import java.nio.charset.StandardCharsets;
-import io.parley.replica.NamedCell;
-import java.util.HashMap;
-import io.parley.replica.Replicas;
-import io.parley.replica.Entry;
-import io.parley.merkle.Hash;
-import io.parley.tlog.TreeHead;
-import io.parley.archive.Layout;
-import io.parley.tlog.SignedNote;
-import io.parley.replica.Absence;
-import java.util.Arrays;
-import io.parley.replica.BodyChange;
-import io.parley.crdt.Origin;
-import java.util.stream.Collectors;
-import io.parley.archive.ObjectStore;
-import io.parley.archive.BodyObject;
-import java.util.TreeMap;
-import io.parley.tlog.Bundle;
-import io.parley.tlog.Tile;
-import java.util.Comparator;
-import java.util.List;
-import io.parley.replica.Stamp;
-import io.parley.replica.OriginState;
-import io.parley.replica.RetentionLimits;
-import io.parley.replica.Changes;
-import io.parley.replica.LogStart;
-import java.util.Set;
-import io.parley.replica.ArchiveCell;
-import io.parley.replica.ExpiryCell;
 import io.parley.archive.ArchiveStatus;
-import java.util.function.Function;
-import java.util.HashSet;
-import java.util.Map;
+import io.parley.archive.BodyObject;
+import io.parley.archive.Layout;
+import io.parley.archive.MemoryObjects;
+import io.parley.archive.ObjectStore;
+import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
+import io.parley.replica.Absence;
+import io.parley.replica.ArchiveCell;
+import io.parley.replica.BodyChange;
+import io.parley.replica.Changes;
+import io.parley.replica.Entry;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.LogStart;
+import io.parley.replica.NamedCell;
+import io.parley.replica.OriginState;
+import io.parley.replica.Replicas;
+import io.parley.replica.RetentionLimits;
+import io.parley.replica.Stamp;
+import io.parley.tlog.Bundle;
+import io.parley.tlog.SignedNote;
+import io.parley.tlog.Tile;
+import io.parley.tlog.TreeHead;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/** Sees every commit and every change of the archive, and keeps each entry as it was written (I22). */
+/**
+ * Sees every commit and every change of the archive, and keeps each entry as it was written (I22).
+ */
 final class ArchiveChecker {
   final Map<String, Long> counted = new TreeMap<>();
 
@@ -57,15 +59,26 @@ final class ArchiveChecker {
 
   private final Set<Stamp> erased = new HashSet<>();
 
-  ArchiveChecker(MemoryObjects objects, ArchiveWorkload workload) { this.objects = objects; this.workload = workload; }
+  ArchiveChecker(MemoryObjects objects, ArchiveWorkload workload) {
+    this.objects = objects;
+    this.workload = workload;
+  }
 
-  void count(String what) { counted.merge(what, 1L, Long::sum); }
+  void count(String what) {
+    counted.merge(what, 1L, Long::sum);
+  }
 
-  List<Entry> log(Origin origin) { return logs.getOrDefault(origin, List.of()); }
+  List<Entry> log(Origin origin) {
+    return logs.getOrDefault(origin, List.of());
+  }
 
-  List<Entry> written() { return logs.values().stream().flatMap(List::stream).toList(); }
+  List<Entry> written() {
+    return logs.values().stream().flatMap(List::stream).toList();
+  }
 
-  Entry original(Entry entry) { return log(entry.origin()).get((int) entry.sequence()); }
+  Entry original(Entry entry) {
+    return log(entry.origin()).get((int) entry.sequence());
+  }
 
   void committing(ArchiveMachine machine, Changes changes) {
     for (Entry entry : changes.entries()) {
@@ -74,8 +87,11 @@ final class ArchiveChecker {
       }
     }
     for (NamedCell cell : changes.put()) {
-      Violation.unless(cell.since() <= machine.versions.highest(), "the older %s gets %s", machine.id, cell);
-      if (cell instanceof ExpiryCell expiry && cell.origin().equals(changes.current())) { requireDue(expiry); }
+      Violation.unless(
+          cell.since() <= machine.versions.highest(), "the older %s gets %s", machine.id, cell);
+      if (cell instanceof ExpiryCell expiry && cell.origin().equals(changes.current())) {
+        requireDue(expiry);
+      }
       count(cell.getClass().getSimpleName());
       records.add(cell);
     }
@@ -84,27 +100,54 @@ final class ArchiveChecker {
       Entry entry = change.entry();
       if (!entry.hasBody()) {
         count("body " + entry.absence().cause());
-        Violation.unless(entry.absence().cause() != Absence.Cause.LOST || records.removes(original(entry)), "I22 %s gives up the archived %s", machine.id, entry);
+        Violation.unless(
+            entry.absence().cause() != Absence.Cause.LOST || records.removes(original(entry)),
+            "I22 %s gives up the archived %s",
+            machine.id,
+            entry);
         leaving.add(original(entry));
       }
     }
     for (LogStart cut : changes.attached(LogStart.class)) {
       OriginState before = machine.state().of(cut.origin());
-      if (cut.archived() != null) { count(cut.size() > before.log().size() ? "jump" : "cut"); }
-      leaving.addAll(log(cut.origin()).subList((int) before.pruning().firstSequence(), (int) cut.size()));
+      if (cut.archived() != null) {
+        count(cut.size() > before.log().size() ? "jump" : "cut");
+      }
+      leaving.addAll(
+          log(cut.origin()).subList((int) before.pruning().firstSequence(), (int) cut.size()));
     }
-    leaving.stream().filter(one -> !records.removes(one)).collect(Collectors.groupingBy(Layout::body)).forEach((key, entries) -> {
-      dropped.computeIfAbsent(key, same -> new HashSet<>()).addAll(entries);
-      checkBodies(key);
-    });
+    leaving.stream()
+        .filter(one -> !records.removes(one))
+        .collect(Collectors.groupingBy(Layout::body))
+        .forEach(
+            (key, entries) -> {
+              dropped.computeIfAbsent(key, same -> new HashSet<>()).addAll(entries);
+              checkBodies(key);
+            });
   }
 
   /** No node can count more than was ever written. */
   private void requireDue(ExpiryCell expiry) {
-    Entry last = log(expiry.upTo().origin()).stream().filter(one -> one.version() == expiry.upTo().version()).findFirst().orElseThrow();
-    LongSummaryStatistics rest = written().stream().filter(one -> one.stream().equals(expiry.name()) && one.timestamp() >= last.timestamp()).mapToLong(one -> one.header().size()).summaryStatistics();
+    Entry last =
+        log(expiry.upTo().origin()).stream()
+            .filter(one -> one.version() == expiry.upTo().version())
+            .findFirst()
+            .orElseThrow();
+    LongSummaryStatistics rest =
+        written().stream()
+            .filter(
+                one -> one.stream().equals(expiry.name()) && one.timestamp() >= last.timestamp())
+            .mapToLong(one -> one.header().size())
+            .summaryStatistics();
     RetentionLimits limits = workload.kept(expiry.name());
-    Violation.unless(records.expires(last) || limits.isExceeded(expiry.timestamp() - last.timestamp(), rest.getCount(), rest.getSum()), "I22 %s expires what %s keeps: %s", expiry, limits, rest);
+    Violation.unless(
+        records.expires(last)
+            || limits.isExceeded(
+                expiry.timestamp() - last.timestamp(), rest.getCount(), rest.getSum()),
+        "I22 %s expires what %s keeps: %s",
+        expiry,
+        limits,
+        rest);
   }
 
   /** Call it after an object was written or deleted. */
@@ -119,7 +162,10 @@ final class ArchiveChecker {
           erased.add(entry.stamp());
         }
         // A node that is behind may upload an expired object again, until its next sweep.
-        Violation.unless(item.body() == null || !erased.contains(entry.stamp()) || records.expires(entry), "I19 the erased %s is back in the archive", entry);
+        Violation.unless(
+            item.body() == null || !erased.contains(entry.stamp()) || records.expires(entry),
+            "I19 the erased %s is back in the archive",
+            entry);
       }
     } else if (key.equals(Layout.checkpoint(origin)) || bytes(key) == null) {
       checkTree(origin);
@@ -129,14 +175,26 @@ final class ArchiveChecker {
   private void checkBodies(String key) {
     Map<Long, BodyObject.Item> items = bodies(key);
     for (Entry entry : dropped.getOrDefault(key, Set.of())) {
-      boolean present = Optional.ofNullable(items.get(entry.sequence())).flatMap(item -> item.complete(entry)).filter(Entry::hasBody).isPresent();
-      Violation.unless((present && entry.sequence() < signed.getOrDefault(entry.origin(), 0L)) || records.removes(entry), "I22 a node has dropped %s, and the archive lacks it", entry);
+      boolean present =
+          Optional.ofNullable(items.get(entry.sequence()))
+              .flatMap(item -> item.complete(entry))
+              .filter(Entry::hasBody)
+              .isPresent();
+      Violation.unless(
+          (present && entry.sequence() < signed.getOrDefault(entry.origin(), 0L))
+              || records.removes(entry),
+          "I22 a node has dropped %s, and the archive lacks it",
+          entry);
     }
   }
 
   private void checkTree(Origin origin) {
-    TreeHead head = TreeHead.parse(SignedNote.parse(new String(bytes(Layout.checkpoint(origin)), StandardCharsets.UTF_8)).text());
-    Violation.unless(head.size() >= signed.getOrDefault(origin, 0L), "the checkpoint goes back to %s", head);
+    TreeHead head =
+        TreeHead.parse(
+            SignedNote.parse(new String(bytes(Layout.checkpoint(origin)), StandardCharsets.UTF_8))
+                .text());
+    Violation.unless(
+        head.size() >= signed.getOrDefault(origin, 0L), "the checkpoint goes back to %s", head);
     signed.put(origin, head.size());
     List<Entry> log = log(origin).subList(0, (int) head.size());
     List<Hash> leaves = log.stream().map(Entry::leaf).toList();
@@ -148,15 +206,24 @@ final class ArchiveChecker {
       Tile tile = new Tile(0, from / Tile.WIDTH, to - from);
       if (to > expired) {
         require(Layout.tile(origin, tile), Tile.encode(leaves.subList(from, to)));
-        require(Layout.bundle(origin, tile), Bundle.encode(log.subList(from, to).stream().map(Entry::canonical).toList()));
+        require(
+            Layout.bundle(origin, tile),
+            Bundle.encode(log.subList(from, to).stream().map(Entry::canonical).toList()));
       }
-      if (tile.width() == Tile.WIDTH) { roots.add(MerkleTree.root(leaves.subList(from, to))); }
+      if (tile.width() == Tile.WIDTH) {
+        roots.add(MerkleTree.root(leaves.subList(from, to)));
+      }
     }
-    if (!roots.isEmpty()) { require(Layout.tile(origin, new Tile(1, 0, roots.size())), Tile.encode(roots)); }
+    if (!roots.isEmpty()) {
+      require(Layout.tile(origin, new Tile(1, 0, roots.size())), Tile.encode(roots));
+    }
   }
 
   private void require(String key, byte[] content) {
-    Violation.unless(Arrays.equals(content, bytes(key)), "I22 the checkpoint needs %s, which is missing or wrong", key);
+    Violation.unless(
+        Arrays.equals(content, bytes(key)),
+        "I22 the checkpoint needs %s, which is missing or wrong",
+        key);
   }
 
   private byte[] bytes(String key) {
@@ -166,7 +233,11 @@ final class ArchiveChecker {
 
   /** None for a missing or damaged object. */
   private Map<Long, BodyObject.Item> bodies(String key) {
-    try { return bytes(key) == null ? Map.of() : BodyObject.decode(bytes(key)); } catch (IllegalArgumentException e) { return Map.of(); }
+    try {
+      return bytes(key) == null ? Map.of() : BodyObject.decode(bytes(key));
+    } catch (IllegalArgumentException e) {
+      return Map.of();
+    }
   }
 
   /** The work that a node has left, once it has all writes. */
@@ -174,13 +245,21 @@ final class ArchiveChecker {
     RemovalLedger known = RemovalLedger.of(machine.disk.store);
     List<String> left = new ArrayList<>();
     ArchiveStatus status = machine.archiver.status();
-    if (status.problem() != null || status.pendingErasures() > 0) { left.add(status.toString()); }
-    List<Entry> all = written().stream().filter(one -> one.version() <= machine.state().version(one.origin())).toList();
+    if (status.problem() != null || status.pendingErasures() > 0) {
+      left.add(status.toString());
+    }
+    List<Entry> all =
+        written().stream()
+            .filter(one -> one.version() <= machine.state().version(one.origin()))
+            .toList();
     Map<String, Map<Long, BodyObject.Item>> decoded = new HashMap<>();
     for (Entry entry : all) {
-      BodyObject.Item item = decoded.computeIfAbsent(Layout.body(entry), this::bodies).get(entry.sequence());
+      BodyObject.Item item =
+          decoded.computeIfAbsent(Layout.body(entry), this::bodies).get(entry.sequence());
       if (item != null && item.body() != null && known.removes(entry)) {
-        left.add("the archive keeps the %s %s".formatted(known.expires(entry) ? "expired" : "erased", entry));
+        left.add(
+            "the archive keeps the %s %s"
+                .formatted(known.expires(entry) ? "expired" : "erased", entry));
       }
     }
     List<Entry> live = all.stream().filter(one -> !records.removes(one)).toList();
@@ -188,26 +267,56 @@ final class ArchiveChecker {
     beyond(live, workload::kept, now).forEach(entry -> left.add("not expired: " + entry));
     Set<Entry> due = beyond(live, workload::local, now);
     // An erased entry moves with the next one of its stream.
-    Map<String, Long> lastDue = due.stream().collect(Collectors.toMap(Entry::stream, Entry::timestamp, Math::max));
+    Map<String, Long> lastDue =
+        due.stream().collect(Collectors.toMap(Entry::stream, Entry::timestamp, Math::max));
     for (OriginState state : machine.state().origins().values()) {
-      long free = log(state.origin()).stream().limit(state.log().size()).takeWhile(one -> known.expires(one) || one.timestamp() < lastDue.getOrDefault(one.stream(), 0L)).count();
-      if (free - state.pruning().firstSequence() >= Tile.WIDTH) { left.add("%s is not cut up to %d".formatted(state.origin(), free)); }
+      long free =
+          log(state.origin()).stream()
+              .limit(state.log().size())
+              .takeWhile(
+                  one ->
+                      known.expires(one)
+                          || one.timestamp() < lastDue.getOrDefault(one.stream(), 0L))
+              .count();
+      if (free - state.pruning().firstSequence() >= Tile.WIDTH) {
+        left.add("%s is not cut up to %d".formatted(state.origin(), free));
+      }
     }
     for (ArchiveCell cell : machine.reader.archived()) {
-      LongSummaryStatistics sizes = log(cell.upTo().origin()).stream().filter(one -> one.stream().equals(cell.name()) && cell.covers(one.stamp()) && !known.expires(one)).mapToLong(one -> one.header().size()).summaryStatistics();
-      if (sizes.getCount() != cell.entries() || sizes.getSum() != cell.bytes()) { left.add(cell + " miscounts " + sizes); }
+      LongSummaryStatistics sizes =
+          log(cell.upTo().origin()).stream()
+              .filter(
+                  one ->
+                      one.stream().equals(cell.name())
+                          && cell.covers(one.stamp())
+                          && !known.expires(one))
+              .mapToLong(one -> one.header().size())
+              .summaryStatistics();
+      if (sizes.getCount() != cell.entries() || sizes.getSum() != cell.bytes()) {
+        left.add(cell + " miscounts " + sizes);
+      }
     }
     return left.stream().findFirst().map(what -> machine.id + ": " + what);
   }
 
   /** The entries that are beyond their stream's limits. */
-  private static Set<Entry> beyond(List<Entry> entries, Function<String, RetentionLimits> limits, long now) {
+  private static Set<Entry> beyond(
+      List<Entry> entries, Function<String, RetentionLimits> limits, long now) {
     Map<String, LongSummaryStatistics> later = new HashMap<>();
     Set<Entry> beyond = new LinkedHashSet<>();
-    for (Entry entry : entries.stream().sorted(Comparator.comparingLong(Entry::timestamp).thenComparing(Entry::origin).reversed()).toList()) {
-      LongSummaryStatistics sizes = later.computeIfAbsent(entry.stream(), stream -> new LongSummaryStatistics());
+    for (Entry entry :
+        entries.stream()
+            .sorted(
+                Comparator.comparingLong(Entry::timestamp).thenComparing(Entry::origin).reversed())
+            .toList()) {
+      LongSummaryStatistics sizes =
+          later.computeIfAbsent(entry.stream(), stream -> new LongSummaryStatistics());
       sizes.accept(entry.header().size());
-      if (limits.apply(entry.stream()).isExceeded(now - entry.timestamp(), sizes.getCount(), sizes.getSum())) { beyond.add(entry); }
+      if (limits
+          .apply(entry.stream())
+          .isExceeded(now - entry.timestamp(), sizes.getCount(), sizes.getSum())) {
+        beyond.add(entry);
+      }
     }
     return beyond;
   }

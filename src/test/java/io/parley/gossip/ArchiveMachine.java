@@ -1,23 +1,25 @@
 package io.parley.gossip;
 
-import java.util.List;
 import io.parley.archive.ArchiveReader;
-import io.parley.retention.Cleaner;
-import io.parley.archive.MemoryObjects;
 import io.parley.archive.Archiver;
-import io.parley.replica.StoreException;
-import java.time.Duration;
+import io.parley.archive.MemoryObjects;
+import io.parley.local.MemoryHeadStore;
 import io.parley.local.MemoryStore;
 import io.parley.local.MemoryTiles;
 import io.parley.replica.ArchiveCell;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.StoreException;
+import io.parley.replica.WriteBatch;
+import io.parley.retention.Cleaner;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import io.parley.replica.ReplicaState;
-import io.parley.replica.WriteBatch;
-import io.parley.local.MemoryHeadStore;
+
 /** A machine of an {@link ArchiveWorld}. Its archiver works on the caller's thread. */
 final class ArchiveMachine {
-  private static final Cleaner.Options AT_ONCE = new Cleaner.Options(Duration.ZERO, Duration.ZERO, () -> 1);
+  private static final Cleaner.Options AT_ONCE =
+      new Cleaner.Options(Duration.ZERO, Duration.ZERO, () -> 1);
 
   final String id;
   ProtocolVersions versions = ProtocolVersions.ALL;
@@ -37,37 +39,64 @@ final class ArchiveMachine {
   private Cleaner cleaner;
 
   ArchiveMachine(String id, MemoryObjects objects, ArchiveChecker checker) {
-    this.id = id; this.objects = objects; this.checker = checker;
+    this.id = id;
+    this.objects = objects;
+    this.checker = checker;
   }
 
   void start(long seed, long elapsed) {
     failsIn = 0;
     MemoryStore store = disk.store;
     disk.open(this::mayFail);
-    store.beforeCommit(changes -> { mayFail(); checker.committing(this, changes); });
+    store.beforeCommit(
+        changes -> {
+          mayFail();
+          checker.committing(this, changes);
+        });
     server = new Server(id, store, seed);
     server.versions = versions;
     server.elapsed = elapsed;
     heads = new SigningServer(server, signed, 0, seed).heads;
-    reader = new ArchiveReader(objects, server.replica, store.index(), new MemoryTiles(store), server.replica::state, server.gossip::lostWrites, Runnable::run);
+    reader =
+        new ArchiveReader(
+            objects,
+            server.replica,
+            store.index(),
+            new MemoryTiles(store),
+            server.replica::state,
+            server.gossip::lostWrites,
+            Runnable::run);
     archiver = new Archiver(objects, reader, heads::state, disk, Runnable::run, () -> {});
     cleaner = new Cleaner(server.replica, server.gossip, store.index(), disk, AT_ONCE);
-    if (!isOlder()) { cleaner.archiveWith(archiver); }
+    if (!isOlder()) {
+      cleaner.archiveWith(archiver);
+    }
   }
 
   private void mayFail() {
-    if (failsIn > 0 && --failsIn == 0) { throw new StoreException("the commit failed", null); }
+    if (failsIn > 0 && --failsIn == 0) {
+      throw new StoreException("the commit failed", null);
+    }
   }
 
   /** Takes effect with the next start. */
-  void replaceDisk(ForkDisk by) { disk = by; signed = new MemoryHeadStore(); }
+  void replaceDisk(ForkDisk by) {
+    disk = by;
+    signed = new MemoryHeadStore();
+  }
 
-  boolean isOlder() { return versions.highest() < ArchiveCell.SINCE; }
+  boolean isOlder() {
+    return versions.highest() < ArchiveCell.SINCE;
+  }
 
-  ReplicaState state() { return server.replica.state(); }
+  ReplicaState state() {
+    return server.replica.state();
+  }
 
   void turn(Consumer<WriteBatch> work) {
-    try { server.turn(work); } catch (StoreException e) {
+    try {
+      server.turn(work);
+    } catch (StoreException e) {
       checker.count("commit failed");
       server.committer.refresh();
     }
@@ -75,9 +104,10 @@ final class ArchiveMachine {
 
   /** The cleaner shares its batch with the messages, as in the writer. */
   void work(List<Message> messages) {
-    turn(batch -> {
-      messages.forEach(message -> server.gossip.receive(message, batch));
-      cleaner.step(batch, batch.now());
-    });
+    turn(
+        batch -> {
+          messages.forEach(message -> server.gossip.receive(message, batch));
+          cleaner.step(batch, batch.now());
+        });
   }
 }

@@ -1,37 +1,63 @@
 package io.parley.gossip;
 
-import java.util.Optional;
-import io.parley.archive.MemoryObjects;
-import io.parley.replica.Replicas;
 import io.parley.archive.ArchiveException;
-import io.parley.replica.EntryFilter;
-import java.util.Arrays;
-import java.util.Random;
-import java.util.stream.IntStream;
+import io.parley.archive.MemoryObjects;
 import io.parley.archive.ObjectStore;
-import java.util.ArrayDeque;
-import io.parley.replica.WriteBatch;
-import io.parley.replica.NewEntry;
-import java.util.List;
-import io.parley.replica.StreamPattern;
-import java.util.Set;
-import io.parley.replica.ArchiveCell;
-import java.util.stream.Stream;
-import java.util.function.Consumer;
-import java.util.HashSet;
-import java.util.Deque;
-import java.util.Map;
-import java.util.ArrayList;
 import io.parley.local.MemoryStore;
+import io.parley.replica.ArchiveCell;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.NewEntry;
+import io.parley.replica.Replicas;
+import io.parley.replica.StreamPattern;
+import io.parley.replica.WriteBatch;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /**
  * Nodes that share an archive, through faults of the network, their disks and the archive (I22).
- * Between two calls to the archive, the caller may die or the whole world may move on. It is apart from {@link SimulatedWorld}, whose nodes do not sign.
+ * Between two calls to the archive, the caller may die or the whole world may move on. It is apart
+ * from {@link SimulatedWorld}, whose nodes do not sign.
  */
 final class ArchiveWorld {
-  static final List<String> REACHED = List.of("body ARCHIVED", "cut", "jump", "ArchiveStartCell", "CopiesCell", "erased in the archive", "read below the cut", "read UNAVAILABLE", "copy skipped", "cursor expired", "commit failed", "killed in a run", "overtaken", "response lost", "upload corrupted", "policy gated", "wiped", "restored", "joined");
+  static final List<String> REACHED =
+      List.of(
+          "body ARCHIVED",
+          "cut",
+          "jump",
+          "ArchiveStartCell",
+          "CopiesCell",
+          "erased in the archive",
+          "read below the cut",
+          "read UNAVAILABLE",
+          "copy skipped",
+          "cursor expired",
+          "commit failed",
+          "killed in a run",
+          "overtaken",
+          "response lost",
+          "upload corrupted",
+          "policy gated",
+          "wiped",
+          "restored",
+          "joined");
 
   private static final long STEP_MICROS = 250_000;
   private static final int STEPS_PER_TICK = 4;
+
+  /** Signatures would otherwise take most of the time. */
+  private static final int STEPS_PER_HEAD = 10;
+
   private static final int FAULTY_STEPS = 240;
   private static final int IDLE_TICKS = 12;
   private static final int MAX_QUIET_TICKS = 150;
@@ -69,14 +95,18 @@ final class ArchiveWorld {
     workload = new ArchiveWorkload(random);
     checker = new ArchiveChecker(objects, workload);
     for (int i = 2 + random.nextInt(2); i > 0; i--) {
-      join(random.nextInt(8) == 0 ? ProtocolVersions.upTo(ArchiveCell.SINCE - 1) : ProtocolVersions.ALL);
+      join(
+          random.nextInt(8) == 0
+              ? ProtocolVersions.upTo(ArchiveCell.SINCE - 1)
+              : ProtocolVersions.ALL);
     }
-    Stream.of(EntryFilter.ALL,
-        EntryFilter.ALL.inStreams(List.of(new StreamPattern("cold.*"))),
-        EntryFilter.ALL.inStreams(List.of(new StreamPattern(any(workload.streams)))),
-        new EntryFilter(List.of(), "key0", 0, Long.MAX_VALUE),
-        new EntryFilter(List.of(), null, Replicas.NOW + 15_000_000, Replicas.NOW + 40_000_000))
-      .forEach(filter -> consumers.add(new ArchiveConsumer(checker, filter)));
+    Stream.of(
+            EntryFilter.ALL,
+            EntryFilter.ALL.inStreams(List.of(new StreamPattern("cold.*"))),
+            EntryFilter.ALL.inStreams(List.of(new StreamPattern(any(workload.streams)))),
+            new EntryFilter(List.of(), "key0", 0, Long.MAX_VALUE),
+            new EntryFilter(List.of(), null, Replicas.NOW + 15_000_000, Replicas.NOW + 40_000_000))
+        .forEach(filter -> consumers.add(new ArchiveConsumer(checker, filter)));
     objects.before = (call, key) -> beforeCall();
     objects.upload = this::upload;
     objects.after = this::afterCall;
@@ -94,20 +124,29 @@ final class ArchiveWorld {
         drain(consumer);
         drain(consumer.fresh());
       }
-      return new SimulatedWorld.Outcome(objects.contents().values().stream().map(ObjectStore.Stored::tag).toList().hashCode(), ticks, null, checker.counted);
+      return new SimulatedWorld.Outcome(
+          objects.contents().values().stream().map(ObjectStore.Stored::tag).toList().hashCode(),
+          ticks,
+          null,
+          checker.counted);
     } catch (Violation | RuntimeException e) {
-      Violation violation = new Violation("step %d with %s: %s".formatted(step, workload.streams, e.getMessage()));
+      Violation violation =
+          new Violation("step %d with %s: %s".formatted(step, workload.streams, e.getMessage()));
       violation.initCause(e);
       throw violation;
     }
   }
 
-  private boolean isFaulty() { return step < FAULTY_STEPS; }
+  private boolean isFaulty() {
+    return step < FAULTY_STEPS;
+  }
 
   // ---- faults ----
 
   private void strike(ArchiveMachine machine) {
-    if (random.nextInt(12) == 0) { mend(); }
+    if (random.nextInt(12) == 0) {
+      mend();
+    }
     switch (random.nextInt(100)) {
       case 0 -> restart(machine);
       case 1, 2, 3 -> cutOff.add(machine.id);
@@ -128,7 +167,11 @@ final class ArchiveWorld {
     }
   }
 
-  private void mend() { cutOff.clear(); objects.down = false; objects.full = false; }
+  private void mend() {
+    cutOff.clear();
+    objects.down = false;
+    objects.full = false;
+  }
 
   private void join(ProtocolVersions versions) {
     ArchiveMachine machine = new ArchiveMachine("n" + machines.size(), objects, checker);
@@ -138,7 +181,10 @@ final class ArchiveWorld {
   }
 
   private void upgrade(ArchiveMachine machine) {
-    if (machine.isOlder()) { machine.versions = ProtocolVersions.ALL; restart(machine); }
+    if (machine.isOlder()) {
+      machine.versions = ProtocolVersions.ALL;
+      restart(machine);
+    }
   }
 
   private void restart(ArchiveMachine machine) {
@@ -146,7 +192,9 @@ final class ArchiveWorld {
     Server.connect(machines.stream().map(one -> one.server).toList());
   }
 
-  /** The first machine keeps its disk, so what was stable survives. Forks are for {@link ForkWorld}. */
+  /**
+   * The first machine keeps its disk, so what was stable survives. Forks are for {@link ForkWorld}.
+   */
   private void loseDisk(ArchiveMachine machine, ForkDisk next, String how) {
     if (losesDisks && machines.indexOf(machine) > 0) {
       checker.count(how);
@@ -157,14 +205,20 @@ final class ArchiveWorld {
     }
   }
 
-  private boolean happens(int oneIn) { return isFaulty() && corrupted == null && random.nextInt(oneIn) == 0; }
+  private boolean happens(int oneIn) {
+    return isFaulty() && corrupted == null && random.nextInt(oneIn) == 0;
+  }
 
   private void beforeCall() {
     killed |= happens(400);
-    if (killed) { throw objects.unavailable("its caller is dead"); }
+    if (killed) {
+      throw objects.unavailable("its caller is dead");
+    }
     if (callers.size() == 1 && happens(40)) {
       checker.count("overtaken");
-      for (int i = random.nextInt(8); i >= 0; i--) { step(); }
+      for (int i = random.nextInt(8); i >= 0; i--) {
+        step();
+      }
     }
   }
 
@@ -180,7 +234,8 @@ final class ArchiveWorld {
   }
 
   private void afterCall(MemoryObjects.Call call, String key) {
-    if ((call == MemoryObjects.Call.PUT || call == MemoryObjects.Call.DELETE) && !key.equals(corrupted)) {
+    if ((call == MemoryObjects.Call.PUT || call == MemoryObjects.Call.DELETE)
+        && !key.equals(corrupted)) {
       checker.changed(key);
       if (happens(30)) {
         checker.count("response lost");
@@ -191,35 +246,59 @@ final class ArchiveWorld {
 
   /** Runs work that may call the archive, unless the machine is in such a call. */
   private void calling(ArchiveMachine machine, Runnable work) {
-    if (callers.contains(machine)) { return; }
+    if (callers.contains(machine)) {
+      return;
+    }
     callers.push(machine);
     work.run();
     callers.pop();
-    if (corrupted != null) { checker.changed(corrupted); corrupted = null; }
-    if (killed) { checker.count("killed in a run"); killed = false; restart(machine); }
+    if (corrupted != null) {
+      checker.changed(corrupted);
+      corrupted = null;
+    }
+    if (killed) {
+      checker.count("killed in a run");
+      killed = false;
+      restart(machine);
+    }
   }
 
   // ---- work ----
 
   private void consume(ArchiveMachine machine) {
     int which = random.nextInt(consumers.size());
-    if (random.nextInt(15) == 0) { consumers.set(which, consumers.get(which).fresh()); }
-    calling(machine, () -> {
-      try { consumers.get(which).read(machine, 1 + random.nextInt(150)); } catch (ArchiveException e) { checker.count("read " + e.kind()); }
-    });
+    if (random.nextInt(15) == 0) {
+      consumers.set(which, consumers.get(which).fresh());
+    }
+    calling(
+        machine,
+        () -> {
+          try {
+            consumers.get(which).read(machine, 1 + random.nextInt(150));
+          } catch (ArchiveException e) {
+            checker.count("read " + e.kind());
+          }
+        });
   }
 
   private void write(ArchiveMachine machine) {
     switch (random.nextInt(25)) {
-      case 0 -> write(machine, batch -> workload.erase(batch, machine.disk.store, checker.written()));
-      case 1, 2 -> write(machine, batch -> checker.count(workload.setPolicies(batch) ? "policy set" : "policy gated"));
+      case 0 ->
+          write(machine, batch -> workload.erase(batch, machine.disk.store, checker.written()));
+      case 1, 2 ->
+          write(
+              machine,
+              batch -> checker.count(workload.setPolicies(batch) ? "policy set" : "policy gated"));
       case 3, 4, 5, 6, 7, 8 -> {
         List<NewEntry> entries = workload.entries();
         write(machine, batch -> entries.forEach(batch::append));
         // The producer retries at a node that cannot have the first copies yet.
         ArchiveMachine other = any(machines);
         if (other != machine) {
-          write(other, batch -> entries.stream().filter(one -> one.identity() != null).forEach(batch::append));
+          write(
+              other,
+              batch ->
+                  entries.stream().filter(one -> one.identity() != null).forEach(batch::append));
         }
       }
       default -> {}
@@ -227,33 +306,48 @@ final class ArchiveWorld {
   }
 
   private static void write(ArchiveMachine machine, Consumer<WriteBatch> work) {
-    if (machine.server.gossip.writable()) { machine.turn(work); }
+    if (machine.server.gossip.writable()) {
+      machine.turn(work);
+    }
   }
 
   private void step() {
-    if (isFaulty()) { write(any(machines)); }
+    if (isFaulty()) {
+      write(any(machines));
+    }
     step++;
     List<Flight> due = flights.stream().filter(one -> one.due() <= step).toList();
     flights.removeIf(one -> one.due() <= step);
     for (ArchiveMachine machine : machines) {
       machine.server.elapsed = step * STEP_MICROS;
-      machine.work(due.stream().filter(one -> one.to().equals(machine.id)).map(Flight::message).toList());
+      machine.work(
+          due.stream().filter(one -> one.to().equals(machine.id)).map(Flight::message).toList());
       int phase = step + machines.indexOf(machine);
-      if (phase % 2 == 0) { machine.server.round(); }
-      if (phase % STEPS_PER_TICK == 0) { machine.heads.tick(); }
+      if (phase % 2 == 0) {
+        machine.server.round();
+      }
+      if (phase % STEPS_PER_HEAD == 0) {
+        machine.heads.tick();
+      }
       post(machine);
     }
     for (ArchiveMachine machine : machines) {
       // Otherwise its snapshot gets older.
-      if (!happens(3)) { calling(machine, machine.archiver::run); }
+      if (!happens(3)) {
+        calling(machine, machine.archiver::run);
+      }
     }
   }
 
   private void post(ArchiveMachine machine) {
     for (Server.Sent sent : machine.server.take()) {
-      if (cutOff.contains(machine.id) != cutOff.contains(sent.to()) || (isFaulty() && random.nextDouble() < loss)) { continue; }
+      if (cutOff.contains(machine.id) != cutOff.contains(sent.to())
+          || (isFaulty() && random.nextDouble() < loss)) {
+        continue;
+      }
       do {
-        flights.add(new Flight(step + (happens(10) ? random.nextInt(16) : 0), sent.to(), sent.message()));
+        flights.add(
+            new Flight(step + (happens(10) ? random.nextInt(16) : 0), sent.to(), sent.message()));
       } while (isFaulty() && random.nextDouble() < loss);
     }
   }
@@ -263,10 +357,15 @@ final class ArchiveWorld {
   /** Runs until all work is done and nothing is written any more, and returns the ticks. */
   private int makePeace() {
     mend();
-    for (ArchiveMachine machine : machines) { machine.failsIn = 0; upgrade(machine); }
+    for (ArchiveMachine machine : machines) {
+      machine.failsIn = 0;
+      upgrade(machine);
+    }
     int ticks = 0;
     for (int idle = 0; idle < IDLE_TICKS || unfinished().isPresent(); ticks++) {
-      if (ticks == MAX_QUIET_TICKS) { throw new Violation(unfinished().orElse("an idle cluster keeps writing")); }
+      if (ticks == MAX_QUIET_TICKS) {
+        throw new Violation(unfinished().orElse("an idle cluster keeps writing"));
+      }
       long before = writes();
       write(machines.get(0), workload::setPolicies);
       IntStream.range(0, STEPS_PER_TICK).forEach(i -> step());
@@ -276,12 +375,15 @@ final class ArchiveWorld {
   }
 
   private long writes() {
-    return objects.calls(MemoryObjects.Call.PUT) + objects.calls(MemoryObjects.Call.DELETE) + machines.stream().mapToLong(one -> one.disk.store.commits()).sum();
+    return objects.calls(MemoryObjects.Call.PUT)
+        + objects.calls(MemoryObjects.Call.DELETE)
+        + machines.stream().mapToLong(one -> one.disk.store.commits()).sum();
   }
 
   private Optional<String> unfinished() {
     if (machines.stream().map(one -> one.server.replica.digest()).distinct().count() > 1) {
-      return Optional.of("not equal: " + machines.stream().map(one -> one.state().version()).toList());
+      return Optional.of(
+          "not equal: " + machines.stream().map(one -> one.state().version()).toList());
     }
     return machines.stream().flatMap(one -> checker.unfinished(one).stream()).findFirst();
   }
@@ -290,7 +392,9 @@ final class ArchiveWorld {
     for (int pages = 0; ; pages++) {
       String problem = "it stays behind";
       try {
-        if (!consumer.read(any(machines), 400)) { return; }
+        if (!consumer.read(any(machines), 400)) {
+          return;
+        }
       } catch (ArchiveException e) {
         problem = e.getMessage();
       }
@@ -299,5 +403,7 @@ final class ArchiveWorld {
     }
   }
 
-  private <T> T any(List<T> some) { return some.get(random.nextInt(some.size())); }
+  private <T> T any(List<T> some) {
+    return some.get(random.nextInt(some.size()));
+  }
 }

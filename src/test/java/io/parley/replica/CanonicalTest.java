@@ -132,8 +132,9 @@ class CanonicalTest {
           "maximum reset",
           "expired register" ->
           ofRetention(vector.getString("kind"), new Stamp(origin, version, timestamp));
-      case "archive policy", "archived", "archive start", "copies" -> ofArchive(vector.getString("kind"), new Stamp(origin, version, timestamp));
-default -> checkpoint(vector, origin, version, timestamp);
+      case "archive policy", "archived", "archive start", "copies" ->
+          ofArchive(vector.getString("kind"), new Stamp(origin, version, timestamp));
+      default -> checkpoint(vector, origin, version, timestamp);
     };
   }
 
@@ -153,15 +154,20 @@ default -> checkpoint(vector, origin, version, timestamp);
   }
 
   private static Cell ofArchive(String kind, Stamp stamp) {
- Origin origin = new Origin("b", 2);
- return switch (kind) {
- case "archive policy" -> new RetentionCell(stamp, "s", RetentionLimits.NONE, RetentionLimits.NONE, new RetentionLimits(7, 8, 9));
- case "archived" -> new ArchiveCell(stamp, "s", new EntryRef(origin, 7), 9, 3, 4, 5, 6);
- case "archive start" -> new ArchiveStartCell(stamp, "o", new LogMark(256, 300, 9));
- default -> new CopiesCell(stamp, "o/0", List.of(new CopiesCell.Copy(4, new LogIndex.Location(origin, 5, 7))));
- }; }
+    Origin origin = new Origin("b", 2);
+    return switch (kind) {
+      case "archive policy" ->
+          new RetentionCell(
+              stamp, "s", RetentionLimits.NONE, RetentionLimits.NONE, new RetentionLimits(7, 8, 9));
+      case "archived" -> new ArchiveCell(stamp, "s", new EntryRef(origin, 7), 9, 3, 4, 5, 6);
+      case "archive start" -> new ArchiveStartCell(stamp, "o", new LogMark(256, 300, 9));
+      default ->
+          new CopiesCell(
+              stamp, "o/0", List.of(new CopiesCell.Copy(4, new LogIndex.Location(origin, 5, 7))));
+    };
+  }
 
-private static Cell ofGroup(String kind, Stamp stamp) {
+  private static Cell ofGroup(String kind, Stamp stamp) {
     EntryRef ref = new EntryRef(new Origin("b", 2), 7);
     VersionVector vector = VersionVector.EMPTY.with(ref.origin(), ref.version());
     PartitionCheckpoint checkpoint =
