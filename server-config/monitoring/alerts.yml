@@ -201,6 +201,19 @@ groups:
         annotations:
           summary: "The archive is slow at {{ $labels.instance }}. GET /status says why."
 
+      - alert: ParleyBackupFailed
+        expr: parley_backup_failure > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "Backups fail at {{ $labels.instance }}. GET /status says why."
+
+      - alert: ParleyBackupOverdue
+        expr: parley_backup_overdue > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} has had no backup for two intervals."
+
       # By node_exporter.
       - alert: ParleyDisk
         expr: node_filesystem_avail_bytes{mountpoint=~"/|/var|/var/lib|/var/lib/.*"} / node_filesystem_size_bytes < 0.2

@@ -194,3 +194,22 @@ tests:
           - exp_labels: {severity: ticket, instance: n3}
             exp_annotations: {summary: "The archive is slow at n3. GET /status says why."}
       - {eval_time: 21m, alertname: ParleyArchiveFailing, exp_alerts: []}
+
+  - name: backups fail and become overdue, until one succeeds
+    interval: 1m
+    input_series:
+      - {series: 'parley_backup_failure{instance="n1"}', values: 1x20 0}
+      - {series: 'parley_backup_overdue{instance="n1"}', values: 1x20 0}
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: ParleyBackupFailed
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: "Backups fail at n1. GET /status says why."}
+      - {eval_time: 14m, alertname: ParleyBackupOverdue, exp_alerts: []}
+      - eval_time: 15m
+        alertname: ParleyBackupOverdue
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: "n1 has had no backup for two intervals."}
+      - {eval_time: 21m, alertname: ParleyBackupFailed, exp_alerts: []}

@@ -1,8 +1,10 @@
 package io.parley.node;
 
 import io.parley.node.admin.Backups;
+import io.parley.node.admin.H2BackupSource;
 import io.parley.node.writer.WriteFailure;
 import io.parley.persistence.JpaStore;
+import io.parley.persistence.admin.StoredSettings;
 import io.parley.persistence.h2.EmbeddedDatabase;
 import io.parley.persistence.h2.H2Backup;
 import io.parley.persistence.h2.H2Transactions;
@@ -19,6 +21,7 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.transaction.UserTransaction;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 
 /**
@@ -117,9 +120,11 @@ record NodeDatabase(
   }
 
   /** Empty unless it is an embedded H2 file. */
-  Optional<Backups.Source> backup() {
+  Optional<Backups.Source> backup(BooleanSupplier damaged) {
     return notes instanceof H2Transactions h2
-        ? Optional.of(new H2Backup(h2, store.reads())::write)
+        ? Optional.of(
+            new H2BackupSource(
+                new H2Backup(h2, store.reads()), new StoredSettings(factory, notes), damaged))
         : Optional.empty();
   }
 

@@ -144,7 +144,7 @@ final class RunningNode implements AutoCloseable {
     this.backups =
         new Backups(
             Backups.Options.of(settings),
-            database.backup(),
+            database.backup(this::hasDamagedRows),
             clock::instant,
             work -> executor.getThreadFactory().newThread(work).start());
     this.integrity = core.integrity;
@@ -279,6 +279,10 @@ final class RunningNode implements AutoCloseable {
   private boolean hasForkEvidence(Origin origin) {
     return heads.state().log(origin).evidence().stream()
         .anyMatch(one -> one.kind() == Evidence.Kind.FORK);
+  }
+
+  private boolean hasDamagedRows() {
+    return monitor.damaged() > 0;
   }
 
   private List<String> problems() {

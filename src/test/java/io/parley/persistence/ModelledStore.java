@@ -14,6 +14,7 @@ import io.parley.persistence.log.JpaLogTiles;
 import io.parley.persistence.query.LogPosition;
 import io.parley.persistence.query.LogReader;
 import io.parley.persistence.transaction.Statements;
+import io.parley.replica.ArchivedRange;
 import io.parley.replica.Attachment;
 import io.parley.replica.BodyChange;
 import io.parley.replica.Changes;
@@ -128,11 +129,16 @@ final class ModelledStore {
 
   /** Beyond the end of the log, this is a jump. */
   ModelledStore cut(Origin origin, int size) {
+    return cut(origin, size, null);
+  }
+
+  ModelledStore cut(Origin origin, int size, ArchivedRange archived) {
     while (originals(origin).size() < size) {
       next(origin);
     }
     LogStart start =
-        LogStart.after(null, originals(origin).stream().limit(size).map(EntrySummary::of).toList());
+        LogStart.after(null, originals(origin).stream().limit(size).map(EntrySummary::of).toList())
+            .with(archived);
     OriginState was = of(origin);
     attachments.put(start.key(), start);
     put(

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.persistence.cell.CellRow;
 import io.parley.persistence.index.Selection;
 import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.LogSearch;
@@ -15,14 +16,21 @@ import io.parley.persistence.log.LogTree;
 import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.query.LogPosition;
 import io.parley.persistence.query.LogReader;
+import io.parley.persistence.transaction.Statements;
 import io.parley.persistence.transaction.Transactions;
+import io.parley.persistence.transaction.WipeMark;
 import io.parley.replica.Absence;
+import io.parley.replica.ArchiveCell;
+import io.parley.replica.ArchivedRange;
 import io.parley.replica.Changes;
+import io.parley.replica.CopiesCell;
 import io.parley.replica.DamagedException;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
 import io.parley.replica.Identity;
 import io.parley.replica.LogIndex;
+import io.parley.replica.LogMark;
 import io.parley.replica.LogStart;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.StoreException;
@@ -30,6 +38,7 @@ import io.parley.replica.StreamPattern;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
@@ -132,6 +141,47 @@ class PrunedStoreTest {
     }
     both.cut(A, 12 * BLOCK).append(A, BLOCK + 1).append(B, BLOCK).commit();
     restart();
+  }
+
+  @Test
+  void archivingSurvivesAReplayAndStartsNoWipe() {
+    both.append(A, BLOCK + 40).append(B, 40, one -> one.without(Absence.ARCHIVED)).commit();
+    both.stored(A).stream()
+        .filter(one -> one.stream().equals("orders"))
+        .forEach(one -> both.change(one.without(Absence.ARCHIVED)));
+    both.commit();
+    both.check();
+    List<String> longest =
+        IntStream.range(10, 42).mapToObj(i -> "s".repeat(StreamPattern.MAX_CHARS - 2) + i).toList();
+    both.cut(A, BLOCK, new ArchivedRange(LogMark.ZERO, longest, new EntryRef(B, 9))).commit();
+    restart();
+    assertEquals(longest, both.store.start(A).orElseThrow().archived().streams());
+
+    List<Entry> archived = both.originals(B);
+    both.change(archived.get(0).without(EXPIRED)).change(archived.get(1)).commit();
+    assertFalse(WipeMark.pending(both.store.reads()));
+    both.change(archived.get(2).without(ERASED)).commit();
+    assertTrue(WipeMark.pending(both.store.reads()));
+    both.check();
+  }
+
+  @Test
+  void theCellsOfOneKindAreFoundWithoutAScan() {
+    database.execute(
+        "insert into parley_cell (id, kind, name, stamp, content) select n, "
+            + CopiesCell.KIND.tag()
+            + ", concat('block', n), n, cast('x' as bytea) from generate_series(1, 3000) s(n)");
+    database.execute("analyze");
+    String explain = "explain select " + CellRow.COLUMNS + " from parley_cell where kind = ?";
+    String plan =
+        both.store
+            .reads()
+            .read(
+                "a plan",
+                em ->
+                    Statements.query(em, explain, row -> row.getString(1), ArchiveCell.KIND.tag()))
+            .toString();
+    assertTrue(plan.toLowerCase(Locale.ROOT).contains("parley_cell_name"), plan);
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.parley.node.config.BackupSettings;
 import io.parley.node.config.MemberSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.error.LimitReachedException;
+import io.parley.node.error.ReplicationException;
 import io.parley.persistence.h2.BackupFolder;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -21,6 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -40,9 +44,21 @@ public final class Backups {
 
   private static final Duration AFTER_FAILURE = Duration.ofMinutes(10);
 
-  /** As {@link io.parley.persistence.h2.H2Backup#write}. */
+  private static final int STALL_TICKS = 300;
+  private static final int FOLDER_WAIT_SECONDS = 5;
+
+  /** The database. */
   public interface Source {
+    /** As {@link io.parley.persistence.h2.H2Backup#write}. */
     void write(Path file, Instant taken, IntConsumer progress);
+
+    /** As {@link io.parley.persistence.h2.H2Backup#abandon}. */
+    void abandon();
+
+    /** Notes a backup, and returns the time of this database's earliest. */
+    Instant first(Instant taken);
+
+    boolean hasDamagedRows();
   }
 
   /** The values of {@link BackupSettings}. */
@@ -70,6 +86,8 @@ public final class Backups {
   private final Supplier<Instant> clock;
   private final Instant opened;
   private final SerialTask task;
+  private final AtomicInteger idleTicks = new AtomicInteger();
+  private final ReentrantLock requesting = new ReentrantLock();
 
   /** The last attempt, unless it succeeded. */
   private volatile @Nullable Backup attempt;
@@ -109,7 +127,7 @@ public final class Backups {
    * @throws LimitReachedException if the folder is full
    */
   public Backup start() {
-    BackupFolder folder = writableFolder();
+    BackupFolder folder = inTurn(this::writableFolder);
     Backup begun;
     synchronized (this) {
       Optional<String> other = running().map(Backup::name);
@@ -159,6 +177,26 @@ public final class Backups {
 
   /** Reads the folder. */
   public Listing list() {
+    return inTurn(this::read);
+  }
+
+  /** A mount that hangs keeps only one of the server's threads. */
+  private <T> T inTurn(Supplier<T> request) {
+    try {
+      if (requesting.tryLock(FOLDER_WAIT_SECONDS, TimeUnit.SECONDS)) {
+        try {
+          return request.get();
+        } finally {
+          requesting.unlock();
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    throw new ReplicationException(BackupSettings.FOLDER.name() + " does not respond");
+  }
+
+  private Listing read() {
     // Before the files, so that a backup that ends meanwhile is not missed.
     Map<String, Backup> items = new LinkedHashMap<>();
     Optional.ofNullable(attempt).ifPresent(one -> items.put(one.name(), one));
@@ -174,6 +212,16 @@ public final class Backups {
 
   /** Call it every second. */
   public void tick() {
+    if (running().isEmpty()) {
+      idleTicks.set(0);
+    } else if (idleTicks.incrementAndGet() == STALL_TICKS) {
+      problem = "no progress for " + STALL_TICKS + " s; check the disk of " + folder().path();
+      source.orElseThrow().abandon();
+    }
+    if (notBefore.isAfter(clock.get().plus(AFTER_FAILURE))) {
+      // The clock went back.
+      notBefore = clock.get();
+    }
     if (!inspected || isDue() || running().isPresent()) {
       task.ask();
     }
@@ -228,34 +276,46 @@ public final class Backups {
 
   private void take(Backup begun) throws IOException {
     inspect();
-    folder()
-        .write(
-            begun.started(),
-            file ->
-                source
-                    .orElseThrow()
-                    .write(
-                        file,
-                        begun.started(),
-                        percent -> {
-                          if (stopped) {
-                            throw new CancellationException("The node is stopping");
-                          }
-                          writableFolder();
-                          attempt = begun.progressed(file.toFile().length(), percent);
-                        }));
+    Source database = source.orElseThrow();
+    Instant taken = begun.started();
+    Instant first = database.first(taken);
+    folder().write(taken, file -> database.write(file, taken, done -> step(begun, file, done)));
     Path file = folder().path().resolve(begun.name());
-    newest = Backup.of(new BackupFolder.Item(begun.name(), begun.started(), Files.size(file)));
+    newest = Backup.of(new BackupFolder.Item(begun.name(), taken, Files.size(file)));
     LOG.log(Level.INFO, "Backup {0} is complete", file);
-    try {
-      folder().prune(options.keep(), begun.name());
-      problem = null;
-    } catch (IOException e) {
-      problem = "old backups cannot be deleted: " + e;
-    }
+    problem =
+        database.hasDamagedRows()
+            ? begun.name() + " has damaged rows, so older backups are kept"
+            : prune(first, taken);
     // Erased data is wiped only between backups, so slow ones must not follow each other at once.
     notBefore = after(AFTER_START);
     attempt = null;
+  }
+
+  private void step(Backup begun, Path file, int percent) {
+    if (stopped) {
+      throw new CancellationException("The node is stopping");
+    }
+    writableFolder();
+    idleTicks.set(0);
+    attempt = begun.progressed(file.toFile().length(), percent);
+  }
+
+  /** Returns the problem, if there is one. */
+  private @Nullable String prune(Instant first, Instant latest) {
+    try {
+      folder()
+          .prune(options.keep(), first, latest)
+          .ifPresent(
+              file ->
+                  LOG.log(
+                      Level.WARNING,
+                      "Backup {0} is of an earlier database, and stays until you delete it",
+                      file.name()));
+      return null;
+    } catch (IOException e) {
+      return "old backups cannot be deleted: " + e;
+    }
   }
 
   private synchronized void failed(Throwable e) {

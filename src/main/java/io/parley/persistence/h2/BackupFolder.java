@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
@@ -143,9 +144,21 @@ public final class BackupFolder {
     delete(list(PARTIAL));
   }
 
-  /** Leaves {@code keep} backups, with {@code latest} among them even if the clock went back. */
-  public void prune(int keep, String latest) throws IOException {
-    delete(list().stream().filter(item -> !item.name().equals(latest)).skip(keep - 1L).toList());
+  /**
+   * Leaves {@code keep} backups. Files after {@code latest} come from a wrong clock, and go first.
+   *
+   * @param first when this database took its first backup. The newest file before that stays too,
+   *     because it may be all that is left of a lost disk
+   * @return that file
+   */
+  public Optional<Item> prune(int keep, Instant first, Instant latest) throws IOException {
+    List<Item> items = list();
+    items.sort(Comparator.comparing(item -> item.taken().isAfter(latest)));
+    Optional<Item> inherited =
+        items.stream().filter(item -> item.taken().isBefore(first)).findFirst();
+    inherited.ifPresent(items::remove);
+    delete(items.stream().skip(keep).toList());
+    return inherited;
   }
 
   private void delete(List<Item> items) throws IOException {

@@ -2,52 +2,67 @@ package io.parley.persistence.h2;
 
 import io.parley.persistence.transaction.DatabaseHealth;
 import io.parley.persistence.transaction.SettingRow;
-import java.lang.reflect.InvocationTargetException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** A line in H2's catalogue that only a backup has. A node that finds it was restored. */
 final class BackupMark {
   private static final String KEY = "setting.parleyBackup";
 
+  /** In all chunks but the last. H2 would open a truncated file at any of them without a word. */
+  private static final String INCOMPLETE = "incomplete";
+
+  private static final String OTHERWISE = "a restored backup may fork the history";
+
   private BackupMark() {}
 
-  static void set(Object store, Instant taken) throws ReflectiveOperationException {
-    H2Internals.catalogue(store).put(KEY, taken.toString());
+  static void begin(Object store) throws ReflectiveOperationException {
+    set(store, INCOMPLETE);
+  }
+
+  static void complete(Object store, Instant taken) throws ReflectiveOperationException {
+    set(store, taken.toString());
+  }
+
+  private static void set(Object store, @Nullable String mark) throws ReflectiveOperationException {
+    H2Internals.catalogue(store).compute(KEY, (key, old) -> mark);
+    H2Internals.call(store, "markMetaChanged");
   }
 
   /**
    * Separates a restored database from its original, which may have written on. It ends the
    * incarnation (I7), and drops the secret without which no leftover redo log can be replayed. The
    * mark goes last, so a crash repeats this.
+   *
+   * @throws IllegalStateException if the backup is incomplete
    */
-  static void adopt(Connection connection, DatabaseHealth health) throws SQLException {
-    new H2Workaround(
-            "a restored backup may fork the history",
-            h2 -> {
-              Object taken = H2Internals.catalogue(h2.store()).get(KEY);
-              if (taken == null) {
-                return;
-              }
-              try (Statement statement = connection.createStatement()) {
-                statement.execute(
-                    "delete from parley_setting where name in ('%s', '%s', '%s')"
-                        .formatted(
-                            SettingRow.CURRENT_ORIGIN, SettingRow.COMMIT, SettingRow.REDO_OPEN));
-                statement.execute("commit");
-                H2Internals.catalogue(h2.store()).remove(KEY);
-                H2Internals.call(h2.store(), "markMetaChanged");
-                statement.execute("checkpoint sync");
-              } catch (SQLException e) {
-                throw new InvocationTargetException(e);
-              }
-              health.lost(
-                  "it was restored from the backup of "
-                      + taken
-                      + ". The node writes as a new incarnation, and peers return later writes. Repeat later changes to its own users and peers");
-            })
+  static void adopt(Connection connection, EmbeddedDatabase database) throws SQLException {
+    AtomicReference<@Nullable Object> mark = new AtomicReference<>();
+    DatabaseHealth health = database.health();
+    new H2Workaround(OTHERWISE, h2 -> mark.set(H2Internals.catalogue(h2.store()).get(KEY)))
         .apply(connection, health);
+    if (mark.get() == null) {
+      return;
+    }
+    if (INCOMPLETE.equals(mark.get())) {
+      throw new IllegalStateException(
+          database.file() + " is a truncated or damaged backup. Copy it again, or restore another");
+    }
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(
+          "delete from parley_setting where name in ('%s', '%s', '%s')"
+              .formatted(SettingRow.CURRENT_ORIGIN, SettingRow.COMMIT, SettingRow.REDO_OPEN));
+      statement.execute("commit");
+      new H2Workaround(OTHERWISE, h2 -> set(h2.store(), null)).apply(connection, health);
+      statement.execute("checkpoint sync");
+    }
+    health.lost(
+        "it was restored from the backup of "
+            + mark.get()
+            + ". The node writes as a new incarnation, and peers return later writes. Repeat later changes to its own users and peers");
   }
 }

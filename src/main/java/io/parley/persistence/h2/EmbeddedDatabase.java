@@ -65,7 +65,7 @@ public record EmbeddedDatabase(
                 .map(file -> new EmbeddedDatabase(file, delayed(delay), dataSource, health));
         if (found.isPresent()) {
           found.get().prepare();
-          BackupMark.adopt(connection, health);
+          BackupMark.adopt(connection, found.get());
         }
         return found;
       }

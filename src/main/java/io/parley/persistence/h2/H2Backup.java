@@ -8,6 +8,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Copies a running H2 database to one file. Writes wait only while H2 stores once. */
 public final class H2Backup {
@@ -16,6 +17,7 @@ public final class H2Backup {
 
   private final H2Transactions transactions;
   private final Reads reads;
+  private volatile @Nullable StoreSnapshot current;
 
   public H2Backup(H2Transactions transactions, Reads reads) {
     this.transactions = transactions;
@@ -33,6 +35,7 @@ public final class H2Backup {
     try {
       StoreCopy copy;
       try (StoreSnapshot snapshot = snapshot()) {
+        current = snapshot;
         copy =
             new StoreCopy(
                 snapshot,
@@ -43,8 +46,27 @@ public final class H2Backup {
                   progress.accept(percent);
                 });
         copy.write(taken);
+        if (!snapshot.isOpen()) {
+          throw new StoreException("The copy had stalled, and was abandoned", null);
+        }
+      } finally {
+        current = null;
       }
       copy.check();
+    } catch (ReflectiveOperationException e) {
+      throw failure(e);
+    }
+  }
+
+  /**
+   * Lets H2 reuse and wipe its space although {@link #write} hangs in the copy, which then fails.
+   */
+  public void abandon() {
+    StoreSnapshot snapshot = current;
+    try {
+      if (snapshot != null) {
+        snapshot.close();
+      }
     } catch (ReflectiveOperationException e) {
       throw failure(e);
     }

@@ -55,7 +55,8 @@ final class StoreCopy {
         false,
         store -> {
           H2Internals.method(store, "setReuseSpace", boolean.class).invoke(store, false);
-          BackupMark.set(store, taken);
+          BackupMark.begin(store);
+          H2Internals.call(store, "commit");
           for (Tree tree : trees) {
             Map<Object, Object> map = open(store, tree);
             checksums.put(
@@ -71,8 +72,8 @@ final class StoreCopy {
                 .put(
                     "map." + Integer.toHexString((int) H2Internals.call(map, "getId")),
                     tree.description());
-            H2Internals.call(store, "markMetaChanged");
           }
+          BackupMark.complete(store, taken);
           H2Internals.call(store, "commit");
         });
   }

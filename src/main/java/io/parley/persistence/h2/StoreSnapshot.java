@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * All rows of an H2 database at one moment. H2 never changes a page, so the roots of its B-trees
@@ -26,6 +27,8 @@ final class StoreSnapshot implements AutoCloseable {
   private final H2Internals h2;
   private final Object usage;
   private final List<Tree> trees = new ArrayList<>();
+
+  private final AtomicBoolean open = new AtomicBoolean(true);
 
   /** Nobody may write meanwhile. */
   StoreSnapshot(H2Internals h2) throws ReflectiveOperationException {
@@ -79,8 +82,16 @@ final class StoreSnapshot implements AutoCloseable {
     return trees;
   }
 
+  boolean isOpen() {
+    return open.get();
+  }
+
+  /** Any thread may call it, also twice. */
   @Override
   public void close() throws ReflectiveOperationException {
+    if (!open.getAndSet(false)) {
+      return;
+    }
     H2Internals.method(h2.store(), "deregisterVersionUsage", usage.getClass())
         .invoke(h2.store(), usage);
   }

@@ -47,6 +47,10 @@ final class WipingNode implements Writes, AutoCloseable {
   private final HikariDataSource pool;
 
   WipingNode(Address address) {
+    this(address, 1);
+  }
+
+  WipingNode(Address address, long incarnation) {
     database = Database.at(address);
     pool = Database.pool(address);
     DatabaseHealth health = new DatabaseHealth();
@@ -56,7 +60,7 @@ final class WipingNode implements Writes, AutoCloseable {
             .<Transactions>map(h2 -> new H2Transactions(local, h2, false))
             .orElse(local);
     store = new JpaStore(database.factory(), transactions, health);
-    replica = Replica.open("a", store, 1, Replicas.MAX_AHEAD, new SplittableRandom(1));
+    replica = Replica.open("a", store, incarnation, Replicas.MAX_AHEAD, new SplittableRandom(1));
     data =
         DataServices.of(
             Settings.read(name -> Optional.empty(), "a"),
