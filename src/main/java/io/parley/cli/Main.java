@@ -10,6 +10,8 @@ import io.parley.cli.log.TailCommand;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Terminal;
+import io.parley.cli.transfer.ExportCommand;
+import io.parley.cli.transfer.ImportCommand;
 import io.parley.text.Durations;
 import io.parley.tlog.VerificationException;
 import java.io.PrintWriter;
@@ -41,6 +43,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       StreamsCommand.class,
       AppendCommand.class,
       TailCommand.class,
+      ExportCommand.class,
+      ImportCommand.class,
       BackupCommand.class,
       DrainCommand.class,
       UsersCommand.class,
@@ -111,6 +115,8 @@ public final class Main implements Terminal.Owner {
                 + first
                 + "'"
                 + (command.getParent() == null ? "; put options after the command" : "");
+      } else if (command.getSubcommands().isEmpty()) {
+        message = "too many arguments";
       }
     }
     terminal.error("error: " + message);

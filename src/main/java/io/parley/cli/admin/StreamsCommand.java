@@ -135,6 +135,9 @@ public final class StreamsCommand extends NodeCommand {
                     Units.entries(e.problem.number("entries")),
                     Units.bytes(e.problem.number("bytes")),
                     name);
+        if (e.problem.number("archived") > 0) {
+          loss += ", and up to " + Units.number(e.problem.number("archived")) + " in its archive";
+        }
         if (!terminal().confirm("Drop " + loss + " for good?")) {
           throw new CommandException(
               Exit.REFUSED, "nothing was changed; to drop " + loss + ", add --yes", e);

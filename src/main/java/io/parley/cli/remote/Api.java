@@ -42,7 +42,7 @@ public final class Api {
   private final @Nullable String authorization;
   private final ConnectionOptions options;
   private volatile long lastActive;
-  private boolean reached;
+  private volatile boolean reached;
 
   /** A successful response. The body is empty for 204. */
   public record Reply(int status, Fields body) {}
@@ -177,10 +177,14 @@ public final class Api {
     ByteArrayOutputStream problem = new ByteArrayOutputStream();
     CompletableFuture<HttpResponse<Void>> result = new CompletableFuture<>();
     BodyHandler<Void> handler =
-        head ->
-            receiver(
-                head.statusCode() / 100 == 2 ? sink : bytes -> collect(problem, bytes), result);
-    active();
+        head -> {
+          if (head.statusCode() / 100 != 2) {
+            return receiver(bytes -> collect(problem, bytes), result);
+          }
+          reached = true;
+          return receiver(sink, result);
+        };
+    active(Duration.ZERO);
     CompletableFuture<HttpResponse<Void>> call = client.sendAsync(request.build(), handler);
     try {
       HttpResponse<Void> response = await(result.applyToEither(call, same -> same));
@@ -188,7 +192,6 @@ public final class Api {
         throw new ApiException(
             response, Fields.parse(problem.toString(UTF_8)).orElseGet(Fields::of));
       }
-      reached = true;
       return response;
     } finally {
       result.cancel(true);
@@ -203,7 +206,7 @@ public final class Api {
           try {
             if (!result.isDone()) {
               bytes.ifPresent(sink);
-              active();
+              active(Duration.ZERO);
             }
           } catch (RuntimeException e) {
             result.completeExceptionally(e);
@@ -214,8 +217,8 @@ public final class Api {
   /**
    * Restarts the timeout, which limits silence and not a whole transfer. Any thread may call it.
    */
-  public void active() {
-    lastActive = System.nanoTime();
+  public void active(Duration extra) {
+    lastActive = System.nanoTime() + extra.toNanos();
   }
 
   private <T> T await(Future<T> response) {

@@ -1,0 +1,68 @@
+package io.parley.cli.transfer;
+
+import io.parley.cli.remote.Fields;
+import io.parley.cli.remote.NodeCommand;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.ProgressBar;
+import io.parley.cli.support.Table;
+import io.parley.cli.support.Units;
+import io.parley.cli.support.UserFiles;
+import io.parley.export.ExportCheck;
+import io.parley.export.ExportException;
+import io.parley.export.ExportSummary;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** What {@code export} and {@code import} share. */
+abstract class TransferCommand extends NodeCommand {
+  /** Reads a whole file. If it is damaged, the message starts with {@code subject}. */
+  final ExportSummary check(Path file, String subject) throws IOException {
+    try (InputStream in = UserFiles.open(file);
+        ProgressBar bar = progress("checking", Files.size(file))) {
+      return ExportCheck.read(
+          new BufferedInputStream(in, 1 << 16), (bytes, entries, expected) -> bar.showBytes(bytes));
+    } catch (ExportException e) {
+      throw new CommandException(Exit.FAILED, subject + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Prints a result, with what the file lacks. */
+  final void report(Fields result, String headline) {
+    print(
+        result,
+        () -> {
+          terminal().print(headline);
+          Table facts = new Table();
+          facts.row("entries", Units.number(result.number("entries")));
+          addUnlessZero(facts, "values", result.number("cells"), "");
+          addUnlessZero(facts, "states", result.number("states"), " of checkpoints");
+          addUnlessZero(
+              facts, "skipped", result.number("skipped"), " writes that the node already had");
+          addUnlessZero(
+              facts, "removed", result.number("removed"), " values that the source had deleted");
+          addUnlessZero(
+              facts,
+              "unsigned",
+              result.number("unsignedEntries"),
+              " entries that no signed head covers");
+          addUnlessZero(
+              facts,
+              "not in file",
+              result.number("archivedEntries"),
+              " entries that are only in the archive");
+          addUnlessZero(facts, "not in file", result.number("missingStates"), " checkpoint states");
+          facts.row("cursor", result.text("cursor"));
+          facts.print(terminal());
+        });
+  }
+
+  private static void addUnlessZero(Table facts, String name, long count, String meaning) {
+    if (count > 0) {
+      facts.row(name, Units.number(count) + meaning);
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package io.parley.cli;
+
+import static io.parley.client.testing.LoopbackCluster.json;
+import static io.parley.client.testing.LoopbackCluster.problem;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+class AdminCommandsTest extends CommandFixture {
+  @Test
+  void droppingEntriesNeedsConfirmation() {
+    piped(numbers(1, 5), "append s").expect(0);
+    String command = "streams set s --retention 2entries";
+    piped("y\n", command).expect(6, "3 entries", "--yes");
+    typed("\n", command).expect(6, "[y/N]");
+    assertEquals(numbers(1, 5), payloads());
+    typed("y\n", command).expect(0, "2 entries");
+    assertEquals("4\n5\n", payloads());
+  }
+
+  @Test
+  void limitsReplaceTheOldOnesAndAreNeverGuessed() {
+    parley("streams set s --retention 30d,1.5GiB --hard-limit 90min --json")
+        .expect(0, "1610612736");
+    parley("streams").expect(0, "30d, 1.6 GB", "1h30min");
+    assertFalse(
+        parley("streams set s --retention 10kB")
+            .expect(0, "10.0 kB", "1h30min")
+            .out()
+            .contains("30d"));
+    assertFalse(parley("streams set s --retention none").expect(0).out().contains("kB"));
+    for (String limit : List.of("6M", "6m", "30", "1,000entries", "1d,2d", "1y", "")) {
+      parley("streams set s --retention", limit).expect(2, "--retention: ");
+    }
+  }
+
+  @Test
+  void optionsOfAGroupOfCommandsAreNotIgnored() {
+    parley("streams --url", cluster.url("n2"), "show", "s").expect(2, "put the options after");
+  }
+
+  @Test
+  void aPasswordInTheArgumentsIsRefusedAndNotRepeated() {
+    for (String command :
+        List.of(
+            "status --password hunter2",
+            "status --password=hunter2",
+            "status -phunter2",
+            "status -u ann:hunter2",
+            "users add ann hunter2",
+            "status --url " + cluster.url("n1").replace("//", "//ann:hunter2@"))) {
+      assertFalse(parley(command).expect(2).err().contains("hunter2"), command);
+    }
+  }
+
+  @Test
+  void statusShowsProblemsAlsoToAMonitor() {
+    cluster.next("/status", json(200, "{'node':'n1','ready':false,'problems':['disk full']}"));
+    cluster.next("/cluster", problem(403, "forbidden", "no"));
+    parley("status").expect(7, "n1, not ready", "disk full");
+  }
+
+  @Test
+  void aDrainSucceedsOnlyWhenItIsSafeToStop() {
+    var waiting = json(200, "{'state':'draining','waitingFor':['n2: unreachable']}");
+    cluster.next("/drain", waiting, waiting, json(200, "{'state':'drained','safeToStop':true}"));
+    parley("drain --wait 0s").expect(7, "n2: unreachable");
+    parley("drain").expect(0, "n1 is drained");
+  }
+
+  @Test
+  void aFailedBackupGivesItsCause() {
+    cluster.next("/backups", json(200, "{}"), json(202, "{'name':'b','state':'running'}"));
+    cluster.next("/backups/b", json(200, "{'state':'failed','error':'disk full'}"));
+    parley("backup").expect(3, "disk full");
+  }
+
+  @Test
+  void aSilentOrForeignServerIsNamed() {
+    cluster.next("/status", json(200, "<html>"));
+    parley("status").expect(3, "is this a Parley node?");
+    Semaphore ended = new Semaphore(0);
+    cluster.next(
+        "/status",
+        exchange -> {
+          exchange.sendResponseHeaders(200, 9);
+          ended.acquireUninterruptibly();
+        });
+    Run silent = parley("status --timeout 100ms");
+    ended.release();
+    silent.expect(3, "timed out");
+  }
+
+  @Test
+  void aFailedExportLeavesOnlyTheOldFile() throws IOException {
+    Path file = file("old");
+    parley("export", file).expect(2, "--force");
+    parley("export --force", folder).expect(2, "regular file");
+    cluster.next(
+        "/replica/export",
+        exchange -> {
+          exchange.sendResponseHeaders(200, 100);
+          exchange.getResponseBody().write(1);
+          exchange.getResponseBody().flush();
+          throw new IOException("killed");
+        },
+        json(200, "not an export"));
+    parley("export --force --retry 0s", file).expect(3);
+    parley("export --force", file).expect(1, "not saved");
+    assertEquals("old", Files.readString(file));
+    assertArrayEquals(new String[] {"input"}, folder.toFile().list());
+  }
+}

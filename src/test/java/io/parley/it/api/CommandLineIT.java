@@ -1,0 +1,150 @@
+package io.parley.it.api;
+
+import static io.parley.it.support.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.parley.cli.Run;
+import io.parley.cli.remote.Fields;
+import io.parley.it.Tier;
+import io.parley.it.support.Admin;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every command for people, against a real node. */
+@NullMarked
+@Tag(Tier.DEFAULT)
+class CommandLineIT extends ApiTest {
+  private final String name = "cli" + UUID.randomUUID();
+  @TempDir Path folder;
+
+  private Run parley(Object... arguments) {
+    return Run.in(
+        Map.of(
+            "PARLEY_URL",
+            server.url(),
+            "PARLEY_USER",
+            Admin.NAME,
+            "PARLEY_PASSWORD_FILE",
+            Admin.file().toString()),
+        false,
+        arguments);
+  }
+
+  private static String numbers(int first, int last) {
+    return IntStream.rangeClosed(first, last).mapToObj(n -> n + "\n").collect(Collectors.joining());
+  }
+
+  private Path file(int lines) throws IOException {
+    return Files.writeString(folder.resolve("sales 100%.jsonl"), numbers(1, lines));
+  }
+
+  private static Fields json(Run run) {
+    return Fields.parse(run.expect(0).out()).orElseThrow();
+  }
+
+  @Test
+  void entriesAreAppendedReadAndLimited() throws IOException {
+    parley("append", name, file(5), "--progress").expect(0, "Appended 5 entries", "100%");
+    parley("append", name, file(1100), "--nodes", "1").expect(0, "skipped 5");
+    assertEquals(numbers(51, 1100), parley("tail", name, "-n", 1050, "--raw").expect(0).out());
+    assertEquals(
+        numbers(1, 1100), parley("tail", name, "--from-beginning", "--raw").expect(0).out());
+    parley("streams", "list", name).expect(0, "1,100");
+    parley("streams", "set", name, "--retention", "1entry").expect(6, "--yes");
+    parley("streams", "set", name, "--retention", "3650d", "--archive", "30d", "--yes").expect(0);
+    parley("streams", "show", name).expect(0, "3650d", "30d");
+    parley("streams", "set", name, "--retention", "none", "--archive", "none").expect(0);
+    parley("streams", "show", name + "x").expect(6, name);
+  }
+
+  @Test
+  void anExportIsImportedUnlessItIsTruncated() throws IOException {
+    String cursor = api.get("/replica").is(200).json().getString("cursor");
+    parley("append", name, file(3)).expect(0);
+    Path export = folder.resolve("n1.parley");
+    assertEquals(3, json(parley("export", export, "--after", cursor, "--json")).number("entries"));
+    parley("import", export).expect(0, "Imported the export of n1 into n1", "already had");
+    byte[] whole = Files.readAllBytes(export);
+    Files.write(export, Arrays.copyOf(whole, whole.length - 1));
+    parley("import", export).expect(1, "byte");
+  }
+
+  @Test
+  void aBackupIsWrittenOrItsObstacleNamed() {
+    Fields backups = json(parley("backup", "--list", "--json"));
+    if (!backups.flag("available")) {
+      parley("backup").expect(6, backups.text("reason"));
+      return;
+    }
+    Fields backup = json(parley("backup", "--json"));
+    assertEquals(
+        backup.number("bytes"),
+        Path.of(backups.text("folder"), backup.text("name")).toFile().length());
+    parley("backup", "--list").expect(0, backup.text("name"), "complete");
+  }
+
+  @Test
+  void aLoneNodeIsNeverSafeToStop() throws IOException {
+    parley("append", name, file(1)).expect(0);
+    try {
+      parley("drain", "--wait", "0s").expect(7, "n1 is draining");
+      eventually("not ready", () -> parley("status"), run -> run.code() != 0).expect(7, "drain");
+    } finally {
+      parley("drain", "--cancel").expect(0, "n1 is serving");
+    }
+    server.awaitReady();
+    parley("status").expect(0, "n1, ready", "DIGEST", "archive");
+  }
+
+  @Test
+  void aUserIsAddedRestrictedAndRemoved() throws IOException {
+    Path password = Files.writeString(folder.resolve("password"), "the first password\r\n");
+    Object[] append = {"append", name, file(2), "-u", name, "--password-file", password};
+    parley(
+            "users",
+            "add",
+            name,
+            "--role",
+            "writer",
+            "--append-streams",
+            name,
+            "--new-password-file",
+            password)
+        .expect(0, "all nodes");
+    try {
+      parley("users", "add", name, "--role", "admin").expect(6, "already exists");
+      parley("users").expect(0, "appendStreams=" + name);
+      parley(append).expect(3, "append/" + name, "--unchecked");
+      parley(append, "--unchecked", "--source", name).expect(0, "Appended 2");
+      parley(
+              "users",
+              "set",
+              name,
+              "--append-streams",
+              name,
+              "--read-names",
+              "append/",
+              "--write-names",
+              "append/")
+          .expect(0, "writeNames=append/");
+      Files.writeString(password, "the second password");
+      parley("users", "password", name, "--new-password-file", password).expect(0);
+      parley(append).expect(0, "Appended 2");
+      parley("users", "set", name, "--role", "reader", "--unrestricted")
+          .expect(0, "reader", "unrestricted");
+    } finally {
+      parley("users", "remove", name).expect(0, "Removed");
+    }
+    parley("users", "remove", name).expect(6, "no user");
+  }
+}
