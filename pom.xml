@@ -1115,7 +1115,9 @@
                   <compilerarg line="--release 17 --patch-module io.parley.core=${project.build.outputDirectory}"/>
                 </javac>
                 <patternset id="core.packages">
-                  <include name="io/parley/archive/*.*"/>
+                  <include name="io/parley/archive/**"/>
+                  <exclude name="io/parley/archive/store/**"/>
+                  <include name="io/parley/export/**"/>
                   <include name="io/parley/checkpoint/**"/>
                   <include name="io/parley/crdt/**"/>
                   <include name="io/parley/export/**"/>
@@ -1187,7 +1189,6 @@
             <configuration>
               <target>
                 <patternset id="testing.packages" includes="io/parley/**">
-                  <exclude name="io/parley/archive/store/**"/>
                   <exclude name="io/parley/cli/**"/>
                   <exclude name="io/parley/client/*.*"/>
                   <exclude name="io/parley/client/cdi/**"/>
@@ -1635,7 +1636,8 @@
                 <include>io/parley/group/**</include>
                 <include>io/parley/head/**</include>
                 <include>io/parley/retention/**</include>
-                <include>io/parley/archive/*.java</include>
+                <include>io/parley/archive/**</include>
+                <include>io/parley/export/**</include>
                 <include>io/parley/tlog/**</include>
               </includes>
               <testIncludes>

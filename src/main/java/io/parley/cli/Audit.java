@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** One run of {@code audit}. It prints a line for each log, and goes on after a log has failed. */
 final class Audit {
@@ -29,11 +31,15 @@ final class Audit {
   private final boolean progress;
   private final Duration retry;
 
+  /** Null unless bodies are checked. */
+  private final @Nullable ArchiveSource bodiesIn;
+
   private final Set<String> reported = new HashSet<>();
   private boolean quorumTimedOut;
   private Exit exit = Exit.OK;
   private int verified;
   private long entries;
+  private long verifiedBodies;
   private long cutEntries;
   private int partlyLinked;
 
@@ -44,7 +50,8 @@ final class Audit {
       boolean full,
       boolean strict,
       boolean progress,
-      Duration retry) {
+      Duration retry,
+      @Nullable ArchiveSource bodiesIn) {
     this.policy = policy;
     this.state = state;
     this.terminal = terminal;
@@ -52,6 +59,7 @@ final class Audit {
     this.strict = strict;
     this.progress = progress;
     this.retry = retry;
+    this.bodiesIn = bodiesIn;
   }
 
   Exit run(AuditTarget target) {
@@ -74,16 +82,18 @@ final class Audit {
                 Exit.BEHIND,
                 "MISSING",
                 name,
-                "an earlier audit saw %s entries. The source lags, or has lost the log"
-                    .formatted(log.size()));
+                "an earlier audit saw %s. The source lags, or has lost the log"
+                    .formatted(entries(log.size())));
           }
         });
     terminal.print(
-        "%s of %s logs verified, %s entries checked".formatted(verified, reported.size(), entries)
+        "%s of %s logs verified, %s checked".formatted(verified, reported.size(), entries(entries))
+            + (bodiesIn == null ? "" : ", %s with their bodies".formatted(verifiedBodies))
             + (cutEntries == 0 ? "" : "; %s cut entries not checked".formatted(cutEntries))
             + (partlyLinked == 0
                 ? ""
-                : "; %s logs not fully linked to earlier heads".formatted(partlyLinked))
+                : "; %s not fully linked to earlier heads"
+                    .formatted(partlyLinked == 1 ? "1 log" : partlyLinked + " logs"))
             + (target.unsigned() == 0
                 ? ""
                 : "; the node reported %s entries that were not signed yet"
@@ -179,7 +189,10 @@ final class Audit {
   private boolean link(SignedHead head, CheckedTree tree, KnownLog known) {
     Map<SignedHead, Long> pruned = new LinkedHashMap<>();
     List<Hash> subtrees = List.of();
-    for (SignedHead old : known.allHeads()) {
+    // An archive and the nodes must agree too. Only a pruned link to this source's own heads is
+    // reported.
+    for (SignedHead old :
+        state.everywhere(head.name()).flatMap(log -> log.allHeads().stream()).toList()) {
       if (old.size() > head.size()) {
         continue;
       }
@@ -232,10 +245,17 @@ final class Audit {
       return;
     }
     Policy.Verified signed = policy.verify(head.note());
-    long from = full ? 0 : Math.min(known.audited(), head.size());
-    EntryWalk walk = new EntryWalk(source, head.tree(), tree, from);
+    BodyAudit bodies = bodiesIn == null ? null : new BodyAudit(bodiesIn, retry);
+    // Bodies arrive and change long after their headers.
+    long from = full || bodies != null ? 0 : Math.min(known.audited(), head.size());
+    EntryWalk walk =
+        new EntryWalk(
+            source, head.tree(), tree, from, bodies == null ? leaves -> () -> {} : bodies);
     try (ProgressBar bar = new ProgressBar(terminal.err(), progress, name, head.size() - from)) {
       walk.check(bar);
+      if (bodies != null) {
+        bodies.checkCut(name, walk.firstKept());
+      }
     } catch (VerificationException e) {
       // The next audit must not skip what this one found damaged.
       state.update(name, log -> log.auditedTo(from));
@@ -243,6 +263,7 @@ final class Audit {
     }
     List<Long> unlinked = known(name).unlinked().stream().map(SignedHead::size).toList();
     entries += walk.checked();
+    verifiedBodies += bodies == null ? 0 : bodies.verified();
     cutEntries += walk.skipped();
     partlyLinked += unlinked.isEmpty() ? 0 : 1;
     String gaps =
@@ -251,18 +272,23 @@ final class Audit {
                 : "; entries %s are cut and were not checked".formatted(walk.skippedRanges()))
             + (unlinked.isEmpty()
                 ? ""
-                : "; not fully linked to the earlier heads of size " + unlinked);
+                : "; not fully linked to the earlier heads of size " + unlinked)
+            + (bodies == null ? "" : "; " + bodies.summary());
     if (head.size() < known.size()) {
       report(
           Exit.BEHIND,
           "BEHIND",
           name,
-          "%s entries, but an earlier head had %s. The source lags, or was set back; an audit after it has caught up will compare both heads"
-                  .formatted(head.size(), known.size())
+          "%s, but an earlier head had %s. The source lags, or was set back; an audit after it has caught up will compare both heads"
+                  .formatted(entries(head.size()), known.size())
               + gaps);
       return;
     }
     state.update(name, log -> log.auditedTo(head.size()));
+    if (bodies != null && !bodies.holes().isEmpty()) {
+      report(Exit.UNAVAILABLE, "INCOMPLETE", name, bodies.holes() + gaps);
+      return;
+    }
     String growth;
     if (known.audited() == 0) {
       growth = walk.skipped() == 0 ? "read from the start" : "read from the cut";
@@ -278,12 +304,17 @@ final class Audit {
         Exit.OK,
         "ok",
         name,
-        "%s entries, %s, witnesses: %s%s"
-            .formatted(head.size(), growth, signed.witnesses().size(), gaps));
+        "%s, %s, witnesses: %s%s"
+            .formatted(entries(head.size()), growth, signed.witnesses().size(), gaps));
   }
 
   private boolean reportEarlierContradiction(String name) {
-    String evidence = state.logs().getOrDefault(name, KnownLog.NEW).evidence();
+    String evidence =
+        state
+            .everywhere(name)
+            .flatMap(log -> Stream.ofNullable(log.evidence()))
+            .findFirst()
+            .orElse(null);
     if (evidence != null) {
       report(
           Exit.FAILED,
@@ -298,5 +329,9 @@ final class Audit {
     exit = exit.worst(result);
     reported.add(name);
     terminal.print(word + " " + name + ": " + detail);
+  }
+
+  private static String entries(long count) {
+    return count == 1 ? "1 entry" : count + " entries";
   }
 }

@@ -1,5 +1,6 @@
 package io.parley.cli;
 
+import io.parley.archive.store.S3Store;
 import io.parley.cli.support.ConnectionOptions;
 import io.parley.cli.support.Terminal;
 import io.parley.tlog.Policy;
@@ -21,7 +22,8 @@ import picocli.CommandLine.ParentCommand;
     customSynopsis = "parley audit URL (--policy=FILE | --key=VKEY) [OPTIONS]",
     description = {
       "Checks whole logs, and proves that they only grew since last time.",
-      "Needs the role parley-auditor, and reads no payload.%n"
+      "Needs the role parley-auditor, and reads no payload from a node.",
+      "In an archive it also checks the bodies, and needs no node.%n"
     })
 final class AuditCommand implements Callable<Integer> {
   @ParentCommand @Nullable Main main;
@@ -29,7 +31,7 @@ final class AuditCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "URL",
       description =
-          "A node, for all its logs; one log, at /parley/api/v1/tlog/ORIGIN; or the URL or folder of any C2SP tlog-tiles log.")
+          "A node, for all its logs; one log, at /parley/api/v1/tlog/ORIGIN; an archive, as a folder or s3://BUCKET/PREFIX; or the URL or folder of any C2SP tlog-tiles log.")
   String url = "";
 
   @Mixin TrustOptions trust = new TrustOptions();
@@ -43,6 +45,11 @@ final class AuditCommand implements Callable<Integer> {
 
   @Option(names = "--full", description = "Read all entries, not only the new ones.")
   boolean full;
+
+  @Option(
+      names = "--no-bodies",
+      description = "In an archive, check only headers, and without --full only the new ones.")
+  boolean noBodies;
 
   @Option(
       names = "--strict",
@@ -63,17 +70,34 @@ final class AuditCommand implements Callable<Integer> {
 
   @Mixin ConnectionOptions connection = new ConnectionOptions();
 
+  @Mixin BucketOptions bucket = new BucketOptions();
+
   @Override
   public Integer call() {
     Terminal terminal = Objects.requireNonNull(main).terminal;
     Policy policy = trust.policy();
-    AuditTarget target = AuditTarget.of(url, () -> connection.connect(terminal));
     boolean bar = Objects.requireNonNullElse(progress, terminal.interactive());
-    try (AuditState state = AuditState.open(stateFile)) {
-      state.forget(forget);
-      return new Audit(policy, state, terminal, full, strict, bar, connection.retry)
-          .run(target)
-          .code;
+    try (S3Store store = bucket.open(url, connection, terminal)) {
+      AuditTarget target =
+          store == null
+              ? AuditTarget.of(url, () -> connection.connect(terminal, url))
+              : AuditTarget.of(store);
+      ArchiveSource archive = target.archive();
+      try (AuditState state =
+          AuditState.open(stateFile, archive == null ? null : archive.objects().name())) {
+        state.forget(forget);
+        return new Audit(
+                policy,
+                state,
+                terminal,
+                full,
+                strict,
+                bar,
+                connection.retry,
+                noBodies ? null : archive)
+            .run(target)
+            .code;
+      }
     }
   }
 }

@@ -22,9 +22,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The file in which audits remember heads. One audit at a time may use it. */
+/**
+ * The file in which audits remember heads. One audit at a time may use it. Each archive has a
+ * section of its own, because it lags the nodes and may lack whole logs.
+ */
 final class AuditState implements AutoCloseable {
   private static final String FORMAT = "parley-audit-1";
 
@@ -33,11 +37,19 @@ final class AuditState implements AutoCloseable {
 
   private final Path file;
   private final FileChannel lock;
-  private final Map<String, KnownLog> logs = new TreeMap<>();
+  private final Map<String, KnownLog> served = new TreeMap<>();
+  private final Map<String, Map<String, KnownLog>> archives = new TreeMap<>();
+
+  /** The section of this audit. */
+  private final Map<String, KnownLog> logs;
+
   private boolean changed;
   private long saved = System.nanoTime();
 
-  private record Stored(@Nullable String format, @Nullable Map<String, StoredLog> logs) {}
+  private record Stored(
+      @Nullable String format,
+      @Nullable Map<String, StoredLog> logs,
+      @Nullable Map<String, Map<String, StoredLog>> archives) {}
 
   private record StoredLog(
       @Nullable String location,
@@ -47,13 +59,22 @@ final class AuditState implements AutoCloseable {
       @Nullable Map<String, String> subtrees,
       @Nullable String evidence) {}
 
-  private AuditState(Path file, FileChannel lock) {
+  private AuditState(Path file, FileChannel lock, @Nullable String archive) {
     this.file = file;
     this.lock = lock;
+    this.logs = archive == null ? served : section(archive);
+  }
+
+  private Map<String, KnownLog> section(String archive) {
+    return archives.computeIfAbsent(archive, unused -> new TreeMap<>());
+  }
+
+  private Stream<Map<String, KnownLog>> sections() {
+    return Stream.concat(Stream.of(served), archives.values().stream());
   }
 
   /** A missing file is an empty state. An unreadable one is an error, and stays as it is. */
-  static AuditState open(Path path) {
+  static AuditState open(Path path, @Nullable String archive) {
     if (Files.exists(path) && !Files.isRegularFile(path)) {
       throw CommandException.usage(path + ": the state must be a regular file");
     }
@@ -67,7 +88,7 @@ final class AuditState implements AutoCloseable {
         if (!acquire(lock)) {
           throw new IOException("another audit is using this file");
         }
-        AuditState state = new AuditState(file, lock);
+        AuditState state = new AuditState(file, lock, archive);
         if (!Files.notExists(file)) {
           state.load();
         }
@@ -96,14 +117,22 @@ final class AuditState implements AutoCloseable {
         throw new IllegalArgumentException(
             "format: got %s, want %s".formatted(stored.format(), FORMAT));
       }
-      Json.required(stored.logs(), "logs")
-          .forEach((name, log) -> logs.put(name, known(name, Json.required(log, name))));
+      loadSection(Json.required(stored.logs(), "logs"), served);
+      if (stored.archives() != null) {
+        stored
+            .archives()
+            .forEach((archive, its) -> loadSection(Json.required(its, archive), section(archive)));
+      }
     } catch (IllegalArgumentException e) {
       throw new IOException(
           "not the state of an audit (%s); restore it, or choose another --state"
               .formatted(e.getMessage()),
           e);
     }
+  }
+
+  private static void loadSection(Map<String, StoredLog> stored, Map<String, KnownLog> section) {
+    stored.forEach((name, log) -> section.put(name, known(name, Json.required(log, name))));
   }
 
   private static KnownLog known(String name, StoredLog stored) {
@@ -134,6 +163,12 @@ final class AuditState implements AutoCloseable {
     return heads;
   }
 
+  private static Map<String, StoredLog> stored(Map<String, KnownLog> section) {
+    Map<String, StoredLog> stored = new TreeMap<>();
+    section.forEach((name, log) -> stored.put(name, stored(log)));
+    return stored;
+  }
+
   private static StoredLog stored(KnownLog log) {
     Map<String, String> subtrees = new TreeMap<>();
     for (SignedHead head : log.allHeads()) {
@@ -162,6 +197,11 @@ final class AuditState implements AutoCloseable {
     return Collections.unmodifiableMap(logs);
   }
 
+  /** What each section remembers of a log. */
+  Stream<KnownLog> everywhere(String name) {
+    return sections().flatMap(section -> Stream.ofNullable(section.get(name)));
+  }
+
   void update(String name, UnaryOperator<KnownLog> change) {
     KnownLog next = change.apply(logs.getOrDefault(name, KnownLog.NEW));
     changed |= !next.equals(logs.put(name, next));
@@ -172,11 +212,11 @@ final class AuditState implements AutoCloseable {
 
   void forget(List<String> names) {
     for (String name : names) {
-      if (!logs.containsKey(name)) {
+      if (everywhere(name).findAny().isEmpty()) {
         throw CommandException.usage("--forget: %s has no log named %s".formatted(file, name));
       }
     }
-    changed |= logs.keySet().removeAll(names);
+    sections().forEach(section -> changed |= section.keySet().removeAll(names));
   }
 
   /** Writes both notes to a file of their own, which outlasts {@link #forget}. */
@@ -192,9 +232,11 @@ final class AuditState implements AutoCloseable {
 
   private void save() {
     if (changed) {
-      Map<String, StoredLog> stored = new TreeMap<>();
-      logs.forEach((name, log) -> stored.put(name, stored(log)));
-      UserFiles.replace(file, Json.write(new Stored(FORMAT, stored)));
+      Map<String, Map<String, StoredLog>> archived = new TreeMap<>();
+      archives.forEach((archive, section) -> archived.put(archive, stored(section)));
+      UserFiles.replace(
+          file,
+          Json.write(new Stored(FORMAT, stored(served), archived.isEmpty() ? null : archived)));
       changed = false;
       saved = System.nanoTime();
     }

@@ -2,6 +2,8 @@ package io.parley.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.archive.ObjectStore;
+import io.parley.archive.store.FolderStore;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.ConnectionOptions;
 import io.parley.cli.support.Exit;
@@ -25,10 +27,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The logs that the argument of {@code audit} stands for.
  *
- * @param wholeNode whether these are all the logs of a node
+ * @param whole whether these are all the logs of a node or an archive
  * @param unsigned how many entries the node reports beyond its heads
  */
-record AuditTarget(List<LogSource> logs, boolean wholeNode, long unsigned) {
+record AuditTarget(
+    List<LogSource> logs, boolean whole, long unsigned, @Nullable ArchiveSource archive) {
   private static final Pattern ONE_LOG = Pattern.compile(".*/api/v1/tlog/([^/]+)");
 
   /** People give the URL of the page, of the API or of the list. */
@@ -43,7 +46,9 @@ record AuditTarget(List<LogSource> logs, boolean wholeNode, long unsigned) {
 
   static AuditTarget of(String argument, Supplier<Http> connection) {
     if (argument.startsWith("file:") || !argument.contains("://")) {
-      return one(LogSource.in(folder(argument)));
+      Path folder = folder(argument).toAbsolutePath().normalize();
+      LogSource log = LogSource.in(folder);
+      return log.exists() ? one(log) : archiveIn(new FolderStore(folder)).orElse(one(log));
     }
     String url =
         ConnectionOptions.url(argument).toString().replaceFirst("((?<!/)/checkpoint)?/*$", "");
@@ -70,6 +75,22 @@ record AuditTarget(List<LogSource> logs, boolean wholeNode, long unsigned) {
         .orElse(one(plain));
   }
 
+  static AuditTarget of(ObjectStore bucket) {
+    return archiveIn(bucket)
+        .orElseThrow(
+            () ->
+                new CommandException(
+                    Exit.UNAVAILABLE,
+                    "found no log in %s; want the nodes' parley.archive.url"
+                        .formatted(bucket.name())));
+  }
+
+  private static Optional<AuditTarget> archiveIn(ObjectStore objects) {
+    ArchiveSource archive = new ArchiveSource(objects);
+    List<LogSource> logs = archive.logs();
+    return logs.isEmpty() ? Optional.empty() : Optional.of(new AuditTarget(logs, true, 0, archive));
+  }
+
   /** Whether a log has a name that Parley gives, and so holds Parley's entries. */
   static boolean isParleys(String name) {
     return name.matches("parley/[^/]+~[0-9a-f]{16}");
@@ -77,22 +98,22 @@ record AuditTarget(List<LogSource> logs, boolean wholeNode, long unsigned) {
 
   /** Whether a log that was last read at {@code location} should be here. */
   boolean shouldHave(String name, String location) {
-    return wholeNode
+    return whole
         ? isParleys(name)
         : name.equals(logs.get(0).name()) || location.equals(logs.get(0).location());
   }
 
-  private static String nameOf(String origin) {
+  static String nameOf(String origin) {
     return "parley/" + origin;
   }
 
   private static AuditTarget one(LogSource log) {
-    return new AuditTarget(List.of(log), false, 0);
+    return new AuditTarget(List.of(log), false, 0, null);
   }
 
   private static Path folder(String argument) {
     String problem =
-        argument + ": not a folder, and not a URL that starts with http:// or https://";
+        argument + ": not a folder, and not a URL that starts with http://, https:// or s3://";
     try {
       Path folder =
           argument.startsWith("file:") ? Path.of(URI.create(argument)) : Path.of(argument);
@@ -128,7 +149,7 @@ record AuditTarget(List<LogSource> logs, boolean wholeNode, long unsigned) {
         }
         String next = page.next();
         if (next == null || items.isEmpty()) {
-          return Optional.of(new AuditTarget(logs, true, unsigned));
+          return Optional.of(new AuditTarget(logs, true, unsigned, null));
         }
         query = "?after=" + encoded(next);
       }

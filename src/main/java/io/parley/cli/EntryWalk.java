@@ -29,10 +29,21 @@ final class EntryWalk {
 
   private static final int QUEUED = 16 * THREADS;
 
+  /** Checks more than the headers. */
+  interface Visitor {
+    /**
+     * Gets a verified bundle on any thread. The result runs on the caller's, in the log's order.
+     */
+    Runnable visit(List<byte[]> leaves);
+  }
+
+  private record Checked(long end, Runnable rest) {}
+
   private final LogSource source;
   private final TreeHead head;
   private final CheckedTree tree;
   private final long from;
+  private final Visitor visitor;
 
   /** The starts of the ranges that were cut, by their ends. */
   private final Map<Long, Long> cut = new TreeMap<>();
@@ -40,11 +51,12 @@ final class EntryWalk {
   private long done;
 
   /** For the entries from index {@code from} on. */
-  EntryWalk(LogSource source, TreeHead head, CheckedTree tree, long from) {
+  EntryWalk(LogSource source, TreeHead head, CheckedTree tree, long from, Visitor visitor) {
     this.source = source;
     this.head = head;
     this.tree = tree;
     this.from = from;
+    this.visitor = visitor;
     this.done = from;
   }
 
@@ -66,6 +78,11 @@ final class EntryWalk {
     return done - from - skipped();
   }
 
+  /** Where the last cut ends, or 0. */
+  long firstKept() {
+    return cut.keySet().stream().reduce(0L, Math::max);
+  }
+
   long skipped() {
     return cut.entrySet().stream().mapToLong(range -> range.getKey() - range.getValue()).sum();
   }
@@ -79,7 +96,7 @@ final class EntryWalk {
 
   private void checkRest(ProgressBar progress) {
     ExecutorService threads = Executors.newFixedThreadPool(THREADS);
-    Deque<CompletableFuture<Long>> running = new ArrayDeque<>();
+    Deque<CompletableFuture<Checked>> running = new ArrayDeque<>();
     try {
       for (long next = done; done < head.size(); ) {
         boolean failed = !running.isEmpty() && running.getLast().isCompletedExceptionally();
@@ -88,7 +105,9 @@ final class EntryWalk {
           next = tile.index() * Tile.WIDTH + tile.width();
           running.add(start(tile, next, threads));
         } else {
-          done = running.remove().join();
+          Checked bundle = running.remove().join();
+          bundle.rest().run();
+          done = bundle.end();
           progress.show(done - from);
         }
       }
@@ -99,13 +118,15 @@ final class EntryWalk {
     }
   }
 
-  private CompletableFuture<Long> start(Tile tile, long end, ExecutorService threads) {
+  private CompletableFuture<Checked> start(Tile tile, long end, ExecutorService threads) {
     try {
       Supplier<List<Hash>> hashes = tree.reader(tile);
       return CompletableFuture.supplyAsync(
           () -> {
-            checkBundle(head.name(), tile, hashes.get(), source.entries(tile));
-            return end;
+            List<Hash> signed = hashes.get();
+            List<byte[]> leaves = source.entries(tile);
+            checkBundle(head.name(), tile, signed, leaves);
+            return new Checked(end, visitor.visit(leaves));
           },
           threads);
     } catch (GoneException e) {

@@ -27,14 +27,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param location the URL or folder, without a slash at its end
  * @param name the name that the log must have, if the location tells
+ * @param reportsCuts whether it says that it has pruned a file, which only a node can
  */
-record LogSource(String location, @Nullable String name, Fetch fetch) {
+record LogSource(String location, @Nullable String name, boolean reportsCuts, Fetch fetch) {
   private static final int MAX_HEAD_BYTES = 1 << 20;
   private static final int MAX_BUNDLED_ENTRY_BYTES = 2 + 0xffff;
 
   interface Fetch {
     /**
-     * The first {@code limit} bytes of a file; empty if there is no such file.
+     * At least the first {@code limit} bytes of a file; empty if there is no such file.
      *
      * @param gone runs if the source says that it has removed the file
      */
@@ -45,6 +46,7 @@ record LogSource(String location, @Nullable String name, Fetch fetch) {
     return new LogSource(
         prefix,
         name,
+        name != null,
         (path, limit, gone) -> http.get(URI.create(prefix + "/" + path), limit, gone));
   }
 
@@ -52,6 +54,7 @@ record LogSource(String location, @Nullable String name, Fetch fetch) {
     return new LogSource(
         folder.toAbsolutePath().normalize().toString(),
         null,
+        false,
         (path, limit, gone) -> readFile(folder.resolve(path), limit));
   }
 
@@ -148,8 +151,7 @@ record LogSource(String location, @Nullable String name, Fetch fetch) {
       throw new GoneException(
           tile, file + ": HTTP 410, but not in a cut prefix of the signed log" + hint);
     }
-    // Unlike a node, a folder or a plain web server cannot say that it has pruned a file.
-    throw name == null && tile.equals(full)
+    throw !reportsCuts && tile.equals(full)
         ? new GoneException(tile, file + ": not found")
         : new CommandException(Exit.UNAVAILABLE, file + ": not found");
   }

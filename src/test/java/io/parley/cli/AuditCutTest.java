@@ -58,7 +58,7 @@ class AuditCutTest extends AuditFixture {
     log.growTo(1100, "a").cut(1024, 1);
     audit(node.url())
         .expect(0, "UNLINKED", "768 of the 800", "768 to 799 may have been rewritten", "had 800");
-    audit(node.url(), "--strict").expect(0, "heads of size [800]", "1 logs not fully linked");
+    audit(node.url(), "--strict").expect(0, "heads of size [800]", "1 log not fully linked");
     assertFalse(audit(copy().growTo(1100, "a").folder).expect(0).out().contains("linked"));
   }
 

@@ -35,11 +35,14 @@ class AuditTest extends AuditFixture {
 
   @Test
   void growthIsProvedAcrossTheEdgesOfTiles() {
-    audit(log.growTo(1, "a").folder).expect(0, "1 entries, read from the start, witnesses: 1");
+    audit(log.growTo(1, "a").folder).expect(0, "1 entry, read from the start, witnesses: 1");
     int old = 1;
     for (int size : new int[] {2, 255, 256, 257, 512, 700, 65_535, 65_536, 65_537, 66_000}) {
       audit(log.growTo(size, "a").folder)
-          .expect(0, "grew from " + old + ",", " " + (size - old) + " entries checked");
+          .expect(
+              0,
+              "grew from " + old + ",",
+              " " + (size == 2 ? "1 entry" : (size - old) + " entries") + " checked");
       old = size;
     }
   }
@@ -136,7 +139,7 @@ class AuditTest extends AuditFixture {
     audit(lagging.growTo(100, "a").folder).expect(4, "BEHIND", "100 entries", "had 600");
     audit(lagging.growTo(599, "a").folder).expect(4, "BEHIND");
     audit(lagging.growTo(600, "a").folder).expect(0, "unchanged");
-    try (AuditState kept = AuditState.open(state)) {
+    try (AuditState kept = AuditState.open(state, null)) {
       assertEquals(1, kept.logs().get(log.name).heads().size());
     }
   }
@@ -222,7 +225,7 @@ class AuditTest extends AuditFixture {
   void aStateThatIsInUseOrCannotBeSavedStaysAsItWas() throws IOException {
     audit(log.growTo(1, "a").folder).expect(0);
     String before = Files.readString(state);
-    try (AuditState other = AuditState.open(state)) {
+    try (AuditState other = AuditState.open(state, null)) {
       assertEquals(Set.of(log.name), other.logs().keySet());
       audit(log.growTo(2, "a").folder).expect(2, "another audit");
     }

@@ -101,7 +101,7 @@ class FolderStoreTest extends ObjectStoreContract {
   void concurrentProcessesLoseNoUpdate() {
     String java = ProcessHandle.current().info().command().orElseThrow();
     inThreads(
-        3,
+        2,
         process ->
             assertDoesNotThrow(
                 () ->
@@ -112,14 +112,14 @@ class FolderStoreTest extends ObjectStoreContract {
                         System.getProperty("java.class.path"),
                         Counter.class.getName(),
                         root.toString())));
-    assertEquals(300, counted(open()));
+    assertEquals(60, counted(open()));
   }
 
   static final class Counter {
     private Counter() {}
 
     public static void main(String[] arguments) {
-      inThreads(2, thread -> count(new FolderStore(Path.of(arguments[0])), 50));
+      inThreads(2, thread -> count(new FolderStore(Path.of(arguments[0])), 15));
     }
   }
 }

@@ -46,6 +46,7 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -254,6 +255,7 @@ class S3StoreTest {
   }
 
   @Test
+  @Tag("full")
   void stalledCallsEndOverTls(@TempDir Path folder) throws Exception {
     List<String> command =
         new ArrayList<>(

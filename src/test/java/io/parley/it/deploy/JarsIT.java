@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.Program;
+import io.parley.archive.ObjectStore;
+import io.parley.archive.store.FolderStore;
+import io.parley.archive.store.S3Store;
+import io.parley.archive.store.SeaweedFs;
 import io.parley.cli.SampleLog;
 import io.parley.it.Tier;
 import java.io.PrintWriter;
@@ -29,6 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JarsIT {
   private static final Path WAR =
       Path.of(System.getProperty("it.war", "target/parley.war")).toAbsolutePath();
+  private static final String JAVA =
+      Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
   private static Path jar(String name) {
     return WAR.resolveSibling("parley-" + name + ".jar");
@@ -37,11 +43,11 @@ class JarsIT {
   @Test
   void theCommandLineRunsAloneAndIsNotInTheWar(@TempDir Path folder) throws Exception {
     SampleLog log = new SampleLog(folder, 1).growTo(300, "tea");
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
     String output =
         Program.output(
             folder,
-            java,
+            JAVA,
             "-jar",
             jar("cli").toString(),
             "audit",
@@ -51,6 +57,35 @@ class JarsIT {
     assertTrue(output.contains("300 entries checked"), output);
     try (ZipFile war = new ZipFile(WAR.toFile())) {
       assertFalse(war.stream().anyMatch(entry -> entry.getName().contains("io/parley/cli/")));
+    }
+  }
+
+  /** The WAR has the same repacked SDK. The credentials come from the environment. */
+  @Test
+  @Tag(Tier.FULL)
+  void theCommandLineReadsABucketQuietly(@TempDir Path folder) throws Exception {
+    new SampleLog(folder.resolve("logs"), 1).growTo(300, "tea");
+    ObjectStore files = new FolderStore(folder.resolve("logs"));
+    try (SeaweedFs server = SeaweedFs.create(folder.resolve("s3"));
+        S3Store bucket = new S3Store(server.options(""))) {
+      files
+          .list("", "", 100)
+          .forEach(key -> bucket.put(key, files.get(key).orElseThrow().bytes(), null));
+      String output =
+          Program.output(
+              folder,
+              "env",
+              "-i",
+              "AWS_ACCESS_KEY_ID=" + SeaweedFs.ACCESS_KEY,
+              "AWS_SECRET_ACCESS_KEY=" + SeaweedFs.SECRET_KEY,
+              JAVA,
+              "-jar",
+              jar("cli").toString(),
+              "audit",
+              bucket.name(),
+              "--endpoint=" + server.endpoint(),
+              "--key=" + SampleLog.NODE_KEY);
+      assertTrue(output.matches("ok .*\\R1 of 1 logs verified, 300 entries checked.*\\R"), output);
     }
   }
 
