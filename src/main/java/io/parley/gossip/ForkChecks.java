@@ -31,6 +31,14 @@ final class ForkChecks {
    * Returns false while it searches, and throws if giving up this side could lose or double writes.
    */
   boolean checkCopies(boolean rewrites) {
+    if (replica
+        .removals()
+        .hasArchivedAfter(replica.state().of(found.origin()), found.bounds().common())) {
+      throw new ForkRefusedException(
+          Reason.UNSAFE,
+          "fork: this side of %s has archived entries, which cannot be written again; keep it, and resolve the fork at %s"
+              .formatted(found.origin(), peer));
+    }
     if (search == null) {
       search =
           found.lastEntry().map(last -> new CopySearch(replica.state(), rows, last)).orElse(null);

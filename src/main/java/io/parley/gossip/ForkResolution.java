@@ -11,6 +11,7 @@ import io.parley.replica.Limits;
 import io.parley.replica.LocalRecord;
 import io.parley.replica.WriteBatch;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -114,7 +115,9 @@ public record ForkResolution(
                 .collect(Collectors.joining(" "))));
     if (phase == Phase.FETCHING) {
       // The cleaner's progress refers to the versions that are given up.
-      batch.attach(new LocalRecord("expired/" + origin + "/", null));
+      for (String job : List.of("expired/", "moved/", "copied/", "tiled/", "swept/")) {
+        batch.attach(new LocalRecord(job + origin, null));
+      }
     }
     if (phase == Phase.DONE) {
       CounterBaselines.forget(origin, batch);

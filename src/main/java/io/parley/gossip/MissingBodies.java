@@ -97,7 +97,12 @@ final class MissingBodies {
   private boolean settle(EntrySummary entry, WriteBatch batch) {
     Optional<Absence> cause = replica.removals().absence(entry.entry());
     if (cause.isEmpty() && isLost(entry)) {
-      cause = Optional.of(new Absence(Absence.Cause.LOST, batch.now(), null));
+      // The record may be lost although the archive has the body. A read then finds it, or fails.
+      cause =
+          Optional.of(
+              entry.entry().isArchived()
+                  ? Absence.ARCHIVED
+                  : new Absence(Absence.Cause.LOST, batch.now(), null));
     }
     cause
         .filter(one -> !one.equals(entry.absence()))

@@ -108,6 +108,26 @@ public final class Removals {
         archived.getOrDefault(origin, Collections.emptySortedMap()));
   }
 
+  /**
+   * Whether entries that this node has or had after a version are in the archive, so that it cannot
+   * write them again.
+   */
+  public boolean hasArchivedAfter(OriginState log, long version) {
+    return store
+            .start(log.origin())
+            .filter(cut -> cut.archived() != null && cut.version() > version)
+            .isPresent()
+        || archived(log.origin()).values().stream()
+            .anyMatch(
+                cell -> {
+                  long last = cell.upTo().version();
+                  return last > Math.max(version, expiredUpTo(log.origin(), cell.name()))
+                      && last <= log.version()
+                      && store.summaries(log.origin(), null, last - 1, last, 1).stream()
+                          .anyMatch(entry -> entry.stamp().timestamp() == cell.latest());
+                });
+  }
+
   /** The version up to which an origin's entries of a stream have expired. */
   public long expiredUpTo(Origin origin, String stream) {
     ExpiryCell expiry = expiries(origin).get(stream);

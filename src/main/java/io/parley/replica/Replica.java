@@ -1,6 +1,7 @@
 package io.parley.replica;
 
 import io.parley.crdt.HybridClock;
+import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import java.time.Duration;
 import java.util.HashMap;
@@ -168,7 +169,12 @@ public final class Replica {
             .mapToLong(OriginState::timestamp)
             .max()
             .orElse(0);
-    return Restamping.of(store, own, latest, nowMicros, seen);
+    Restamping plan = Restamping.of(store, own, latest, nowMicros, seen);
+    if (plan.count() > 0 && removals.hasArchivedAfter(own, plan.first() - 1)) {
+      throw new InvalidInputException(
+          "restamping: some of the entries are archived, and cannot be written again; nothing has changed");
+    }
+    return plan;
   }
 
   /**

@@ -13,6 +13,7 @@ import io.parley.archive.BodyObject;
 import io.parley.archive.Layout;
 import io.parley.archive.ObjectStore;
 import io.parley.archive.store.FolderStore;
+import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.head.LogTiles;
@@ -202,6 +203,14 @@ class ArchiverTest {
     assertEquals(commits, node.store.commits());
     assertTrue(uploads > 0);
     assertEquals(0, archiver.status().uploadedObjects());
+  }
+
+  @Test
+  void archivedEntriesAreNotRestamped() {
+    append("kept", 1, 1);
+    archive(600);
+    assertThrows(InvalidInputException.class, () -> node.replica.restamping(0, 0));
+    assertTrue(node.replica.restamping(0, reader().archived().get(0).latest()).count() > 0);
   }
 
   @Test
