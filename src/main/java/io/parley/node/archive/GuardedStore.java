@@ -60,6 +60,9 @@ final class GuardedStore implements ObjectStore {
   private volatile boolean closed;
   private volatile long slowUntil;
 
+  /** The first check loads classes, so its duration says nothing about the store. */
+  private volatile boolean warm;
+
   /**
    * @param store may block or fail like a call
    * @param maxReaders how many threads other than the archive's may wait at once
@@ -108,6 +111,7 @@ final class GuardedStore implements ObjectStore {
           objects.check();
           return true;
         });
+    warm = true;
   }
 
   @Override
@@ -186,7 +190,7 @@ final class GuardedStore implements ObjectStore {
     requests.increment();
     try {
       T value = execute(request, result);
-      if (nanos.getAsLong() - start > SLOW_NANOS) {
+      if (warm && nanos.getAsLong() - start > SLOW_NANOS) {
         slowUntil = nanos.getAsLong() + REMEMBER_SLOW_NANOS;
       }
       return value;
@@ -263,7 +267,7 @@ final class GuardedStore implements ObjectStore {
 
   private boolean isStalled() {
     long now = nanos.getAsLong();
-    return pending.stream().anyMatch(call -> now - call.start() > SLOW_NANOS);
+    return warm && pending.stream().anyMatch(call -> now - call.start() > SLOW_NANOS);
   }
 
   long requests() {

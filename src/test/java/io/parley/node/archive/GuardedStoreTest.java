@@ -156,6 +156,7 @@ class GuardedStoreTest {
 
   @Test
   void aSlowCallIsReportedWhileItRunsAndForAMinute() {
+    store.check();
     CompletableFuture<?> waiting = waitingRead();
     assertEquals(Optional.empty(), store.slowness());
     nanos.addAndGet(Duration.ofSeconds(6).toNanos());
