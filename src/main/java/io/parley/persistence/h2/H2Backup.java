@@ -45,10 +45,13 @@ public final class H2Backup {
                   transactions.requireRoom(RESERVED_BYTES);
                   progress.accept(percent);
                 });
-        copy.write(taken);
-        if (!snapshot.isOpen()) {
-          throw new StoreException("The copy had stalled, and was abandoned", null);
+        try {
+          copy.write(taken);
+        } finally {
+          // Then H2 may have missed a page, which is not the cause.
+          snapshot.requireOpen();
         }
+
       } finally {
         current = null;
       }

@@ -82,8 +82,10 @@ final class StoreSnapshot implements AutoCloseable {
     return trees;
   }
 
-  boolean isOpen() {
-    return open.get();
+  void requireOpen() {
+    if (!open.get()) {
+      throw new StoreException("The copy had stalled, and was abandoned", null);
+    }
   }
 
   /** Any thread may call it, also twice. */

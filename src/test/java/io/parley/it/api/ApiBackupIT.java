@@ -11,11 +11,21 @@ import jakarta.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag(Tier.DEFAULT)
 class ApiBackupIT extends ApiTest {
+  /** The tests of roles start backups too. */
+  @BeforeEach
+  void noneIsRunning() {
+    eventually(
+        "no running backup",
+        () -> api.get("/backups").is(200).text(),
+        text -> !text.contains("\"running\""));
+  }
+
   private Path folder() {
     return Path.of(api.get("/backups").is(200).json().getString("folder"));
   }

@@ -25,12 +25,14 @@ class RestoreIT extends ClusterTest {
 
   @Test
   void aNodeThatIsRestoredWithoutPeersDoesNotFork() throws Exception {
-    Server server = cluster.server(1);
+    Server server = cluster.on("wildfly");
+    Server second = cluster.on("payara");
     NodeClient node = server.client();
     String origin = node.origin();
     int sequence = node.append("{\"id\":\"restore.before\"}").getInt("sequence");
     node.increment("restore", 1);
     Path backup = backUp(node);
+    Path ofSecond = backUp(second.client());
     node.append("{\"id\":\"restore.later\"}");
     node.increment("restore", 10);
     cluster.awaitEqual();
@@ -48,9 +50,12 @@ class RestoreIT extends ClusterTest {
       node.increment("restore", 100);
       // Ends the warning, which other tests of this cluster do not expect.
       server.restart();
+      restore(second, ofSecond);
     } finally {
       cluster.without(server).forEach(Server::start);
     }
+    assertTrue(get(second.client(), "/status").toString().contains("restored from the backup"));
+    second.restart();
     cluster.awaitEqual();
     for (Server each : cluster.servers()) {
       assertEquals(111, each.client().counter("restore"));
@@ -61,7 +66,6 @@ class RestoreIT extends ClusterTest {
           "writer", SignedHeads.awaitAll(each.client()).get(node.origin()).getString("role"));
       assertEquals(List.of(), get(each.client(), "/status").getJsonArray("problems"));
     }
-    Server.delete(server.data().resolve("replaced"));
   }
 
   private static JsonObject get(NodeClient node, String path) {
@@ -94,5 +98,6 @@ class RestoreIT extends ClusterTest {
     Process process = shell.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, process.waitFor(), output);
+    Server.delete(server.data().resolve("replaced"));
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.parley.crdt.Origin;
+import io.parley.it.Tier;
 import io.parley.merkle.Hash;
 import io.parley.persistence.Address;
 import io.parley.persistence.Database;
@@ -37,6 +38,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -211,6 +213,7 @@ class RestoreDrillTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aCancelledOrDamagedCopyLeavesNoFileAndHoldsUpNoWipe() throws Exception {
     try (WipingNode node = new WipingNode(Address.h2(data))) {
       node.fill();
@@ -246,6 +249,7 @@ class RestoreDrillTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aDatabaseThatLacksCommitsIsNotCopied() throws Exception {
     try (WipingNode node = new WipingNode(Address.h2(data))) {
       node.append(null, WipingNode.kept());
@@ -257,6 +261,7 @@ class RestoreDrillTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aTruncatedBackupIsRefusedAtEveryStart() throws Exception {
     byte[] whole;
     try (WipingNode node = new WipingNode(Address.h2(data))) {
@@ -283,6 +288,7 @@ class RestoreDrillTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void anAbandonedCopyHoldsUpNoWipeAndFails() {
     try (WipingNode node = new WipingNode(Address.h2(data))) {
       node.fill();
