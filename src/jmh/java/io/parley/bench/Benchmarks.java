@@ -50,6 +50,7 @@ public final class Benchmarks {
     ALL.put("audit", new AuditRate());
     ALL.put("login", LoginBenchmark::measure);
     ALL.put("bootstrap", new Bootstrap());
+    ALL.put("export", ExportBenchmark::measure);
   }
 
   private Benchmarks() {}

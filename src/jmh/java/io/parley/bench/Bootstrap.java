@@ -68,7 +68,7 @@ final class Bootstrap implements Measurement {
         PlainRows rows =
             new PlainRows(Files.createDirectories(folder.resolve("rows")), PAYLOAD_BYTES)) {
       old.awaitJoined(0);
-      fill(old);
+      fill(old, ENTRIES);
       for (int round = 1; round < ports.size(); round++) {
         Path own = Files.createDirectories(folder.resolve("n" + round));
         Took took = bootstrap(old, round, List.of(ports.get(0), ports.get(round)), own, rows);
@@ -98,11 +98,11 @@ final class Bootstrap implements Measurement {
     return Row.number(seconds) + " s, " + Row.number(ENTRIES / seconds) + " entries/s";
   }
 
-  private static void fill(ClusterNode node) {
+  static void fill(ClusterNode node, int entries) {
     Random random = new Random(11);
-    for (int done = 0; done < ENTRIES; done += AT_ONCE) {
+    for (int done = 0; done < entries; done += AT_ONCE) {
       List<CompletableFuture<?>> answers = new ArrayList<>();
-      for (int i = done; i < Math.min(ENTRIES, done + AT_ONCE); i++) {
+      for (int i = done; i < Math.min(entries, done + AT_ONCE); i++) {
         byte[] payload = new byte[PAYLOAD_BYTES];
         random.nextBytes(payload);
         answers.add(

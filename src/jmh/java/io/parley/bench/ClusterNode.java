@@ -7,6 +7,7 @@ import io.parley.gossip.Committer;
 import io.parley.gossip.Gossip;
 import io.parley.gossip.GossipSettings;
 import io.parley.gossip.Heads;
+import io.parley.gossip.Imports;
 import io.parley.gossip.ProtocolVersions;
 import io.parley.hazelcast.HazelcastSettings;
 import io.parley.hazelcast.HazelcastTransport;
@@ -15,8 +16,11 @@ import io.parley.head.HeadsState;
 import io.parley.head.LogTiles;
 import io.parley.identity.ClusterSecret;
 import io.parley.identity.MemberIdentity;
+import io.parley.node.checkpoint.KeptStates;
+import io.parley.node.checkpoint.StateHost;
 import io.parley.node.config.Settings;
 import io.parley.node.config.WriterSettings;
+import io.parley.node.export.NodeExports;
 import io.parley.node.head.NodeHeads;
 import io.parley.node.head.SigningSeed;
 import io.parley.node.writer.NodeClock;
@@ -24,6 +28,7 @@ import io.parley.node.writer.WriteFailure;
 import io.parley.node.writer.Writer;
 import io.parley.node.writer.WriterObserver;
 import io.parley.persistence.JpaStore;
+import io.parley.persistence.LocalRecords;
 import io.parley.persistence.head.JpaHeadStore;
 import io.parley.persistence.log.JpaLogTiles;
 import io.parley.replica.Changes;
@@ -36,6 +41,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -68,6 +74,7 @@ final class ClusterNode implements AutoCloseable {
   private final HazelcastTransport transport;
   private final Writer writer;
   private final NodeHeads heads;
+  final NodeExports exports;
   private volatile boolean signing = true;
 
   private static MemberIdentity identity(String node) {
@@ -117,10 +124,11 @@ final class ClusterNode implements AutoCloseable {
             proved ? identity(node) : null,
             executor);
     Gossip gossip = new Gossip(replica, transport, new Random(port), GossipSettings.DEFAULT);
+    Committer committer = new Committer(replica, gossip);
     writer =
         new Writer(
             gossip,
-            new Committer(replica, gossip),
+            committer,
             transport::drain,
             new WriterSettings(QUEUE, QUEUE_BYTES, BATCH, BATCH_BYTES),
             NodeClock.system(),
@@ -149,6 +157,27 @@ final class ClusterNode implements AutoCloseable {
             executor,
             Thread::new);
     heads.connect(gossip);
+    var states =
+        new io.parley.node.checkpoint.StateStorage(
+            database.chunks(),
+            new StateHost(
+                writer::state, new KeptStates(store, store::loads), Set::of, writer::doubtful),
+            transport,
+            transport::drainTransfers,
+            new Random(port),
+            executor);
+    exports =
+        new NodeExports(
+            Settings.read(name -> Optional.empty(), node),
+            new NodeExports.Parts(
+                replica,
+                committer,
+                new Imports(gossip, new LocalRecords(store)),
+                writer,
+                heads,
+                states,
+                () -> {},
+                () -> false));
 
     transport.subscribe(new Membership(writer), writer::mail, () -> {});
     transport.start();

@@ -30,6 +30,9 @@ public interface ExportHost {
   /** The bytes of states. */
   States states();
 
+  /** Whether an archive is configured. */
+  boolean hasArchive();
+
   /** Runs between the writer's turns. */
   <T> T read(Supplier<T> action);
 

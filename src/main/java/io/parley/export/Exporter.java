@@ -17,6 +17,7 @@ import io.parley.replica.Page;
 import io.parley.replica.PartitionCell;
 import io.parley.replica.Removals;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -73,6 +74,7 @@ public final class Exporter {
   Exporter(ExportHost host, VersionVector after, long pageBytes) {
     this.host = host;
     this.pageBytes = pageBytes;
+    SourceCheck.awaitBodies(host, after);
     this.loaded = host.read(() -> host.replica().removals());
     this.header = header(host.read(() -> host.replica().state()), host.heads(), after);
     this.have = header.after();
@@ -106,6 +108,7 @@ public final class Exporter {
     FrameWriter out = new FrameWriter(target);
     out.write(header);
     try {
+      header.logs().forEach(log -> SourceCheck.requireAllCells(host, log.origin(), out.position()));
       End end = null;
       while (end == null) {
         Step step = host.read(() -> step(out.position()));
@@ -173,14 +176,14 @@ public final class Exporter {
     Origin origin = left.firstKey();
     long upTo = left.firstEntry().getValue();
     long from = listed.get(origin);
-    List<Long> versions =
+    List<Stamp> stamps =
         host.replica().store().named(origin, from, upTo, Limits.MAX_PAGE_CELLS, pageBytes).stream()
-            .map(Cell::version)
+            .map(Cell::stamp)
             .toList();
-    long to = versions.isEmpty() ? upTo : versions.get(versions.size() - 1);
+    long to = stamps.isEmpty() ? upTo : stamps.get(stamps.size() - 1).version();
     listed = listed.with(origin, to);
     left.remove(origin, to);
-    return new Frame.Kept(origin, from, to, versions);
+    return new Frame.Kept(origin, from, to, stamps);
   }
 
   private void writeStates(Page page, FrameWriter out) throws IOException {

@@ -10,6 +10,7 @@ import io.parley.head.PublicKeys;
 import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
 import io.parley.replica.Page;
+import io.parley.replica.Stamp;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -50,7 +51,7 @@ sealed interface Frame {
   record Bytes(Chunk chunk) implements Frame {}
 
   /** The named cells in ({@code from}, {@code to}] that remain after all pages so far. */
-  record Kept(Origin origin, long from, long to, List<Long> versions) implements Frame {}
+  record Kept(Origin origin, long from, long to, List<Stamp> stamps) implements Frame {}
 
   record Signed(List<PublicKeys> keys, List<Head> heads) implements Frame {}
 

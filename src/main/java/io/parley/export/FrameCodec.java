@@ -16,6 +16,7 @@ import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
 import io.parley.replica.Page;
 import io.parley.replica.PageEnd;
+import io.parley.replica.Stamp;
 import java.util.stream.Collectors;
 
 /** The content of frames. The first record has the kind as its tag, and counts the others. */
@@ -49,8 +50,11 @@ final class FrameCodec {
               .text(kept.origin().toString())
               .number(kept.from())
               .number(kept.to())
-              .number(kept.versions().size()));
-      kept.versions().forEach(version -> out.add(new CanonicalWriter(ITEM).number(version)));
+              .number(kept.stamps().size()));
+      kept.stamps()
+          .forEach(
+              one ->
+                  out.add(new CanonicalWriter(ITEM).number(one.version()).number(one.timestamp())));
     } else if (frame instanceof Frame.Signed signed) {
       out.add(
           new CanonicalWriter(SIGNED)
@@ -116,12 +120,7 @@ final class FrameCodec {
           case CELLS -> cells(in, rest);
           case STATE -> new Frame.State(new StateHead(in.natural(), in.hash()));
           case BYTES -> new Frame.Bytes(Chunk.of(bytes(in)));
-          case KEPT ->
-              new Frame.Kept(
-                  Origin.parse(in.name()),
-                  in.natural(),
-                  in.natural(),
-                  rest.items(in.natural(), Limits.MAX_PAGE_CELLS, FieldReader::natural));
+          case KEPT -> kept(in, rest);
           case SIGNED ->
               new Frame.Signed(
                   PublicKeys.decode(bytes(in)),
@@ -151,5 +150,17 @@ final class FrameCodec {
             new PageEnd(
                 in.texts(max).stream().map(Origin::parse).collect(Collectors.toSet()), in.flag())),
         rest.items(in.natural(), max, one -> PrefixProof.decode(bytes(one))));
+  }
+
+  private static Frame.Kept kept(FieldReader in, RecordReader rest) {
+    Origin origin = Origin.parse(in.name());
+    return new Frame.Kept(
+        origin,
+        in.natural(),
+        in.natural(),
+        rest.items(
+            in.natural(),
+            Limits.MAX_PAGE_CELLS,
+            one -> new Stamp(origin, one.natural(), one.natural())));
   }
 }

@@ -13,14 +13,18 @@ import io.parley.replica.Delta;
 import io.parley.replica.Entry;
 import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
+import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.Replica;
+import io.parley.replica.Stamp;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Compares a file with the committed replica. Only the writer may use it. */
 final class HistoryCheck {
@@ -59,7 +63,7 @@ final class HistoryCheck {
       throw conflict(
           "the file of node "
               + header.node()
-              + " seems to be from another cluster: this node has other data, and knows none of its origins or keys; a merge cannot be undone, and needs foreign=true");
+              + " seems to be from another cluster: this node has other data, and knows none of its origins or keys; foreign=true merges it for good, with its users, retention policies and erasures");
     }
   }
 
@@ -96,6 +100,17 @@ final class HistoryCheck {
     Origin origin = delta.origin();
     OriginState here = stored(origin);
     LogHead head = delta.head();
+    LogStart start = delta.start();
+    if (start != null
+        && start.archived() != null
+        && start.size() > here.log().size()
+        && here.log().size() > here.pruning().firstSequence()
+        && !host.hasArchive()) {
+      throw conflict(
+          "this node would drop its entries of "
+              + origin
+              + ", which the exporting node has archived; set parley.archive.url to that archive first");
+    }
     if (head != null && delta.to() <= here.version()) {
       root(origin, head);
     }
@@ -152,12 +167,14 @@ final class HistoryCheck {
     return signed;
   }
 
-  /** The key of an unknown log can only be learned from the file. */
+  /** Only the file can tell the key of an unknown node, or of this one's earlier database. */
   private boolean isByWriter(Head head) {
     HeadsState known = host.heads();
-    return known.log(head.origin()).latestByWriter().isEmpty()
-        ? head.isSignedByWriter()
-        : known.isAuthentic(head);
+    boolean unknown =
+        known.log(head.origin()).latestByWriter().isEmpty()
+            && (head.origin().node().equals(host.replica().state().current().node())
+                || known.current(head.origin().node()).isEmpty());
+    return unknown ? head.isSignedByWriter() : known.isAuthentic(head);
   }
 
   /** Requires that the stored log begins with these entries, unless it is cut beyond them. */
@@ -174,6 +191,21 @@ final class HistoryCheck {
       }
     } catch (PrunedException e) {
       // Nothing is left to compare with, and none of these entries is merged.
+    }
+  }
+
+  /** Versions and timestamps of one history are in the same order. */
+  void sameWrites(List<NamedCell> ours, Frame.Kept theirs) {
+    List<Stamp> both =
+        Stream.concat(ours.stream().map(Cell::stamp), theirs.stamps().stream())
+            .distinct()
+            .sorted(Comparator.comparingLong(Stamp::timestamp))
+            .toList();
+    for (int i = 1; i < both.size(); i++) {
+      if (both.get(i).version() <= both.get(i - 1).version()) {
+        throw contradiction(
+            theirs.origin(), "version " + both.get(i).version() + " is another write");
+      }
     }
   }
 

@@ -5,6 +5,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
 import io.parley.replica.NamedCell;
+import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Verifies and merges a file, frame by frame. What was merged before a failure stays, and a
@@ -83,8 +85,10 @@ public final class Importer {
   }
 
   private ImportResult finish(Frame.Trailer trailer) {
-    VersionVector version = turn(batch -> host.imports().finish(trailer.reconciled(), batch));
     ExportSummary summary = file.summary(trailer);
+    VersionVector version =
+        turn(batch -> host.imports().finish(summary.version(), trailer.reconciled(), batch));
+
     return new ImportResult(
         summary,
         pages.entries,
@@ -126,7 +130,7 @@ public final class Importer {
   }
 
   private void removeDeleted(Frame.Kept kept) {
-    Set<Long> present = Set.copyOf(kept.versions());
+    Set<Long> present = kept.stamps().stream().map(Stamp::version).collect(Collectors.toSet());
     for (long done = kept.from(); done < kept.to(); ) {
       long after = done;
       done =
@@ -141,6 +145,7 @@ public final class Importer {
                             kept.to(),
                             Limits.MAX_PAGE_CELLS,
                             Exporter.PAGE_BYTES);
+                history.sameWrites(ours, kept);
                 removed += host.imports().removeAbsent(ours, present, batch);
                 return ours.isEmpty() ? kept.to() : ours.get(ours.size() - 1).version();
               });

@@ -86,7 +86,7 @@ final class PageMerger {
           host.write(
               batch -> {
                 verify(run);
-                announce(batch);
+                announce(batch.result(), batch);
                 return true;
               });
     }
@@ -105,10 +105,10 @@ final class PageMerger {
     proofs.clear();
   }
 
-  private void announce(WriteBatch batch) {
+  private void announce(ReplicaState before, WriteBatch batch) {
     file.header().logs().stream()
-        .filter(log -> log.version() > batch.version(log.origin()))
-        .max(Comparator.comparingLong(log -> log.version() - batch.version(log.origin())))
+        .filter(log -> log.version() > before.version(log.origin()))
+        .max(Comparator.comparingLong(log -> log.version() - before.version(log.origin())))
         .ifPresent(log -> host.imports().expect(new EntryRef(log.origin(), log.version()), batch));
   }
 
@@ -149,8 +149,9 @@ final class PageMerger {
                 + TimeUnit.MICROSECONDS.toSeconds(ahead.timestamp() - batch.now())
                 + " s ahead of this node's clock; correct the clock, or restamp at the exporting node");
       }
-      if (run.more()) {
-        announce(batch);
+
+      if (run.more() || run.deltas().stream().anyMatch(delta -> delta.purged() != null)) {
+        announce(before, batch);
       }
       run.deltas()
           .forEach(

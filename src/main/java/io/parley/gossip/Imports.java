@@ -1,6 +1,7 @@
 package io.parley.gossip;
 
 import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
 import io.parley.replica.Delta;
 import io.parley.replica.EntryRef;
 import io.parley.replica.LocalRecord;
@@ -8,6 +9,7 @@ import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
 import io.parley.replica.Refusal;
 import io.parley.replica.RefusedException;
+import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import java.util.HashMap;
 import java.util.List;
@@ -132,12 +134,18 @@ public final class Imports {
   /**
    * As {@link WriteBatch#apply}.
    *
-   * @throws io.parley.replica.UnknownKindException if a peer is too old for the deltas
+   * @throws UnknownKindException if a peer is too old for the deltas
    */
   public WriteBatch.Applied apply(List<Delta> deltas, WriteBatch batch) throws RefusedException {
+    List<String> peers = peers();
     for (Delta delta : deltas) {
-      if (delta.to() > batch.version(delta.origin()) && delta.since() > 0) {
-        batch.require(delta.since());
+      int since = delta.to() > batch.version(delta.origin()) ? delta.since() : 0;
+      for (String peer : peers) {
+        int spoken = gossip.highestVersion(peer);
+        // A peer that this node has never met may be the file's own.
+        if (spoken > 0 && spoken < since) {
+          throw new UnknownKindException(peer, since);
+        }
       }
       leaveIfOutgrown(delta.origin(), delta.to(), batch);
     }
@@ -163,11 +171,13 @@ public final class Imports {
    *
    * @param reconciled whether its node held no deleted values
    */
-  public void finish(boolean reconciled, WriteBatch batch) {
+  public void finish(VersionVector file, boolean reconciled, WriteBatch batch) {
     if (reconciled && peers().isEmpty()) {
-      batch.result().unreconciled().asMap().keySet().forEach(batch.pruner()::reconciled);
+      batch.result().unreconciled().asMap().entrySet().stream()
+          .filter(mark -> mark.getValue() <= file.get(mark.getKey()))
+          .forEach(mark -> batch.pruner().reconciled(mark.getKey()));
     }
-    if (awaited != null && batch.version(awaited.origin()) >= awaited.version()) {
+    if (awaited != null && awaited.isCoveredBy(file)) {
       batch.attach(new LocalRecord(RECORD, null));
       gossip
           .turn()

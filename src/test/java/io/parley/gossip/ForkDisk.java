@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** An undamaged store in memory, with its local records. */
-final class ForkDisk implements RepairStore, LocalRecord.Source {
+public final class ForkDisk implements RepairStore, LocalRecord.Source {
   final MemoryStore store;
   final Map<String, String> records;
 
-  ForkDisk(MemoryStore store, Map<String, String> records) {
+  public ForkDisk(MemoryStore store, Map<String, String> records) {
     this.store = store;
     this.records = new TreeMap<>(records);
   }

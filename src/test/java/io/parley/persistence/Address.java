@@ -24,7 +24,7 @@ public record Address(String url, String user, String password) {
   }
 
   /** A new, empty database of the PostgreSQL server that tests share. */
-  static Address postgres() throws SQLException {
+  public static Address postgres() throws SQLException {
     PostgresServer server = SharedPostgres.server();
     return new Address(server.url(server.createDatabase()), server.user(), server.password());
   }

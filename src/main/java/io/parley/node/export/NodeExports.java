@@ -10,6 +10,7 @@ import io.parley.head.HeadsState;
 import io.parley.head.LogTiles;
 import io.parley.head.PublicKeys;
 import io.parley.node.checkpoint.StateStorage;
+import io.parley.node.config.ArchiveSettings;
 import io.parley.node.config.Limit;
 import io.parley.node.config.Settings;
 import io.parley.node.error.ReplicationException;
@@ -57,11 +58,13 @@ public final class NodeExports implements ExportHost {
   private final Parts parts;
   private final Writer writer;
   private final StorageLimits limits;
+  private final boolean hasArchive;
 
   public NodeExports(Settings settings, Parts parts) {
     this.parts = parts;
     this.writer = parts.writer();
     this.limits = StorageLimits.of(settings);
+    this.hasArchive = settings.get(ArchiveSettings.URL).isPresent();
   }
 
   /** For the node's status. */
@@ -80,6 +83,11 @@ public final class NodeExports implements ExportHost {
   @Override
   public Imports imports() {
     return parts.imports();
+  }
+
+  @Override
+  public boolean hasArchive() {
+    return hasArchive;
   }
 
   @Override

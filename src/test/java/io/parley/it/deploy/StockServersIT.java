@@ -38,6 +38,13 @@ class StockServersIT {
       logIn(server);
       appendAndReadAll(server);
       assertTrue(server.log().contains(EMBEDDED));
+      // Beyond max-post-size.
+      assertEquals(
+          0,
+          call(server, "/replica/import", " ".repeat(20 << 20))
+              .expect(400)
+              .json()
+              .getInt("position"));
       assertFalse(server.log().contains("\tat "), "a stack trace in the log");
 
       server.kill();

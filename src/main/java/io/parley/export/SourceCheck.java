@@ -1,0 +1,59 @@
+package io.parley.export;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.merkle.SetHash;
+import io.parley.replica.NamedCell;
+import io.parley.replica.OriginPages;
+import io.parley.replica.OriginState;
+import io.parley.replica.ReplicaState;
+import java.util.Collections;
+import java.util.List;
+
+/** Looks for what an importing node would take for deleted or lost, although a peer may have it. */
+final class SourceCheck {
+  private static final int MAX_PAUSES = 50;
+
+  private SourceCheck() {}
+
+  /** Waits until records explain the absent bodies in the logs that are to be exported. */
+  static void awaitBodies(ExportHost host, VersionVector after) {
+    for (int pauses = 0; ; pauses++) {
+      ReplicaState state = host.read(() -> host.replica().state());
+      if (Collections.disjoint(
+          state.unverified().asMap().keySet(), state.version().above(after).keySet())) {
+        return;
+      }
+      if (pauses == MAX_PAUSES) {
+        throw new ExportException(
+            ExportException.Kind.UNAVAILABLE,
+            0,
+            "this node still waits for bodies or their records; let it finish its catch-up or import");
+      }
+      host.pause();
+    }
+  }
+
+  /** Compares an origin's named cells with their hash, unless they change meanwhile. */
+  static void requireAllCells(ExportHost host, Origin origin, long position) {
+    OriginState before = host.read(() -> host.replica().state().of(origin));
+    OriginPages.Read<NamedCell> read =
+        (same, after, upTo, max, bytes) ->
+            host.read(() -> host.replica().store().named(same, after, upTo, max, bytes));
+    SetHash sum = SetHash.empty();
+    for (List<NamedCell> page : OriginPages.of(read, before)) {
+      for (NamedCell cell : page) {
+        sum = cell.live() ? sum.add(cell.canonical()) : sum;
+      }
+    }
+    if (!sum.equals(before.cells())
+        && host.read(() -> host.replica().state().of(origin).cells()).equals(before.cells())) {
+      throw new ExportException(
+          ExportException.Kind.UNAVAILABLE,
+          position,
+          "the stored cells of "
+              + origin
+              + " do not match their hash; verify this node, or export at another one");
+    }
+  }
+}
