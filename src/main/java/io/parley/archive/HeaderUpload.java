@@ -126,10 +126,12 @@ final class HeaderUpload {
       return head.size() < log.pruning().firstSequence()
           || node.localTiles.tree(log.origin(), head.size()).root().equals(head.root());
     }
-    return size == 0
+    // Only whole blocks are uploaded now, and their hashes outlive the expiry of the headers.
+    long whole = size - size % Tile.WIDTH;
+    return whole == 0
         || new TiledTree(tile -> download(log.origin(), tile), head.size())
-            .consistency(size)
-            .verify(log.log().root(), head.root());
+            .consistency(whole)
+            .verify(node.localTiles.tree(log.origin(), whole).root(), head.root());
   }
 
   private List<Hash> download(Origin origin, Tile tile) {
