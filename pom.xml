@@ -1117,7 +1117,6 @@
                 <patternset id="core.packages">
                   <include name="io/parley/archive/**"/>
                   <exclude name="io/parley/archive/store/**"/>
-                  <include name="io/parley/export/**"/>
                   <include name="io/parley/checkpoint/**"/>
                   <include name="io/parley/crdt/**"/>
                   <include name="io/parley/export/**"/>
@@ -1628,7 +1627,6 @@
                 <include>io/parley/crdt/**</include>
                 <include>io/parley/merkle/**</include>
                 <include>io/parley/replica/**</include>
-                <include>io/parley/export/**</include>
                 <include>io/parley/gossip/**</include>
                 <include>io/parley/limit/**</include>
                 <include>io/parley/local/**</include>
