@@ -5660,6 +5660,7 @@ components:
         age:
           type: string
           description: How long ago the first of them was written, an ISO 8601 duration
+        estimated: {type: boolean, description: True if both figures include an estimate for archived entries}
     History:
       type: object
       required: [step, time, writes, answerMedian, answerP99, commitMedian, commitP99, convergenceMedian, convergenceP99, sent, sentBytes, received, receivedBytes, refused, refusedByReason]

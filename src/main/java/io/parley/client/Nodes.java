@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -264,14 +265,18 @@ final class Nodes {
     long turn = turn(round).toNanos();
     long left = end - System.nanoTime();
     Duration patience = Duration.ofNanos(Math.max(1_000_000, Math.min(turn, left)));
+    AtomicBoolean ended = new AtomicBoolean();
+    BooleanSupplier ready =
+        path.startsWith("log/") ? probeIfSlow(lane, patience, ended) : () -> false;
     return calls
         .read(lane.node(), path, body, patience, large ? Duration.ofNanos(left) : patience)
         .handle(
             (answer, failure) -> {
+              ended.set(true);
               if (answer != null) {
                 calls.shown(answer);
                 lane.hasRead();
-              } else if (left >= turn || Calls.neverArrived(failure)) {
+              } else if ((left >= turn && !ready.getAsBoolean()) || Calls.neverArrived(failure)) {
                 lane.failedToAnswer();
               }
               return new Read(answer, failure);
@@ -294,6 +299,23 @@ final class Nodes {
                   .after(all ? PAUSE : Duration.ZERO)
                   .thenCompose(later -> read(path, body, large, isOver, choice, attempt + 1, end));
             });
+  }
+
+  /**
+   * A node whose read waits for the archive still takes writes. The result says if it was ready.
+   */
+  private BooleanSupplier probeIfSlow(Lane lane, Duration limit, AtomicBoolean ended) {
+    AtomicBoolean ready = new AtomicBoolean();
+    var unused =
+        calls
+            .after(limit.dividedBy(2))
+            .thenCompose(
+                later ->
+                    ended.get() || isClosed()
+                        ? CompletableFuture.completedFuture(false)
+                        : lane.route().probe())
+            .thenAccept(ready::set);
+    return ready::get;
   }
 
   boolean isClosed() {

@@ -14,6 +14,8 @@ import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
 import io.parley.client.Codec;
+import io.parley.client.CursorStore;
+import io.parley.client.LogConsumer;
 import io.parley.client.Parley;
 import io.parley.client.Processor;
 import io.parley.client.ProcessorBuilder;
@@ -30,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -73,6 +76,13 @@ class ProcessorNetworkTest {
     first.stop(0);
     second.stop(0);
     threads.shutdownNow();
+  }
+
+  private Parley connect(Duration timeout) {
+    return Parley.at(address(first), address(second))
+        .login("test", "test")
+        .timeout(timeout)
+        .connect();
   }
 
   private static URI address(HttpServer server) {
@@ -267,6 +277,67 @@ class ProcessorNetworkTest {
       assertTrue(
           message.contains("feature \"groups\"") && message.contains(address(first).toString()),
           message);
+    }
+  }
+
+  private static boolean isAt(String node, Call call) {
+    return call.request().uri().getHost().equals(MemoryNodes.address(node).getHost());
+  }
+
+  @Test
+  void aProcessorLeavesANodeThatCannotReadTheArchiveAndWritesStay() {
+    fault =
+        (call, reply) ->
+            call.matches("POST groups/g/members/*/poll") && isAt("n1", call)
+                ? problem(ProblemKind.ARCHIVE_UNAVAILABLE, call)
+                : reply;
+    Processor processor = counting();
+    handle(processor, "a");
+    handle(processor, "a");
+    assertEquals(Map.of("a", 2L), client.group("g").read(TOTALS));
+    assertTrue(requests.stream().noneMatch(call -> call.matches("POST batch") && isAt("n2", call)));
+  }
+
+  @Test
+  void aConsumerOutlastsAnOutageOfTheArchive() {
+    ProcessorsContract.append(client.stream("usage"), "a");
+    fault =
+        (call, reply) ->
+            call.matches("GET log/feed") && calls.incrementAndGet() < 20
+                ? problem(ProblemKind.ARCHIVE_UNAVAILABLE, call)
+                : reply;
+    CompletableFuture<Integer> handled = new CompletableFuture<>();
+    try (Parley brief = connect(Duration.ofMillis(400));
+        LogConsumer consumer =
+            brief
+                .log()
+                .consumer(CursorStore.inMemory(), entries -> handled.complete(entries.size()))) {
+      threads.execute(consumer);
+      assertEquals(1, handled.join());
+    }
+  }
+
+  @Test
+  void aReadThatWaitsForTheArchiveDoesNotMoveWrites() {
+    CompletableFuture<Boolean> over = new CompletableFuture<>();
+    // Once the read has moved on, a node that was marked as down could not recover.
+    fault =
+        (call, reply) -> {
+          if (isAt("n1", call)
+              && (call.matches("GET log/feed")
+                  || (call.matches("GET status") && sizes("GET log/feed").size() > 1))) {
+            over.join();
+          }
+          return reply;
+        };
+    try (Parley brief = connect(Duration.ofSeconds(6))) {
+      ProcessorsContract.append(brief.stream("usage"), "a");
+      assertEquals(1, brief.log().read("", 1).entries().size());
+      ProcessorsContract.append(brief.stream("usage"), "b");
+      assertTrue(
+          requests.stream().noneMatch(call -> call.matches("POST batch") && isAt("n2", call)));
+    } finally {
+      over.complete(true);
     }
   }
 }

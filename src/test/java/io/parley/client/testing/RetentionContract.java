@@ -249,4 +249,14 @@ public interface RetentionContract extends ClientContract {
     register.create("d");
     assertThrows(IllegalArgumentException.class, () -> register.expiringAfter(Duration.ZERO));
   }
+
+  @Test
+  default void anArchivePolicyOutlastsOtherChanges() {
+    StreamRetention retention = client("n1").retention(name("s"));
+    RetentionLimits local = RetentionLimits.ofAge(Duration.ofDays(7));
+    assertEquals(local, retention.archive(local).archive());
+    retention.withLevel(ReplicationLevel.ALL).forbidErasure();
+    assertEquals(local, client("n3").retention(name("s")).policy().archive());
+    assertEquals(RetentionLimits.NONE, retention.archive(RetentionLimits.NONE).archive());
+  }
 }

@@ -44,8 +44,8 @@ public final class PolledNode implements Writes {
                 getClass().getClassLoader(),
                 new Class<?>[] {LogIndex.class},
                 (proxy, method, arguments) -> {
-                  if (method.getName().equals("generation")) {
-                    return ((MemoryStore) replica.store()).index().generation();
+                  if (Set.of("generation", "cuts", "earliest").contains(method.getName())) {
+                    return method.invoke(((MemoryStore) replica.store()).index(), arguments);
                   }
                   indexReads++;
                   if (indexFailure != null) {
