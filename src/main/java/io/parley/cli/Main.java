@@ -117,11 +117,13 @@ public final class Main implements Terminal.Owner {
                 + (command.getParent() == null ? "; put options after the command" : "");
       } else if (command.getSubcommands().isEmpty()) {
         message = "too many arguments";
+      } else {
+        message = "Unknown command: '" + first + "'";
       }
     }
     terminal.error("error: " + message);
-    UnmatchedArgumentException.printSuggestions(failure, command.getErr());
-    if (command.getParent() == null) {
+    boolean suggested = UnmatchedArgumentException.printSuggestions(failure, command.getErr());
+    if (command.getParent() == null && !suggested) {
       command.usage(command.getErr());
     } else {
       terminal.error("Usage: " + command.getHelp().synopsis(0).strip().replaceAll("\\s+", " "));

@@ -118,6 +118,8 @@ public final class AppendCommand extends NodeCommand {
   }
 
   private void append(InputStream in, long size) throws IOException {
+    // A wrong URL or login must fail before a pipe's lines are consumed.
+    api().get("/status");
     Resumption resumption =
         source == null ? null : new Resumption(api(), stream, source, !unchecked);
     BatchSender sender = new BatchSender(api(), stream, resumption, nodes, batch);

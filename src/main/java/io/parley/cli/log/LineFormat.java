@@ -49,13 +49,16 @@ final class LineFormat {
   private static BadLineException notJson(long number, String line) {
     String shown = line.length() > 60 ? line.substring(0, 60) + "..." : line;
     return new BadLineException(
-        number,
-        "got %s, want one JSON value (%s)"
-            .formatted(
-                shown,
-                line.matches("[\\[{ ]+")
-                    ? "put each on one line, as jq -c does"
-                    : "for plain lines, add --text"));
+        number, "got %s, want one JSON value (%s)".formatted(shown, advice(line)));
+  }
+
+  private static String advice(String line) {
+    if (line.matches("[\\[{ ]+") || line.endsWith("},")) {
+      return "put each on a line of its own with jq -c, or an array's items with jq -c '.[]'";
+    }
+    return line.startsWith("{")
+        ? "check quotes, commas and the line's end; NaN and Infinity are not JSON"
+        : "for plain lines, add --text";
   }
 
   private static String keyIn(JsonElement value, String field, long number) {

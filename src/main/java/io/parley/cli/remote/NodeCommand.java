@@ -39,7 +39,7 @@ public abstract class NodeCommand implements Callable<Integer> {
     @Option(
         names = "--url",
         paramLabel = "URL",
-        description = "The node (default: PARLEY_URL, or " + DEFAULT_URL + ").")
+        description = "The node (default: PARLEY_URL, or%n" + DEFAULT_URL + ").")
     @Nullable String url;
 
     @ArgGroup(validate = false)

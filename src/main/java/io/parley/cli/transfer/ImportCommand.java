@@ -50,10 +50,10 @@ public final class ImportCommand extends TransferCommand {
       Fields result = api().retrying(() -> upload(size));
       report(result, "Imported the export of %s into %s".formatted(result.text("node"), node));
     } catch (ApiException e) {
-      // The node verifies more than the check here, such as signatures.
+      // The node verifies more than the check here, such as the roots of the logs.
       throw new CommandException(
           e.is("serialisation") ? Exit.FAILED : e.exit,
-          e.getMessage().replace("?foreign=true", "--foreign"),
+          e.getMessage().replace("foreign=true", "--foreign"),
           e);
     } catch (IOException e) {
       throw CommandException.file(file, e);

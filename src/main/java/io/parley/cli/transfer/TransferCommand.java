@@ -37,7 +37,9 @@ abstract class TransferCommand extends NodeCommand {
         () -> {
           terminal().print(headline);
           Table facts = new Table();
-          facts.row("entries", Units.number(result.number("entries")));
+          facts.row(
+              "entries",
+              Units.number(result.number("entries")) + (result.has("skipped") ? " new" : ""));
           addUnlessZero(facts, "values", result.number("cells"), "");
           addUnlessZero(facts, "states", result.number("states"), " of checkpoints");
           addUnlessZero(
@@ -51,9 +53,9 @@ abstract class TransferCommand extends NodeCommand {
               " entries that no signed head covers");
           addUnlessZero(
               facts,
-              "not in file",
+              "archived",
               result.number("archivedEntries"),
-              " entries that are only in the archive");
+              " entries, whose bodies may be only in the archive");
           addUnlessZero(facts, "not in file", result.number("missingStates"), " checkpoint states");
           facts.row("cursor", result.text("cursor"));
           facts.print(terminal());
