@@ -1,5 +1,6 @@
 package io.parley.gossip;
 
+import io.parley.replica.Changes;
 import io.parley.archive.ArchiveReader;
 import io.parley.archive.Archiver;
 import io.parley.archive.MemoryObjects;
@@ -33,15 +34,18 @@ final class ArchiveMachine {
   /** Counts down before and after each commit, and fails the one at which it reaches 0. */
   int failsIn;
 
+Consumer<Changes> committing = changes -> {};
+Runnable failed = () -> {};
+
   private final MemoryObjects objects;
-  private final ArchiveChecker checker;
+  
   private MemoryHeadStore signed = new MemoryHeadStore();
   private Cleaner cleaner;
 
-  ArchiveMachine(String id, MemoryObjects objects, ArchiveChecker checker) {
+  ArchiveMachine(String id, MemoryObjects objects) {
     this.id = id;
     this.objects = objects;
-    this.checker = checker;
+    
   }
 
   void start(long seed, long elapsed) {
@@ -51,7 +55,7 @@ final class ArchiveMachine {
     store.beforeCommit(
         changes -> {
           mayFail();
-          checker.committing(this, changes);
+          committing.accept(changes);
         });
     server = new Server(id, store, seed);
     server.versions = versions;
@@ -97,7 +101,7 @@ final class ArchiveMachine {
     try {
       server.turn(work);
     } catch (StoreException e) {
-      checker.count("commit failed");
+      failed.run();
       server.committer.refresh();
     }
   }
