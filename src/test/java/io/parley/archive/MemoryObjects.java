@@ -1,6 +1,5 @@
 package io.parley.archive;
 
-import io.parley.client.Stored;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,7 @@
 package io.parley.gossip;
 
+import java.util.Set;
+import java.util.HashSet;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
@@ -21,7 +23,12 @@ final class ArchiveConsumer {
   private final ArchiveChecker checker;
   private final EntryFilter filter;
   private final Map<Object, Entry> delivered = new HashMap<>();
-  private VersionVector cursor = VersionVector.EMPTY;
+  
+
+/** Expired events that it has passed knowingly. Their other copies are duplicates. */
+private final Set<Object> missed = new HashSet<>();
+
+private VersionVector cursor = VersionVector.EMPTY;
 
   ArchiveConsumer(ArchiveChecker checker, EntryFilter filter) {
     this.checker = checker;
@@ -95,9 +102,10 @@ final class ArchiveConsumer {
     for (Entry entry : checker.written()) {
       EntryRef ref = EntryRef.of(entry);
       if (ref.isCoveredBy(next) && !ref.isCoveredBy(cursor) && filter.matches(entry)) {
-        Entry copy = delivered.get(event(entry));
+        if (mayMissExpired && checker.records.expires(entry)) { missed.add(event(entry)); }
+Entry copy = delivered.get(event(entry));
         Violation.unless(
-            copy != null || isHidden(entry) || (mayMissExpired && checker.records.expires(entry)),
+            copy != null || isHidden(entry) || missed.contains(event(entry)),
             "I22 skipped: %s (expired: %s) from %s to %s with %s",
             entry,
             checker.records.expires(entry),

@@ -98,12 +98,21 @@ class ArchiveRestoreTest {
 
   /** The backup itself has the last 232 bodies. */
   @ParameterizedTest
-  @CsvSource({"100, false, 900", "512, false, 488", "600, false, 400", "600, true, 400", "2000, false, 232"})
-  void whatHasExpiredSinceStaysExpired(int later, boolean withLastingStream, int left) {
-    backUp(BACKED_UP, withLastingStream);
+  @CsvSource({"512, 488", "2000, 232"})
+  void whatHasExpiredSinceStaysExpired(int later, int left) { backUp(BACKED_UP, false);
     append(STREAM, later);
     restore();
     assertEquals(left, bodies());
     assertNull(node.archiver.status().problem());
   }
+
+@ParameterizedTest
+@CsvSource({"100, false", "600, false", "600, true"})
+void bodiesThatExpiredWithoutTheirHeadersFailUntilTheyExpireAgain(int later, boolean withLastingStream) {
+backUp(BACKED_UP, withLastingStream); append(STREAM, later); restore();
+assertThrows(ArchiveException.class, this::bodies);
+append(STREAM, later);
+assertEquals(BACKED_UP, bodies());
+assertNull(node.archiver.status().problem());
+}
 }

@@ -1,5 +1,10 @@
 package io.parley.gossip;
 
+import io.parley.replica.ArchiveCell;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import io.parley.replica.EntryRef;
+import io.parley.crdt.InvalidInputException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
@@ -134,4 +139,15 @@ class ReissueTest {
       }
     }
   }
+
+@Test void archivedEntriesAreNotRestamped() {
+join();
+owner.turn(batch -> {
+Entry entry = batch.append("a/b", new byte[1]);
+batch.write(stamp -> new ArchiveCell(stamp, entry.stream(), EntryRef.of(entry), entry.timestamp(), entry.version(), entry.timestamp(), 1, 1));
+}, DAY);
+String message = assertThrows(InvalidInputException.class, this::restamp).getMessage();
+assertTrue(message.contains("archived"), message);
+assertEquals(1, signing.size(old));
+}
 }
