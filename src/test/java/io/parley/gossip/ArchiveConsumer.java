@@ -1,7 +1,5 @@
 package io.parley.gossip;
 
-import java.util.Set;
-import java.util.HashSet;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
@@ -12,8 +10,10 @@ import io.parley.replica.ReplicaState;
 import io.parley.retention.CutCursors;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reads through the archive at changing nodes. It must get each identity once, and be told when it
@@ -23,12 +23,11 @@ final class ArchiveConsumer {
   private final ArchiveChecker checker;
   private final EntryFilter filter;
   private final Map<Object, Entry> delivered = new HashMap<>();
-  
 
-/** Expired events that it has passed knowingly. Their other copies are duplicates. */
-private final Set<Object> missed = new HashSet<>();
+  /** Expired events that it has passed knowingly. Their other copies are duplicates. */
+  private final Set<Object> missed = new HashSet<>();
 
-private VersionVector cursor = VersionVector.EMPTY;
+  private VersionVector cursor = VersionVector.EMPTY;
 
   ArchiveConsumer(ArchiveChecker checker, EntryFilter filter) {
     this.checker = checker;
@@ -102,8 +101,10 @@ private VersionVector cursor = VersionVector.EMPTY;
     for (Entry entry : checker.written()) {
       EntryRef ref = EntryRef.of(entry);
       if (ref.isCoveredBy(next) && !ref.isCoveredBy(cursor) && filter.matches(entry)) {
-        if (mayMissExpired && checker.records.expires(entry)) { missed.add(event(entry)); }
-Entry copy = delivered.get(event(entry));
+        if (mayMissExpired && checker.records.expires(entry)) {
+          missed.add(event(entry));
+        }
+        Entry copy = delivered.get(event(entry));
         Violation.unless(
             copy != null || isHidden(entry) || missed.contains(event(entry)),
             "I22 skipped: %s (expired: %s) from %s to %s with %s",

@@ -1,6 +1,5 @@
 package io.parley.gossip;
 
-import io.parley.replica.Changes;
 import io.parley.archive.ArchiveReader;
 import io.parley.archive.Archiver;
 import io.parley.archive.MemoryObjects;
@@ -8,6 +7,7 @@ import io.parley.local.MemoryHeadStore;
 import io.parley.local.MemoryStore;
 import io.parley.local.MemoryTiles;
 import io.parley.replica.ArchiveCell;
+import io.parley.replica.Changes;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
@@ -34,18 +34,17 @@ final class ArchiveMachine {
   /** Counts down before and after each commit, and fails the one at which it reaches 0. */
   int failsIn;
 
-Consumer<Changes> committing = changes -> {};
-Runnable failed = () -> {};
+  Consumer<Changes> committing = changes -> {};
+  Runnable failed = () -> {};
 
   private final MemoryObjects objects;
-  
+
   private MemoryHeadStore signed = new MemoryHeadStore();
   private Cleaner cleaner;
 
   ArchiveMachine(String id, MemoryObjects objects) {
     this.id = id;
     this.objects = objects;
-    
   }
 
   void start(long seed, long elapsed) {

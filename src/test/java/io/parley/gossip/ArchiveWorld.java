@@ -174,7 +174,9 @@ final class ArchiveWorld {
   }
 
   private void join(ProtocolVersions versions) {
-    ArchiveMachine machine = new ArchiveMachine("n" + machines.size(), objects); machine.committing = changes -> checker.committing(machine, changes); machine.failed = () -> checker.count("commit failed");
+    ArchiveMachine machine = new ArchiveMachine("n" + machines.size(), objects);
+    machine.committing = changes -> checker.committing(machine, changes);
+    machine.failed = () -> checker.count("commit failed");
     machine.versions = versions;
     machines.add(machine);
     restart(machine);

@@ -1,15 +1,15 @@
 package io.parley.gossip;
 
-import io.parley.replica.ArchiveCell;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.ForkWorld.Node;
 import io.parley.replica.Absence;
+import io.parley.replica.ArchiveCell;
 import io.parley.replica.Counters;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
@@ -378,24 +378,36 @@ class PrunedForkTest {
     world.await("the hard limit", () -> !forked.entries().get(0).hasBody());
   }
 
-@Test void aSideWithArchivedEntriesIsNotGivenUp() {
-common(batch -> append(batch, "s", "common"));
-kept(batch -> append(batch, "s", "kept"));
-forked.write(batch -> archived(batch, "archived"));
-String message = assertThrows(ForkRefusedException.class, this::resolve).getMessage();
-assertTrue(message.contains("has archived entries"), message);
-}
+  @Test
+  void aSideWithArchivedEntriesIsNotGivenUp() {
+    common(batch -> append(batch, "s", "common"));
+    kept(batch -> append(batch, "s", "kept"));
+    forked.write(batch -> archived(batch, "archived"));
+    String message = assertThrows(ForkRefusedException.class, this::resolve).getMessage();
+    assertTrue(message.contains("has archived entries"), message);
+  }
 
-@Test void archivedEntriesBeforeTheForkOrOnTheKeptSideAllowItsResolution() {
-common(batch -> archived(batch, "common"));
-kept(batch -> archived(batch, "kept"));
-forked.write(batch -> append(batch, "s", "moved"));
-resolve();
-assertBodies("common", "kept", "moved");
-}
+  @Test
+  void archivedEntriesBeforeTheForkOrOnTheKeptSideAllowItsResolution() {
+    common(batch -> archived(batch, "common"));
+    kept(batch -> archived(batch, "kept"));
+    forked.write(batch -> append(batch, "s", "moved"));
+    resolve();
+    assertBodies("common", "kept", "moved");
+  }
 
-private static void archived(WriteBatch batch, String key) {
-Entry entry = append(batch, "s", key);
-batch.write(stamp -> new ArchiveCell(stamp, "s", EntryRef.of(entry), entry.timestamp(), entry.version(), entry.timestamp(), 1, 1));
-}
+  private static void archived(WriteBatch batch, String key) {
+    Entry entry = append(batch, "s", key);
+    batch.write(
+        stamp ->
+            new ArchiveCell(
+                stamp,
+                "s",
+                EntryRef.of(entry),
+                entry.timestamp(),
+                entry.version(),
+                entry.timestamp(),
+                1,
+                1));
+  }
 }

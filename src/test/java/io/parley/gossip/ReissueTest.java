@@ -1,19 +1,19 @@
 package io.parley.gossip;
 
-import io.parley.replica.ArchiveCell;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.parley.replica.EntryRef;
-import io.parley.crdt.InvalidInputException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.local.MemoryStore;
+import io.parley.replica.ArchiveCell;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
 import io.parley.replica.Feed;
 import io.parley.replica.Identity;
 import io.parley.replica.LostWrites;
@@ -140,14 +140,27 @@ class ReissueTest {
     }
   }
 
-@Test void archivedEntriesAreNotRestamped() {
-join();
-owner.turn(batch -> {
-Entry entry = batch.append("a/b", new byte[1]);
-batch.write(stamp -> new ArchiveCell(stamp, entry.stream(), EntryRef.of(entry), entry.timestamp(), entry.version(), entry.timestamp(), 1, 1));
-}, DAY);
-String message = assertThrows(InvalidInputException.class, this::restamp).getMessage();
-assertTrue(message.contains("archived"), message);
-assertEquals(1, signing.size(old));
-}
+  @Test
+  void archivedEntriesAreNotRestamped() {
+    join();
+    owner.turn(
+        batch -> {
+          Entry entry = batch.append("a/b", new byte[1]);
+          batch.write(
+              stamp ->
+                  new ArchiveCell(
+                      stamp,
+                      entry.stream(),
+                      EntryRef.of(entry),
+                      entry.timestamp(),
+                      entry.version(),
+                      entry.timestamp(),
+                      1,
+                      1));
+        },
+        DAY);
+    String message = assertThrows(InvalidInputException.class, this::restamp).getMessage();
+    assertTrue(message.contains("archived"), message);
+    assertEquals(1, signing.size(old));
+  }
 }

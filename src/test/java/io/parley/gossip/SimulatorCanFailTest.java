@@ -186,23 +186,31 @@ class SimulatorCanFailTest {
     assertNoticed(RetentionWorld.class, "I19 .* without a record", 0);
   }
 
-  @Test void aBodyThatIsDroppedWithoutAnUploadIsNoticed() throws Exception {
-core.omits(Class.forName("io.parley.archive.BodyUpload"), "ensure");
-assertNoticed(ArchiveWorld.class, "I22 a node has dropped", 9); }
+  @Test
+  void aBodyThatIsDroppedWithoutAnUploadIsNoticed() throws Exception {
+    core.omits(Class.forName("io.parley.archive.BodyUpload"), "ensure");
+    assertNoticed(ArchiveWorld.class, "I22 a node has dropped", 9);
+  }
 
-@Test void aCheckpointWithoutItsTilesIsNoticed() throws Exception {
-core.omits(Class.forName("io.parley.archive.HeaderUpload"), "tile");
-assertNoticed(ArchiveWorld.class, "I22 the checkpoint needs", 9); }
+  @Test
+  void aCheckpointWithoutItsTilesIsNoticed() throws Exception {
+    core.omits(Class.forName("io.parley.archive.HeaderUpload"), "tile");
+    assertNoticed(ArchiveWorld.class, "I22 the checkpoint needs", 9);
+  }
 
-@Test void aFeedThatSkipsTheArchiveIsNoticed() throws Exception {
-core.returns(Class.forName("io.parley.archive.ArchiveIndex"), "unindexed", 0L);
-assertNoticed(ArchiveWorld.class, "I22 skipped", 9); }
+  @Test
+  void aFeedThatSkipsTheArchiveIsNoticed() throws Exception {
+    core.returns(Class.forName("io.parley.archive.ArchiveIndex"), "unindexed", 0L);
+    assertNoticed(ArchiveWorld.class, "I22 skipped", 9);
+  }
 
-@Test void anErasureThatMissesTheArchiveIsNoticed() throws Exception {
-core.omits(Class.forName("io.parley.archive.ErasureSweep"), "erase");
-assertNoticed(ArchiveWorld.class, "keeps the erased", 9); }
+  @Test
+  void anErasureThatMissesTheArchiveIsNoticed() throws Exception {
+    core.omits(Class.forName("io.parley.archive.ErasureSweep"), "erase");
+    assertNoticed(ArchiveWorld.class, "keeps the erased", 9);
+  }
 
-private void assertNoticed(String violation) throws Exception {
+  private void assertNoticed(String violation) throws Exception {
     assertNoticed(violation, 0);
   }
 
