@@ -42,7 +42,7 @@ class AuditTest extends AuditFixture {
           .expect(
               0,
               "grew from " + old + ",",
-              " " + (size == 2 ? "1 entry" : (size - old) + " entries") + " checked");
+              " " + (size - old == 1 ? "1 entry" : (size - old) + " entries") + " checked");
       old = size;
     }
   }

@@ -183,6 +183,10 @@ public final class S3Store implements ObjectStore, AutoCloseable {
   @Override
   public List<String> list(String prefix, String after, int max) {
     Keys.requirePrefix(prefix);
+    if (after.compareTo(prefix) > 0 && !after.startsWith(prefix)) {
+      // SeaweedFS would answer with keys outside the prefix.
+      return List.of();
+    }
     List<String> keys = new ArrayList<>();
     ListObjectsV2Request.Builder request =
         ListObjectsV2Request.builder()
@@ -195,7 +199,9 @@ public final class S3Store implements ObjectStore, AutoCloseable {
         request.continuationToken(token).maxKeys(Math.min(PAGE, max - keys.size()));
         ListObjectsV2Response page = client.listObjectsV2(request.build());
         page.contents().stream()
-            .map(object -> object.key().substring(root.length()))
+            .map(object -> object.key())
+            .filter(key -> key.startsWith(root + prefix))
+            .map(key -> key.substring(root.length()))
             .filter(Keys::isValid)
             .forEach(keys::add);
         if (page.isTruncated() == null) {

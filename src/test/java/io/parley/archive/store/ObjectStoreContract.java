@@ -1,5 +1,6 @@
 package io.parley.archive.store;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -163,18 +164,22 @@ abstract class ObjectStoreContract {
     // No bare name of a folder: SeaweedFS would skip its contents.
     Collections.addAll(
         points, "", "0", "a/", "a/~", "a/b/", "a/b/~", "a/c/d", "a0", "~~", "a/b/\uffff");
+    List<Executable> checks = new ArrayList<>();
     for (String prefix : List.of("", "a/", "a/b/", "none/", "z/")) {
       for (String after : points) {
         for (int max : new int[] {1, 3, 100}) {
-          assertEquals(
-              keys.stream()
-                  .filter(key -> key.startsWith(prefix) && key.compareTo(after) > 0)
-                  .limit(max)
-                  .toList(),
-              store.list(prefix, after, max),
-              max + " in " + prefix + " after " + after);
+          checks.add(
+              () ->
+                  assertEquals(
+                      keys.stream()
+                          .filter(key -> key.startsWith(prefix) && key.compareTo(after) > 0)
+                          .limit(max)
+                          .toList(),
+                      store.list(prefix, after, max),
+                      max + " in " + prefix + " after " + after));
         }
       }
     }
+    assertAll(checks);
   }
 }
