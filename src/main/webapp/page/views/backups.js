@@ -21,9 +21,6 @@ function outcome({state, percent, error}) {
 
 /** @type {(view: View, status: Backups, change: Change) => HTMLElement} */
 export function backups(view, {available, reason = '', folder, next, keep, overdue, items}, change) {
-  if (!available) {
-    return panel({title: 'Backups'}, empty('Not available', capitalised(reason)));
-  }
   const start = view.action(() => change(() => send('POST', 'backups')).then(() => 'Backup started.'));
   const rows = table(items, {
     label: 'Backups',
@@ -36,6 +33,9 @@ export function backups(view, {available, reason = '', folder, next, keep, overd
       ['Status', outcome, 'fill wide'],
     ],
   });
+  if (!available) {
+    return panel({title: 'Backups'}, empty('Not available', capitalised(reason)), items.length > 0 && rows);
+  }
   return panel(
     {
       title: 'Backups',
