@@ -191,9 +191,10 @@ export function entryPanel(view, {columns, none, draw}) {
           view.tell(follow, null);
           if (page.feed.length + String(query).length < LONGEST_CURSOR) {
             for await (const data of events(`log/events?${new URLSearchParams([...query, ['after', page.feed]])}`, signal)) {
-              // An event without data only moves the cursor.
-              if (data) {
-                add(rowOf(exact(data)));
+              // Other events move the cursor, or say why the stream ends.
+              const item = data && exact(data);
+              if (item.origin) {
+                add(rowOf(item));
               }
             }
           }

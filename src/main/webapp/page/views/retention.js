@@ -125,9 +125,10 @@ async function save(view, name, patch) {
     if (!(failure instanceof Refusal) || failure.problem.type !== 'urn:parley:problem:confirmation-required') {
       throw failure;
     }
-    const {entries, bytes, exact} = failure.problem;
+    const {entries, bytes, exact, archived} = failure.problem;
     const effect = `This drops ${exact === false ? 'at least ' : ''}${count(entries, 'entry', 'entries')} (${size(bytes)}) of ${name}.`;
-    await view.confirm('Drop entries', warning(effect, `That is the count on ${view.user.node}; all nodes drop them.`));
+    const cold = archived > 0 ? ` It drops up to ${count(archived, 'archived entry', 'archived entries')}.` : '';
+    await view.confirm('Drop entries', warning(effect + cold, `That is the count on ${view.user.node}; all nodes drop them.`));
     await send('PATCH', `${where}?confirm=true`, patch);
   }
 }
