@@ -3,7 +3,7 @@ import {el} from '../dom.js';
 import {table} from '../table.js';
 import {count, number, seconds} from '../text.js';
 import {badge, button, empty, field, footer, heading, input, loading, panel, submit, toolbar} from '../ui.js';
-import {backups} from './backups.js';
+import {backups, readBackups} from './backups.js';
 import {reachability} from './health.js';
 import {users} from './users.js';
 
@@ -11,7 +11,7 @@ import {users} from './users.js';
 /** @import {Change} from './users.js' */
 /** @typedef {{node: string, state: string, address?: string, protocol?: number}} Peer */
 
-const SOURCES = ['users?limit=1000', 'peers?limit=1000', 'gossip', 'checkpoints/policy', 'replica/verification', 'backups'];
+const SOURCES = ['users?limit=1000', 'peers?limit=1000', 'gossip', 'checkpoints/policy', 'replica/verification'];
 
 /** @param {View} view */
 export function administration(view) {
@@ -35,7 +35,8 @@ export function administration(view) {
     if (changing > 0) {
       return;
     }
-    const [accounts, nodes, settings, rules, progress, copies] = await Promise.all(SOURCES.map(where => get(where, {signal: view.signal})));
+    const {signal} = view;
+    const [copies, accounts, nodes, settings, rules, progress] = await Promise.all([readBackups(signal), ...SOURCES.map(where => get(where, {signal}))]);
     view.show(
       title(),
       users(view, accounts.items, change),

@@ -1,15 +1,22 @@
 /** This node's latest backups, and the button that starts one. */
 
-import {send} from '../client.js';
+import {get, send} from '../client.js';
 import {el} from '../dom.js';
 import {table} from '../table.js';
-import {capitalised, count, size, time} from '../text.js';
+import {count, size, time} from '../text.js';
 import {badge, button, empty, panel, timestamp} from '../ui.js';
+import {messageOf} from '../view.js';
 
 /** @import {View} from '../view.js' */
 /** @import {Change} from './users.js' */
 /** @typedef {{name: string, state: 'running' | 'complete' | 'failed', started: string, bytes: string | number, percent: number, error?: string}} Backup */
 /** @typedef {{available: boolean, reason?: string, folder?: string, next?: string, keep: number, overdue: boolean, items: Backup[]}} Backups */
+
+/**
+ * Never fails, because a folder that hangs must not hide the rest of the view.
+ * @type {(signal: AbortSignal) => Promise<Backups>}
+ */
+export const readBackups = signal => get('backups', {signal}).catch(failure => ({available: false, reason: messageOf(failure), items: []}));
 
 /** @param {Backup} backup */
 function outcome({state, percent, error}) {
@@ -20,7 +27,7 @@ function outcome({state, percent, error}) {
 }
 
 /** @type {(view: View, status: Backups, change: Change) => HTMLElement} */
-export function backups(view, {available, reason = '', folder, next, keep, overdue, items}, change) {
+export function backups(view, {available, reason, folder, next, keep, overdue, items}, change) {
   const start = view.action(() => change(() => send('POST', 'backups')).then(() => 'Backup started.'));
   const rows = table(items, {
     label: 'Backups',
@@ -34,7 +41,7 @@ export function backups(view, {available, reason = '', folder, next, keep, overd
     ],
   });
   if (!available) {
-    return panel({title: 'Backups'}, empty('Not available', capitalised(reason)), items.length > 0 && rows);
+    return panel({title: 'Backups'}, empty('Not available', reason), items.length > 0 && rows);
   }
   return panel(
     {

@@ -150,7 +150,9 @@ class CutLogViewsTest {
     logIn("administration");
     page.see(keyed("ann"), "Needs a password");
     page.seeMatch(keyed("Backups"), ".*1 backup in /b.*Overdue.*Failed\\s+The disk is full.*");
-    respond("backups", "{'available':false,'reason':'Use pg_dump'}");
+    respond("backups", "{'available':false,'reason':'Use pg_dump','items':[]}");
     page.see(keyed("Backups"), "Use pg_dump");
+    respond("backups", "{'type':'any','detail':'The folder does not respond'}");
+    page.see(keyed("Backups"), "does not respond");
   }
 }
