@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 final class StubNode implements AutoCloseable {
   private static final Path SOURCES = Path.of("src/main/webapp");
   private static final Map<String, String> TYPES =
-      Map.of("html", "text/html", "js", "text/javascript");
+      Map.of("css", "text/css", "html", "text/html", "js", "text/javascript");
 
   /**
    * By the last segment of the path. Problems, which begin with a type, and other requests get 503.
