@@ -8,6 +8,8 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntrySummary;
 import io.parley.replica.RepairStore;
 import io.parley.replica.Replica;
+import io.parley.replica.RetentionCell;
+import io.parley.replica.RetentionLimits;
 import io.parley.replica.WriteBatch;
 import java.util.HashMap;
 import java.util.List;
@@ -100,7 +102,7 @@ final class MissingBodies {
       // The record may be lost although the archive has the body. A read then finds it, or fails.
       cause =
           Optional.of(
-              entry.entry().isArchived()
+              mayBeArchived(entry.entry())
                   ? Absence.ARCHIVED
                   : new Absence(Absence.Cause.LOST, batch.now(), null));
     }
@@ -108,6 +110,12 @@ final class MissingBodies {
         .filter(one -> !one.equals(entry.absence()))
         .ifPresent(one -> batch.pruner().replace(entry, entry.entry().without(one)));
     return cause.isPresent();
+  }
+
+  /** On a peer's word alone, readers would wait for ever for an archive that may not exist. */
+  private boolean mayBeArchived(Entry entry) {
+    RetentionCell policy = replica.removals().policies().get(entry.stream());
+    return entry.isArchived() && policy != null && !policy.archive().equals(RetentionLimits.NONE);
   }
 
   private boolean isLost(EntrySummary entry) {

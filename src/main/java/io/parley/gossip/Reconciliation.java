@@ -141,7 +141,7 @@ final class Reconciliation {
         return;
       }
       Origin origin = response.delta().origin();
-      long compared = removeAbsent(response.delta(), batch);
+      long compared = reconcile(response.delta(), batch);
       comparison.left.compute(origin, (same, old) -> compared < due.get(origin) ? compared : null);
     }
     comparison.response = null;
@@ -167,7 +167,7 @@ final class Reconciliation {
   }
 
   /** Returns the version up to which it has compared. */
-  private long removeAbsent(Delta theirs, WriteBatch batch) {
+  private long reconcile(Delta theirs, WriteBatch batch) {
     long upTo = Math.min(theirs.to(), due.get(theirs.origin()));
     List<NamedCell> ours;
     try {

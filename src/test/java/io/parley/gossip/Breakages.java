@@ -188,7 +188,7 @@ public final class Breakages {
 
   /** A node keeps the cells that its peers have deleted. */
   public static final class NothingReconciled {
-    public static long removeAbsent(@Argument(0) Delta theirs) {
+    public static long reconcile(@Argument(0) Delta theirs) {
       return theirs.to();
     }
   }

@@ -149,9 +149,13 @@ final class RetentionChecker extends Checker {
         entry.hasBody()
             || isCovered(entry, records)
             || ((diskLost || peerRemoved) && entry.absence().cause() == Absence.Cause.LOST),
-        "I19 %s gives up the body of %s without a record: %s", node.id(), entry, entry.absence()); }
+        "I19 %s gives up the body of %s without a record: %s",
+        node.id(),
+        entry,
+        entry.absence());
+  }
 
-private void mayExpire(SimulatedNode node, ExpiryCell expiry) {
+  private void mayExpire(SimulatedNode node, ExpiryCell expiry) {
     EntryRef upTo = expiry.upTo();
     if (expiry.cutAt() != null) {
       world.count("expired for a jump");

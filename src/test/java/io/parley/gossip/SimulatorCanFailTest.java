@@ -176,7 +176,7 @@ class SimulatorCanFailTest {
 
   @Test
   void aDeletedValueThatSurvivesAtAReturningNodeIsNoticed() throws Exception {
-    core.replace(Reconciliation.class, "removeAbsent", Breakages.NothingReconciled.class);
+    core.replace(Reconciliation.class, "reconcile", Breakages.NothingReconciled.class);
     assertNoticed(RetentionWorld.class, "not equal|equal false|I20", 0);
   }
 
