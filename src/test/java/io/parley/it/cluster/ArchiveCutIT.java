@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.ClusterOperationSuite;
 import io.parley.it.Tier;
+import io.parley.it.server.Ports;
 import io.parley.it.server.Server;
 import io.parley.it.server.ServerSetup;
 import io.parley.it.support.ArchivedStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.jboss.arquillian.container.test.api.ContainerController;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.ArquillianExtension;
@@ -29,7 +31,14 @@ class ArchiveCutIT {
 
   @Test
   void everyReadButTheListsReachesBelowTheCut() throws IOException {
-    Server server = new Server("n1", ServerSetup.of("payara"), containers);
+    // Archiving would wait for any other member.
+    Map<String, String> alone =
+        Map.of("parley.hazelcast.members", "127.0.0.1:" + Ports.of("n1", "hazelcast").number());
+    Server server =
+        new Server(
+            "n1",
+            new ServerSetup("payara", ServerSetup.of("payara").installation(), alone),
+            containers);
     try {
       ArchivedStream stream = new ArchivedStream(Cluster.started(List.of(server)).client(0));
       eventually(

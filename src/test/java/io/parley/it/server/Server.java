@@ -44,7 +44,7 @@ public final class Server {
     this.setup = setup;
     this.containers = containers;
     Map<String, String> settings = new HashMap<>(setup.settings());
-    settings.put(
+    settings.putIfAbsent(
         "parley.hazelcast.members",
         Stream.of("n1", "n2", "n3")
             .map(member -> "127.0.0.1:" + Ports.of(member, "hazelcast").number())

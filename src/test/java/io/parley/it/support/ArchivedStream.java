@@ -43,10 +43,17 @@ public final class ArchivedStream {
     origin = oldest.getString("origin");
     first = oldest.getInt("sequence");
     send("PATCH", stream, "{'archive':{'entries':1}}").expect(200);
-    // The index loses the keys together with the bodies.
+    awaitMoved(node);
+  }
+
+  /** The index loses the keys together with the bodies. */
+  public void awaitMoved(NodeClient at) {
     eventually(
         "the bodies have moved",
-        () -> items(get("/log/entries?limit=1&key=" + name)).get(0).getInt("sequence"),
+        () ->
+            items(at.call("GET", "/log/entries?limit=1&key=" + name, null, null))
+                .get(0)
+                .getInt("sequence"),
         local -> local == (first + ENTRIES - 1) / Tile.WIDTH * Tile.WIDTH);
   }
 

@@ -1,4 +1,4 @@
-package io.parley.it.api;
+package io.parley.it.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,12 +13,15 @@ import org.junit.jupiter.api.Test;
 
 /** Archived entries whose headers stay in the database. */
 @Tag(Tier.DEFAULT)
-class ApiArchiveIT extends ApiTest {
+class ArchiveReadsIT extends ClusterTest {
   @Test
   void everyReadFindsTheBodies() throws IOException {
     // Other tests expect the log not to be cut.
-    server.client().append("{}");
-    ArchivedStream stream = new ArchivedStream(server.client());
+    cluster.client(0).append("{}");
+    ArchivedStream stream = new ArchivedStream(cluster.client(0));
+    // A node that still had the bodies would upload them again.
+    cluster.awaitEqual();
+    cluster.servers().forEach(server -> stream.awaitMoved(server.client()));
     stream.assertAMissingObjectIsNamed(Server.archive());
     stream.assertFeedsAreWhole();
     stream.assertAGroupAdvances();
@@ -26,8 +29,8 @@ class ApiArchiveIT extends ApiTest {
     ArchivedStream.assertItems(0, ArchivedStream.ENTRIES, list);
     assertFalse(list.body().contains("archived"));
     assertTrue(
-        api.get("/log/latest?limit=1000&stream=" + stream.name).text().contains("{\"n\":0}"));
-    assertTrue(api.get("/log/entries?key=" + stream.name).json().getBoolean("archived"));
+        stream.get("/log/latest?limit=1000&stream=" + stream.name).body().contains("{\"n\":0}"));
+    assertTrue(stream.get("/log/entries?key=" + stream.name).json().getBoolean("archived"));
     stream.assertEntriesAreProvedAndErased();
   }
 }
