@@ -6,6 +6,7 @@ import io.parley.api.http.Queries;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.route.RequestContext;
+import io.parley.api.route.Route;
 import io.parley.api.server.AnsweredListener;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.ReadListener;
@@ -39,8 +40,11 @@ final class CallerRequest extends HttpServletRequestWrapper {
   }
 
   /** Servers negotiate differently, so only the request's context has {@code Accept}. */
-  private static boolean isHidden(String header) {
-    return HttpHeaders.ACCEPT.equalsIgnoreCase(header);
+  private boolean isHidden(String header) {
+    // Jersey consumes the first byte of a form, which is curl's default type for a file.
+    return HttpHeaders.ACCEPT.equalsIgnoreCase(header)
+        || (HttpHeaders.CONTENT_TYPE.equalsIgnoreCase(header)
+            && context.route().is(Route.Trait.UNLIMITED_BODY));
   }
 
   @Override
@@ -56,7 +60,7 @@ final class CallerRequest extends HttpServletRequestWrapper {
   @Override
   public Enumeration<String> getHeaderNames() {
     List<String> names = Collections.list(super.getHeaderNames());
-    names.removeIf(CallerRequest::isHidden);
+    names.removeIf(this::isHidden);
     return Collections.enumeration(names);
   }
 

@@ -24,7 +24,7 @@ public record Route(Role role, Set<ParleyHeader> headers, Set<Trait> traits) {
     CONDITIONAL,
     /** The resource streams and limits the body itself. Other bodies are held in memory. */
     STREAMED_BODY,
-    /** The server's own limit on bodies does not apply. */
+    /** The body is a file of any type, to which the server's own limit does not apply. */
     UNLIMITED_BODY,
     /** Responds with server-sent events. */
     EVENT_STREAM

@@ -88,7 +88,12 @@ class ExportIT extends ClusterTest {
     assertEquals(
         0,
         target
-            .chunked("POST", IMPORT, new ByteArrayInputStream(file))
+            .chunked(
+                "POST",
+                IMPORT,
+                new ByteArrayInputStream(file),
+                "Content-Type",
+                "application/octet-stream")
             .is(200)
             .json()
             .getInt("entries"));
