@@ -1084,20 +1084,16 @@
                   <zipfileset src="${org.bouncycastle:bcpkix-jdk18on:jar}" excludes="META-INF/**"/>
                 </zip>
                 <!-- The SDK's thirty jars as one, without the inputs of its code generator. -->
-                <delete file="${awssdk.jar}"/>
-                <zip destfile="${awssdk.jar}" duplicate="preserve">
+                <property name="awssdk.unpacked" value="${project.build.directory}/awssdk-${awssdk.version}"/>
+                <unzip dest="${awssdk.unpacked}">
                   <restrict>
-                    <archives>
-                      <zips>
-                        <restrict>
-                          <path refid="maven.runtime.classpath"/>
-                          <name name="*-${awssdk.version}.jar"/>
-                        </restrict>
-                      </zips>
-                    </archives>
-                    <not><name regex="^META-INF/(MANIFEST|native-image)|/endpoints\.json$|TestCases\.json$|\.java(\.vm)?$"/></not>
+                    <path refid="maven.runtime.classpath"/>
+                    <name name="*-${awssdk.version}.jar"/>
                   </restrict>
-                </zip>
+                </unzip>
+                <delete file="${awssdk.jar}"/>
+                <zip destfile="${awssdk.jar}" basedir="${awssdk.unpacked}"
+                     excludes="META-INF/MANIFEST.MF,META-INF/native-image/**,**/endpoints.json,**/*TestCases.json,**/*.java,**/*.vm"/>
               </target>
             </configuration>
           </execution>

@@ -2,7 +2,6 @@ package io.parley.archive.store;
 
 import io.parley.archive.ArchiveException;
 import io.parley.archive.ObjectStore;
-import io.parley.client.Stored;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
