@@ -1,6 +1,5 @@
 package io.parley.archive;
 
-import io.parley.client.StreamSummary;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
 import io.parley.merkle.Hash;

@@ -1,5 +1,7 @@
 package io.parley.archive;
 
+import io.parley.archive.format.BodyObject;
+import io.parley.archive.format.Layout;
 import io.parley.merkle.Hash;
 import io.parley.replica.CopiesCell;
 import io.parley.replica.Entry;
@@ -139,7 +141,7 @@ final class BodyUpload {
         present -> {
           SortedMap<Long, BodyObject.Item> items =
               present != null && entries.stream().anyMatch(Entry::isArchived)
-                  ? BodyObject.decode(uploads.objects, key, present)
+                  ? CheckedObjects.items(uploads.objects, key, present)
                   : intact(present);
           boolean changed = false;
           for (Entry entry : entries) {

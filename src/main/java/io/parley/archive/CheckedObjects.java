@@ -1,5 +1,7 @@
 package io.parley.archive;
 
+import io.parley.archive.format.BodyObject;
+import io.parley.archive.format.Layout;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import io.parley.replica.Absence;
@@ -85,9 +87,7 @@ final class CheckedObjects {
     try {
       Entry found =
           Optional.ofNullable(
-                  bodies
-                      .get(key, bytes -> BodyObject.decode(objects, key, bytes))
-                      .get(header.sequence()))
+                  bodies.get(key, bytes -> items(objects, key, bytes)).get(header.sequence()))
               .flatMap(item -> item.complete(header))
               .orElseThrow(
                   () ->
@@ -116,5 +116,13 @@ final class CheckedObjects {
 
   static boolean isLost(Entry entry) {
     return entry.absence() != null && entry.absence().cause() == Absence.Cause.LOST;
+  }
+
+  static SortedMap<Long, BodyObject.Item> items(ObjectStore objects, String key, byte[] bytes) {
+    try {
+      return BodyObject.decode(bytes);
+    } catch (IllegalArgumentException e) {
+      throw ArchiveException.damaged(objects, key, "is damaged: " + e.getMessage());
+    }
   }
 }

@@ -1,5 +1,7 @@
 package io.parley.archive;
 
+import io.parley.archive.format.BodyObject;
+import io.parley.archive.format.Layout;
 import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
@@ -144,7 +146,8 @@ final class ErasureSweep {
           if (present == null) {
             return null;
           }
-          SortedMap<Long, BodyObject.Item> items = BodyObject.decode(uploads.objects, key, present);
+          SortedMap<Long, BodyObject.Item> items =
+              CheckedObjects.items(uploads.objects, key, present);
           List<Entry> erased =
               headers.stream()
                   .flatMap(

@@ -1,5 +1,7 @@
 package io.parley.archive;
 
+import io.parley.archive.format.BodyObject;
+import io.parley.archive.format.Layout;
 import io.parley.crdt.Origin;
 import io.parley.replica.ArchiveStartCell;
 import io.parley.replica.Entry;
@@ -124,7 +126,7 @@ final class ExpirySweep {
           Collection<BodyObject.Item> items =
               present == null
                   ? new ArrayList<>()
-                  : BodyObject.decode(objects, key, present).values();
+                  : CheckedObjects.items(objects, key, present).values();
           boolean any =
               items.removeIf(
                   item ->

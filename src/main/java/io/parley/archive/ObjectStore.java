@@ -39,6 +39,7 @@ public interface ObjectStore {
 
   /**
    * The first keys at any depth below a prefix, ascending. Fewer than {@code max} only at the end.
+   * Some stores sort a folder by its name without the slash, so do not list across streams.
    *
    * @param prefix empty, or ending with a slash
    * @param after exclusive; any text

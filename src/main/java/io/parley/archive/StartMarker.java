@@ -1,5 +1,6 @@
 package io.parley.archive;
 
+import io.parley.archive.format.Layout;
 import io.parley.crdt.Origin;
 import io.parley.replica.ArchiveStartCell;
 import io.parley.replica.EntryRef;

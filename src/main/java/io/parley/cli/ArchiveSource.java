@@ -1,8 +1,8 @@
 package io.parley.cli;
 
 import io.parley.archive.ArchiveException;
-import io.parley.archive.Layout;
 import io.parley.archive.ObjectStore;
+import io.parley.archive.format.Layout;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.crdt.Origin;

@@ -1,7 +1,7 @@
 package io.parley.cli;
 
-import io.parley.archive.BodyObject;
-import io.parley.archive.Layout;
+import io.parley.archive.format.BodyObject;
+import io.parley.archive.format.Layout;
 import io.parley.cli.support.Backoff;
 import io.parley.crdt.Origin;
 import io.parley.replica.Absence;

@@ -3,9 +3,9 @@ package io.parley.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.parley.archive.BodyObject;
-import io.parley.archive.Layout;
 import io.parley.archive.ObjectStore;
+import io.parley.archive.format.BodyObject;
+import io.parley.archive.format.Layout;
 import io.parley.archive.store.FolderStore;
 import io.parley.archive.store.S3Store;
 import io.parley.archive.store.SeaweedFs;

@@ -1,10 +1,10 @@
 package io.parley.gossip;
 
 import io.parley.archive.ArchiveStatus;
-import io.parley.archive.BodyObject;
-import io.parley.archive.Layout;
 import io.parley.archive.MemoryObjects;
 import io.parley.archive.ObjectStore;
+import io.parley.archive.format.BodyObject;
+import io.parley.archive.format.Layout;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.api.cloudevents.CloudEventFeed;
-import io.parley.archive.Layout;
+import io.parley.archive.format.Layout;
 import io.parley.crdt.Origin;
 import io.parley.tlog.Policy;
 import io.parley.tlog.ProvedEntry;

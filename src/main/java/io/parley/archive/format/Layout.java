@@ -1,4 +1,4 @@
-package io.parley.archive;
+package io.parley.archive.format;
 
 import io.parley.crdt.Origin;
 import io.parley.replica.Entry;
@@ -50,7 +50,8 @@ public final class Layout {
         + (isShared(entry) ? "" : "-" + padded(entry.sequence() % Tile.WIDTH, INDEX_DIGITS));
   }
 
-  static boolean isShared(Entry entry) {
+  /** Whether the body is in the object of its whole block. */
+  public static boolean isShared(Entry entry) {
     return entry.header().size() <= SHARED_BYTES;
   }
 

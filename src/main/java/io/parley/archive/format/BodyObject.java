@@ -1,4 +1,4 @@
-package io.parley.archive;
+package io.parley.archive.format;
 
 import io.parley.merkle.Hash;
 import io.parley.replica.Absence;
@@ -108,14 +108,6 @@ public final class BodyObject {
       items.put(item.sequence, item);
     }
     return items;
-  }
-
-  static SortedMap<Long, Item> decode(ObjectStore objects, String key, byte[] bytes) {
-    try {
-      return decode(bytes);
-    } catch (IllegalArgumentException e) {
-      throw ArchiveException.damaged(objects, key, "is damaged: " + e.getMessage());
-    }
   }
 
   private static Item item(CanonicalReader in) {
