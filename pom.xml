@@ -1111,8 +1111,6 @@
                   <compilerarg line="--release 17 --patch-module io.parley.core=${project.build.outputDirectory}"/>
                 </javac>
                 <patternset id="core.packages">
-                  <include name="io/parley/archive/**"/>
-                  <exclude name="io/parley/archive/store/**"/>
                   <include name="io/parley/checkpoint/**"/>
                   <include name="io/parley/crdt/**"/>
                   <include name="io/parley/export/**"/>
@@ -1221,7 +1219,7 @@
                   <filterchain><expandproperties/></filterchain>
                 </copy>
                 <jar destfile="${project.build.directory}/parley-cli.jar" update="false">
-                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/archive/store/**,io/parley/cli/**,io/parley/text/**,io/parley/verify/**"/>
+                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/archive/**,io/parley/cli/**,io/parley/text/**,io/parley/verify/**"/>
                   <zipfileset src="${project.build.directory}/parley-core.jar" includes="io/**"/>
                   <zipfileset src="${info.picocli:picocli:jar}" includes="picocli/**"/>
                   <zipfileset src="${com.google.code.gson:gson:jar}" includes="com/**,META-INF/maven/**"/>
