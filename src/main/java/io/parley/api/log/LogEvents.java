@@ -13,7 +13,6 @@ import io.parley.replica.Feed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import org.jboss.arquillian.core.api.Event;
 
 /** The feed as events, one for each entry. */
 public final class LogEvents implements EventSource {

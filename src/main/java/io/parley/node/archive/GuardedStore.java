@@ -2,7 +2,6 @@ package io.parley.node.archive;
 
 import io.parley.archive.ArchiveException;
 import io.parley.archive.ObjectStore;
-import io.parley.client.Stored;
 import io.parley.concurrent.LongWaits;
 import io.parley.node.config.ArchiveSettings;
 import java.time.Duration;

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.archive.ArchiveException;
 import io.parley.archive.ObjectStore;
-import io.parley.client.Stored;
 import io.parley.it.support.Eventually;
 import java.time.Duration;
 import java.util.List;
