@@ -177,7 +177,8 @@ final class ClusterNode implements AutoCloseable {
                 heads,
                 states,
                 () -> {},
-                () -> false));
+                () -> false,
+                cut -> false));
 
     transport.subscribe(new Membership(writer), writer::mail, () -> {});
     transport.start();

@@ -1,5 +1,6 @@
 package io.parley.archive;
 
+import io.parley.archive.format.Layout;
 import io.parley.crdt.Origin;
 import io.parley.head.LogTiles;
 import io.parley.head.PrunedException;
@@ -12,7 +13,10 @@ import io.parley.replica.LostWrites;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
+import io.parley.tlog.SignedNote;
 import io.parley.tlog.Tile;
+import io.parley.tlog.TreeHead;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -28,6 +32,7 @@ public final class ArchiveReader {
   final LogTiles localTiles;
   final RemovalRecords records;
   final WholeLogs logs;
+  private final ObjectStore objects;
   private final CheckedObjects checked;
   private final LogIndex index;
 
@@ -45,6 +50,7 @@ public final class ArchiveReader {
       Supplier<ReplicaState> state,
       Supplier<LostWrites> lost,
       Executor readAhead) {
+    this.objects = objects;
     this.store = replica.store();
     this.localIndex = index;
     this.localTiles = tiles;
@@ -113,5 +119,19 @@ public final class ArchiveReader {
    */
   public List<ArchiveCell> archived() {
     return List.copyOf(records.archived().values());
+  }
+
+  /** Whether the archive's signed head covers the entries before a cut. */
+  public boolean reaches(LogStart cut) {
+    String key = Layout.checkpoint(cut.origin());
+    try {
+      return objects
+          .get(key)
+          .map(stored -> SignedNote.parse(new String(stored.bytes(), StandardCharsets.UTF_8)))
+          .filter(note -> TreeHead.parse(note.text()).size() >= cut.size())
+          .isPresent();
+    } catch (IllegalArgumentException e) {
+      throw ArchiveException.damaged(objects, key, "is damaged: " + e.getMessage());
+    }
   }
 }

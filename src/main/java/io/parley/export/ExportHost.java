@@ -6,6 +6,7 @@ import io.parley.head.Head;
 import io.parley.head.HeadsState;
 import io.parley.head.LogTiles;
 import io.parley.head.PublicKeys;
+import io.parley.replica.LogStart;
 import io.parley.replica.Replica;
 import io.parley.replica.WriteBatch;
 import java.util.List;
@@ -30,8 +31,8 @@ public interface ExportHost {
   /** The bytes of states. */
   States states();
 
-  /** Whether an archive is configured. */
-  boolean hasArchive();
+  /** Whether this node's archive has a log up to a cut. The writer must not call it. */
+  boolean isArchived(LogStart cut);
 
   /** Runs between the writer's turns. */
   <T> T read(Supplier<T> action);

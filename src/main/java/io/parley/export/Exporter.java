@@ -108,7 +108,7 @@ public final class Exporter {
     FrameWriter out = new FrameWriter(target);
     out.write(header);
     try {
-      header.logs().forEach(log -> SourceCheck.requireAllCells(host, log.origin(), out.position()));
+      Set<Origin> checked = new HashSet<>();
       End end = null;
       while (end == null) {
         Step step = host.read(() -> step(out.position()));
@@ -116,11 +116,18 @@ public final class Exporter {
           writeStates(step.cells().page(), out);
           out.write(step.cells());
         }
-        for (Frame kept : step.kept()) {
+        for (Frame.Kept kept : step.kept()) {
+          if (checked.add(kept.origin())) {
+            SourceCheck.requireAllCells(host, kept.origin(), out.position());
+          }
           out.write(kept);
         }
         end = step.end();
       }
+      // A row may have gone missing at any time while it was read.
+      have.asMap()
+          .keySet()
+          .forEach(origin -> SourceCheck.requireAllCells(host, origin, out.position()));
       writeHeads(end.heads(), out);
       out.write(new Frame.Trailer(missingStates, end.archived(), end.reconciled()));
     } catch (RuntimeException e) {

@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -96,20 +97,19 @@ final class HistoryCheck {
   }
 
   /** Checks the part of a delta that is here already. Merging checks the rest. */
-  void overlap(Delta delta) {
+  void overlap(Delta delta, Set<LogStart> archived) {
     Origin origin = delta.origin();
     OriginState here = stored(origin);
     LogHead head = delta.head();
     LogStart start = delta.start();
     if (start != null
+        && dropsEntries(start)
         && start.archived() != null
-        && start.size() > here.log().size()
-        && here.log().size() > here.pruning().firstSequence()
-        && !host.hasArchive()) {
+        && !archived.contains(start)) {
       throw conflict(
           "this node would drop its entries of "
               + origin
-              + ", which the exporting node has archived; set parley.archive.url to that archive first");
+              + ", which the exporting node has archived and this node's archive lacks; set parley.archive.url to that archive first");
     }
     if (head != null && delta.to() <= here.version()) {
       root(origin, head);
@@ -215,5 +215,10 @@ final class HistoryCheck {
 
   private ExportException conflict(String cause) {
     return file.refusal(ExportException.Kind.CONFLICT, cause);
+  }
+
+  boolean dropsEntries(LogStart cut) {
+    OriginState here = stored(cut.origin());
+    return cut.size() > here.log().size() && here.log().size() > here.pruning().firstSequence();
   }
 }

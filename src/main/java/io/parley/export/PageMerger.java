@@ -8,6 +8,7 @@ import io.parley.replica.Cell;
 import io.parley.replica.Delta;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
+import io.parley.replica.LogStart;
 import io.parley.replica.Page;
 import io.parley.replica.Refusal;
 import io.parley.replica.RefusedException;
@@ -20,7 +21,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Joins a file's pages into whole commits (I13), and verifies and merges them. */
@@ -42,6 +46,10 @@ final class PageMerger {
   private final Map<Origin, List<PrefixProof>> proofs = new HashMap<>();
   private @Nullable PageRun held;
   private boolean announced;
+
+  /** The cuts of the current pages that this node's archive reaches. */
+  private Set<LogStart> archived = Set.of();
+
   long entries;
   long cells;
   long unsigned;
@@ -80,6 +88,12 @@ final class PageMerger {
   }
 
   private void commit(PageRun run) {
+    archived =
+        run.deltas().stream()
+            .flatMap(delta -> Stream.ofNullable(delta.start()))
+            .filter(cut -> cut.archived() != null && host.write(batch -> history.dropsEntries(cut)))
+            .filter(host::isArchived)
+            .collect(Collectors.toSet());
     if (run.more() && !announced) {
       // In its own turn, so that background work knows of the import before it sees a cell.
       announced =
@@ -116,7 +130,7 @@ final class PageMerger {
   private Map<Origin, Long> verify(PageRun run) {
     Map<Origin, Long> signed = new HashMap<>();
     for (Delta delta : run.deltas()) {
-      history.overlap(delta);
+      history.overlap(delta, archived);
       signed.put(
           delta.origin(), history.signed(delta, proofs.getOrDefault(delta.origin(), List.of())));
     }

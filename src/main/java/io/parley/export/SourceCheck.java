@@ -9,6 +9,7 @@ import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Looks for what an importing node would take for deleted or lost, although a peer may have it. */
 final class SourceCheck {
@@ -34,20 +35,15 @@ final class SourceCheck {
     }
   }
 
-  /** Compares an origin's named cells with their hash, unless they change meanwhile. */
+  /** Compares an origin's named cells with their hash. */
   static void requireAllCells(ExportHost host, Origin origin, long position) {
-    OriginState before = host.read(() -> host.replica().state().of(origin));
-    OriginPages.Read<NamedCell> read =
+    Supplier<OriginState> state = () -> host.replica().state().of(origin);
+    OriginPages.Read<NamedCell> stepwise =
         (same, after, upTo, max, bytes) ->
             host.read(() -> host.replica().store().named(same, after, upTo, max, bytes));
-    SetHash sum = SetHash.empty();
-    for (List<NamedCell> page : OriginPages.of(read, before)) {
-      for (NamedCell cell : page) {
-        sum = cell.live() ? sum.add(cell.canonical()) : sum;
-      }
-    }
-    if (!sum.equals(before.cells())
-        && host.read(() -> host.replica().state().of(origin).cells()).equals(before.cells())) {
+    // A cell that was replaced meanwhile is absent too, so the second pass holds the writer.
+    if (!matches(stepwise, host.read(state))
+        && !host.read(() -> matches(host.replica().store()::named, state.get()))) {
       throw new ExportException(
           ExportException.Kind.UNAVAILABLE,
           position,
@@ -55,5 +51,15 @@ final class SourceCheck {
               + origin
               + " do not match their hash; verify this node, or export at another one");
     }
+  }
+
+  private static boolean matches(OriginPages.Read<NamedCell> read, OriginState state) {
+    SetHash sum = SetHash.empty();
+    for (List<NamedCell> page : OriginPages.of(read, state)) {
+      for (NamedCell cell : page) {
+        sum = cell.live() ? sum.add(cell.canonical()) : sum;
+      }
+    }
+    return sum.equals(state.cells());
   }
 }

@@ -242,7 +242,8 @@ final class RunningNode implements AutoCloseable {
                 heads,
                 checkpoints.storage(),
                 cleaner::tick,
-                () -> !integrity.damage().isEmpty()));
+                () -> !integrity.damage().isEmpty(),
+                archive.reader()::reaches));
     this.replication =
         new ReplicationWaits(
             () -> writer.tell(one -> one.acknowledgements().request()),

@@ -315,22 +315,28 @@ class ExportTest {
   @Test
   void aNodeWithoutTheArchiveKeepsItsBodies() {
     a.append(100, "k");
-    b.merge(a.export());
+    byte[] early = a.export();
+    b.merge(early);
     a.append(500, "k");
     a.keep(0, 1);
     world.run(30);
-    b.hasArchive = false;
-    refused(b, a.export(), "parley.archive.url");
-    world.run(5);
-    assertEquals(100, b.entries().stream().filter(Entry::hasBody).count());
-    b.hasArchive = true;
+    Site.World elsewhere = new Site.World(2);
+    elsewhere.elapsed = world.elapsed;
+    Site far = elsewhere.site("far");
+    far.merge(early);
+    refused(far, a.export(), "parley.archive.url");
+    elsewhere.run(5);
+    assertEquals(100, far.entries().stream().filter(Entry::hasBody).count());
+
     b.merge(a.export());
     assertEquals(a.digest(), b.digest());
   }
 
   @Test
   void aMissingRowDoesNotPassForDeleted() {
-    a.put("r", "1");
+    a.fill();
+    b.merge(a.export());
+    a.beforeStep = () -> a.turn(batch -> batch.increment("busy", 1));
     a.store.write(
         new Changes(
             a.origin(),
@@ -338,7 +344,11 @@ class ExportTest {
             List.of(),
             List.of(),
             List.copyOf(a.store.all(RegisterCell.KIND))));
-    assertTrue(assertThrows(ExportException.class, a::export).getMessage().contains("their hash"));
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    Exporter exporter = new Exporter(a, VersionVector.EMPTY);
+    assertThrows(ExportException.class, () -> exporter.writeTo(out));
+    refused(b, out.toByteArray(), "their hash");
+    assertTrue(b.has("kept"));
   }
 
   @Test

@@ -38,6 +38,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.LocalRecord;
 import io.parley.replica.LogIndex;
+import io.parley.replica.LogStart;
 import io.parley.replica.LostWrites;
 import io.parley.replica.NewEntry;
 import io.parley.replica.OriginPages;
@@ -128,7 +129,6 @@ final class Site implements ExportHost, ExportHost.States, Transport {
   final Map<StateHead, List<byte[]>> stored = new HashMap<>();
   Gossip gossip;
   ArchiveReader reader;
-  boolean hasArchive = true;
 
   /** Runs before each step of an export or import. */
   Runnable beforeStep = () -> {};
@@ -377,8 +377,8 @@ final class Site implements ExportHost, ExportHost.States, Transport {
   }
 
   @Override
-  public boolean hasArchive() {
-    return hasArchive;
+  public boolean isArchived(LogStart cut) {
+    return reader.reaches(cut);
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.parley.node.error.ReplicationException;
 import io.parley.node.head.NodeHeads;
 import io.parley.node.state.StorageLimits;
 import io.parley.node.writer.Writer;
+import io.parley.replica.LogStart;
 import io.parley.replica.Replica;
 import io.parley.replica.Usage;
 import io.parley.replica.WriteBatch;
@@ -29,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Connects exports and imports to a running node. Thread-safe. */
@@ -53,7 +55,8 @@ public final class NodeExports implements ExportHost {
       NodeHeads heads,
       StateStorage storage,
       Runnable clean,
-      BooleanSupplier damaged) {}
+      BooleanSupplier damaged,
+      Predicate<LogStart> archived) {}
 
   private final Parts parts;
   private final Writer writer;
@@ -86,8 +89,8 @@ public final class NodeExports implements ExportHost {
   }
 
   @Override
-  public boolean hasArchive() {
-    return hasArchive;
+  public boolean isArchived(LogStart cut) {
+    return hasArchive && parts.archived().test(cut);
   }
 
   @Override
