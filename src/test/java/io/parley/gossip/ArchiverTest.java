@@ -214,6 +214,18 @@ class ArchiverTest {
   }
 
   @Test
+  void streamsThatDifferInCaseShareNoFolder() {
+    append("Sales", 10, 1);
+    keep("Sales", 1, 0);
+    archive(600);
+    assertFalse(Layout.bodies(origin, "Sales").equalsIgnoreCase(Layout.bodies(origin, "sales")));
+    append("Sales", 1, 1);
+    run();
+    assertEquals(2 * BLOCK, node.store.firstSequence(origin));
+    assertEquals(range(0, 611), bodies(EntryFilter.ALL));
+  }
+
+  @Test
   void aKeptEntryHoldsTheCutButNotTheBodies() {
     append("kept", 1, 1);
     archive(600);

@@ -1,8 +1,11 @@
 package io.parley.archive.format;
 
 import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
 import io.parley.replica.Entry;
 import io.parley.tlog.Tile;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 
 /**
  * The keys of the archive's objects. Below its origin, each log has the paths of C2SP tlog-tiles.
@@ -13,6 +16,7 @@ public final class Layout {
 
   private static final int BLOCK_DIGITS = 10;
   private static final int INDEX_DIGITS = 3;
+  private static final int CASE_DIGITS = 16;
 
   private Layout() {}
 
@@ -40,7 +44,17 @@ public final class Layout {
 
   /** The prefix of a stream's {@link BodyObject}s, whose keys ascend with their blocks. */
   public static String bodies(Origin origin, String stream) {
-    return origin + "/bodies/" + stream + "/";
+    return origin + "/bodies/" + stream + caseMark(stream) + "/";
+  }
+
+  /** Where file names ignore case, one stream's expiry would otherwise delete another's bodies. */
+  private static String caseMark(String stream) {
+    return stream.equals(stream.toLowerCase(Locale.ROOT))
+        ? ""
+        : "~"
+            + Hash.sha256(stream.getBytes(StandardCharsets.US_ASCII))
+                .hex()
+                .substring(0, CASE_DIGITS);
   }
 
   /** The {@link BodyObject} of an entry. */
