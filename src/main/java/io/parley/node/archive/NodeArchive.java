@@ -81,7 +81,7 @@ public final class NodeArchive {
   private volatile Totals totals = new Totals(0, 0, false);
   private volatile Health checked;
   private volatile long failingSince;
-  private ArchiveView.State logged;
+  private Health logged;
 
   /**
    * Starts no thread before the first tick or read.
@@ -130,7 +130,7 @@ public final class NodeArchive {
             e -> LOG.log(System.Logger.Level.DEBUG, "The archive's totals were not read", e));
     this.checked =
         new Health(url == null ? ArchiveView.State.OK : ArchiveView.State.CHECKING, null);
-    this.logged = checked.state();
+    this.logged = checked;
     if (url != null) {
       cleaner.accept(archiver);
     }
@@ -204,13 +204,15 @@ public final class NodeArchive {
 
   private synchronized void logChange() {
     Health now = health();
-    if (now.state() == logged) {
+    // During recovery, the archiver still reports the outage.
+    if (now.state() == logged.state()
+        || (now.problem() != null && now.problem().equals(logged.problem()))) {
       return;
     }
-    if (now.state().isFailure() != logged.isFailure()) {
+    if (now.state().isFailure() != logged.state().isFailure()) {
       failingSince = now.state().isFailure() ? parts.time().getAsLong() : 0;
     }
-    logged = now.state();
+    logged = now;
     if (now.problem() != null) {
       LOG.log(System.Logger.Level.WARNING, now.problem());
     } else if (url != null) {

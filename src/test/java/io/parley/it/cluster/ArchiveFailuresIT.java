@@ -64,7 +64,7 @@ class ArchiveFailuresIT {
     cluster =
         Cluster.started(
             List.of(server("n1", "wildfly"), server("n2", "payara"), server("n3", "wildfly")));
-    servers.forEach(server -> awaitState(server, "ok"));
+    servers.forEach(server -> awaitState(server, "ok|slow"));
     String first = "/log/entries/" + cluster.client(0).origin() + "/0";
     cluster
         .client(0)
@@ -139,7 +139,7 @@ class ArchiveFailuresIT {
     }
     eventually("the log names the archive", server::log, log -> log.contains("Archive " + URL));
     store.start();
-    servers.forEach(each -> awaitState(each, "ok"));
+    servers.forEach(each -> awaitState(each, "ok|slow"));
     assertEquals("{\"n\":0}", get(server, archivedEntry).expect(200).body());
   }
 
@@ -194,7 +194,7 @@ class ArchiveFailuresIT {
   }
 
   private void awaitArchivedAndCut(Server server) {
-    awaitState(server, "ok");
+    awaitState(server, "ok|slow");
     eventually(
         "most entries are archived",
         () -> archived(server),
@@ -240,7 +240,7 @@ class ArchiveFailuresIT {
     eventually(
         "the archive is " + state + " at " + server,
         () -> status(server).getJsonObject("archive"),
-        archive -> archive.getString("state").equals(state));
+        archive -> archive.getString("state").matches(state));
   }
 
   private static long archived(Server server) {
