@@ -136,7 +136,12 @@ public final class StreamsCommand extends NodeCommand {
                     Units.bytes(e.problem.number("bytes")),
                     name);
         if (e.problem.number("archived") > 0) {
-          loss += ", and up to " + Units.number(e.problem.number("archived")) + " in its archive";
+          loss =
+              "at least %s from %s (its archive loses at most %s)"
+                  .formatted(
+                      Units.entries(e.problem.number("entries")),
+                      name,
+                      Units.number(e.problem.number("archived")));
         }
         if (!terminal().confirm("Drop " + loss + " for good?")) {
           throw new CommandException(

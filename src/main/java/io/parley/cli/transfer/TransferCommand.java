@@ -41,9 +41,8 @@ abstract class TransferCommand extends NodeCommand {
               "entries",
               Units.number(result.number("entries")) + (result.has("skipped") ? " new" : ""));
           addUnlessZero(facts, "values", result.number("cells"), "");
-          addUnlessZero(facts, "states", result.number("states"), " of checkpoints");
-          addUnlessZero(
-              facts, "skipped", result.number("skipped"), " writes that the node already had");
+          addUnlessZero(facts, "states", result.number("states"), "");
+          addUnlessZero(facts, "skipped", result.number("skipped"), " that the node already had");
           addUnlessZero(
               facts, "removed", result.number("removed"), " values that the source had deleted");
           addUnlessZero(
@@ -55,7 +54,7 @@ abstract class TransferCommand extends NodeCommand {
               facts,
               "archived",
               result.number("archivedEntries"),
-              " entries, whose bodies may be only in the archive");
+              " entries, which only a node with the exporter's parley.archive.url can read");
           addUnlessZero(facts, "not in file", result.number("missingStates"), " checkpoint states");
           facts.row("cursor", result.text("cursor"));
           facts.print(terminal());

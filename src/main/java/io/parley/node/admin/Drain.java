@@ -129,7 +129,7 @@ public final class Drain {
       } else if (lag > 0) {
         waiting.add(node + ": lags by " + lag + (lag == 1 ? " write" : " writes"));
       } else if (!holders.contains(node)) {
-        waiting.add(node + ": has not confirmed all checkpoint states (needs protocol 8 or later)");
+        waiting.add(node + ": has not confirmed all checkpoint states");
       }
     }
     return waiting;
