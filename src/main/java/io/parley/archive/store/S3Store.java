@@ -4,8 +4,10 @@ import io.parley.archive.ArchiveException;
 import io.parley.archive.ObjectStore;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -157,7 +159,7 @@ public final class S3Store implements ObjectStore, AutoCloseable {
       }
       return true;
     } catch (RuntimeException e) {
-      if (lostRace(e) || (tag != null && lacksKey(e))) {
+      if (lostRace(e) || (tag != null && lacksKey(e)) || wasRefusedEarly(e, key, tag)) {
         return false;
       }
       throw failed("cannot write " + key, e);
@@ -228,6 +230,21 @@ public final class S3Store implements ObjectStore, AutoCloseable {
   /** A bare 404 may mean a missing bucket or a wrong endpoint. */
   private static boolean lacksKey(RuntimeException e) {
     return e instanceof S3Exception answer && S3Problems.code(answer).equals("NoSuchKey");
+  }
+
+  /**
+   * A store may refuse a condition and close while a large body is still being sent, which hides
+   * its response.
+   */
+  private boolean wasRefusedEarly(RuntimeException e, String key, @Nullable String tag) {
+    try {
+      return e.getCause() instanceof IOException
+          && !(e.getCause() instanceof InterruptedIOException)
+          && !Objects.equals(tag, read(key).map(Stored::tag).orElse(null));
+    } catch (ArchiveException unreadable) {
+      e.addSuppressed(unreadable);
+      return false;
+    }
   }
 
   private static boolean lostRace(RuntimeException e) {
