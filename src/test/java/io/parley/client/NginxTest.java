@@ -7,26 +7,36 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.parley.client.UnreliableNode.Fault;
 import io.parley.it.server.Ports;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The client behind the shipped nginx configuration, without TLS. */
 class NginxTest {
   @TempDir private Path folder;
   private Process nginx;
 
-  private URI proxy(UnreliableNode node) throws IOException {
+  private URI proxy(URI node) throws IOException {
     Optional<Path> program =
         Stream.concat(
                 Stream.of(System.getenv("PATH").split(File.pathSeparator)), Stream.of("/usr/sbin"))
@@ -37,7 +47,7 @@ class NginxTest {
     int port = Ports.reserved();
     String site =
         Files.readString(Path.of("server-config/nginx/parley.conf"))
-            .replaceAll("(?m)^ *server [0-9.:]+;", "server " + node.uri().getAuthority() + ";")
+            .replaceAll("(?m)^ *server [0-9.:]+;", "server " + node.getAuthority() + ";")
             .replaceAll("(?m)^ *listen .*", "listen 127.0.0.1:" + port + ";")
             .replaceAll("(?m)^ *ssl_.*", "");
     Files.writeString(
@@ -78,7 +88,7 @@ class NginxTest {
   void theNextNodeTakesTheWritesOfAStoppedOne() throws IOException {
     UnreliableNode stopped = new UnreliableNode(1, 0);
     try (UnreliableNode other = new UnreliableNode(1, 0);
-        Parley parley = connect(proxy(stopped), other.uri())) {
+        Parley parley = connect(proxy(stopped.uri()), other.uri())) {
       stopped.closeEachConnection();
       parley.counter("before").add(1);
       stopped.close();
@@ -92,10 +102,42 @@ class NginxTest {
   @Test
   void aWriteThatWasPassedOnIsUnconfirmed() throws IOException {
     try (UnreliableNode node = new UnreliableNode(1, 0);
-        Parley parley = connect(proxy(node))) {
+        Parley parley = connect(proxy(node.uri()))) {
       node.failNext(Fault.LOST_AFTER);
       assertThrows(UnconfirmedException.class, () -> parley.counter("count").add(1));
       assertEquals(List.of("count"), node.entries());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"replica/import", "checkpoints/1/nodes/n1", "groups/g/partitions/0/states"})
+  void aLargeUploadIsPassedOn(String path) throws Exception {
+    AtomicLong received = new AtomicLong();
+    HttpServer node =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.createContext(
+        "/",
+        exchange -> {
+          received.set(exchange.getRequestBody().transferTo(OutputStream.nullOutputStream()));
+          exchange.sendResponseHeaders(204, -1);
+        });
+    node.start();
+    try {
+      URI proxy = proxy(URI.create("http://127.0.0.1:" + node.getAddress().getPort()));
+      byte[] body = new byte[9 << 20];
+      HttpRequest upload =
+          HttpRequest.newBuilder(proxy.resolve("/parley/api/v1/" + path))
+              .POST(HttpRequest.BodyPublishers.ofByteArray(body))
+              .build();
+      assertEquals(
+          204,
+          HttpClient.newHttpClient()
+              .send(upload, HttpResponse.BodyHandlers.discarding())
+              .statusCode());
+      assertEquals(body.length, received.get());
+    } finally {
+      node.stop(0);
     }
   }
 }
