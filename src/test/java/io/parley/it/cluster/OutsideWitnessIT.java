@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.parley.client.Appended;
-import io.parley.client.Codec;
 import io.parley.client.Parley;
 import io.parley.client.TrustPolicy;
 import io.parley.it.ClusterOperationSuite;
@@ -16,6 +15,7 @@ import io.parley.it.support.Eventually;
 import io.parley.node.head.MockWitness;
 import jakarta.json.JsonObject;
 import java.net.URI;
+import java.time.Instant;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,14 +31,13 @@ class OutsideWitnessIT extends ClusterTest {
     Server server = cluster.on("payara");
     try (MockWitness working = new MockWitness("working.example");
         MockWitness hanging = new MockWitness("hanging.example");
-        Parley writer = client(server);
         Parley reader = client(cluster.without(server).get(0))) {
       hanging.hold();
       server.deployments().undeploy("parley.war");
       server.deployments().setProperty(SETTING, working.setting() + "," + hanging.setting());
       try {
         server.deploy();
-        String log = "parley/" + writer.log().append("{}", Codec.text()).origin();
+        String log = "parley/" + append(server).origin();
         Pattern named = Pattern.compile(Pattern.quote(log + "+") + "\\S+");
         String vkey =
             eventually(
@@ -57,7 +56,7 @@ class OutsideWitnessIT extends ClusterTest {
                 "log " + vkey + "\nwitness outside " + working.vkey() + "\nquorum outside\n");
         // The second head needs a consistency proof.
         for (int i = 0; i < 2; i++) {
-          Appended id = writer.log().append("{}", Codec.text());
+          Appended id = append(server);
           assertEquals(id, reader.receipts().withWitnesses(3).fetch(id).verify(policy).id());
         }
         eventually(
@@ -74,6 +73,15 @@ class OutsideWitnessIT extends ClusterTest {
           () -> assertFalse(server.process().jcmd("Thread.print").contains("parley-witness")));
     }
     cluster.awaitEqual();
+  }
+
+  /** Not through the Java client, which fails over to a peer while this node restarts. */
+  private static Appended append(Server server) {
+    JsonObject entry = server.client().append("{}");
+    return new Appended(
+        entry.getString("origin"),
+        entry.getInt("sequence"),
+        Instant.parse(entry.getString("timestamp")));
   }
 
   private static JsonObject status(Server server, int witness) {
