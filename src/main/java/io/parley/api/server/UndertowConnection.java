@@ -36,7 +36,10 @@ public final class UndertowConnection {
     }
   }
 
-  /** Exempts a request from {@code max-post-size}. Call it before anything opens the body. */
+  /**
+   * Exempts a chunked request from {@code max-post-size}; Undertow has checked a {@code
+   * Content-Length} already. Call it before anything opens the body.
+   */
   public static void liftBodyLimit(ServletRequest request) {
     if (Payara.IS_SERVER) {
       return;

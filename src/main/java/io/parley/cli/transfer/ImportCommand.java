@@ -77,9 +77,8 @@ public final class ImportCommand extends TransferCommand {
               api()
                   .request("/replica/import?foreign=" + foreign)
                   .header("Content-Type", "application/octet-stream")
-                  .POST(
-                      BodyPublishers.fromPublisher(
-                          BodyPublishers.ofInputStream(() -> counted), size)))
+                  // Chunked: WildFly checks a length against max-post-size before Parley runs.
+                  .POST(BodyPublishers.ofInputStream(() -> counted)))
           .body();
     } catch (IOException e) {
       throw CommandException.file(file, e);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.cli.Run;
 import io.parley.it.Tier;
 import io.parley.it.server.Deployments;
 import io.parley.it.server.WildFlyDeployments;
@@ -19,12 +20,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Copies the WAR into servers that nobody has configured, and does what their logs say. */
 @Tag(Tier.FULL)
 class StockServersIT {
   private static final String EMBEDDED = "runs as a single node on the embedded H2";
 
+  @TempDir private Path folder;
+  private Path passwordFile;
   private String authorization;
   private String origin;
   private int entries;
@@ -38,13 +42,7 @@ class StockServersIT {
       logIn(server);
       appendAndReadAll(server);
       assertTrue(server.log().contains(EMBEDDED));
-      // Beyond max-post-size.
-      assertEquals(
-          0,
-          call(server, "/replica/import", " ".repeat(20 << 20))
-              .expect(400)
-              .json()
-              .getInt("position"));
+      importBeyondMaxPostSize(server);
       assertFalse(server.log().contains("\tat "), "a stack trace in the log");
 
       server.kill();
@@ -96,8 +94,8 @@ class StockServersIT {
   }
 
   private void logIn(StockServer server) throws IOException {
-    Path file = Path.of(logged(server, "its password is in (.+-password)").group(1));
-    authorization = Admin.basic(Admin.NAME, Files.readString(file).strip());
+    passwordFile = Path.of(logged(server, "its password is in (.+-password)").group(1));
+    authorization = Admin.basic(Admin.NAME, Files.readString(passwordFile).strip());
   }
 
   /** The node must go on under the same origin: a new one would mean that commits were lost. */
@@ -105,23 +103,40 @@ class StockServersIT {
     JsonObject status =
         eventually(
             "a ready node",
-            () -> call(server, "/status", null).json(),
+            () -> call(server, "GET", "/status", null).json(),
             json -> json.getBoolean("ready"));
     assertEquals(List.of(), status.getJsonArray("warnings"));
     origin = origin == null ? status.getString("origin") : origin;
-    call(server, "/log/entries", Integer.toString(entries++)).expect(201);
+    call(server, "POST", "/log/entries", Integer.toString(entries++)).expect(201);
     for (int i = 0; i < entries; i++) {
       assertEquals(
           Integer.toString(i),
-          call(server, "/log/entries/" + origin + "/" + i, null).expect(200).body());
+          call(server, "GET", "/log/entries/" + origin + "/" + i, null).expect(200).body());
     }
   }
 
-  private NodeClient.Answer call(StockServer server, String path, String json) {
+  private void importBeyondMaxPostSize(StockServer server) throws IOException {
+    for (int i = 0; i < 60; i++) {
+      call(server, "PUT", "/registers/large" + i, '"' + "x".repeat(200_000) + '"').expect(200);
+    }
+    Object[] login = {
+      "--url",
+      "http://127.0.0.1:" + server.http + "/parley",
+      "-u",
+      Admin.NAME,
+      "--password-file",
+      passwordFile
+    };
+    Path export = folder.resolve("export");
+    Run.of("export", export, login).expect(0);
+    assertTrue(Files.size(export) > 10 << 20);
+    Run.of("import", export, login).expect(0, "Imported");
+  }
+
+  private NodeClient.Answer call(StockServer server, String method, String path, String json) {
     String url = "http://127.0.0.1:" + server.http + "/parley/api/v1" + path;
     return new NodeClient(server.http, server.management)
-        .call(
-            json == null ? "GET" : "POST", url, NodeClient.JSON, json, Admin.HEADER, authorization);
+        .call(method, url, NodeClient.JSON, json, Admin.HEADER, authorization);
   }
 
   private static void assertStopsCleanly(StockServer server) throws Exception {
