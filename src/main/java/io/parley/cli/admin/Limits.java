@@ -32,6 +32,10 @@ final class Limits {
     }
     for (String part : text.split(",", -1)) {
       Map.Entry<String, JsonPrimitive> limit = limit(option, part.strip());
+      if (limit.getValue().isNumber() && limit.getValue().getAsBigInteger().signum() == 0) {
+        throw CommandException.usage(
+            "%s: got \"%s\", want more than 0, or none for no limit".formatted(option, part));
+      }
       if (!limits.get(limit.getKey()).isJsonNull()) {
         throw CommandException.usage(
             "%s: got two limits on %s, want one".formatted(option, limit.getKey()));

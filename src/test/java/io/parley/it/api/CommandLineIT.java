@@ -61,6 +61,7 @@ class CommandLineIT extends ApiTest {
         numbers(1, 1100), parley("tail", name, "--from-beginning", "--raw").expect(0).out());
     parley("streams", "list", name).expect(0, "1,100");
     parley("streams", "set", name, "--retention", "1entry").expect(6, "--yes");
+    parley("streams", "set", name, "--archive", "0entries").expect(2, "none for no limit");
     parley("streams", "set", name, "--retention", "3650d", "--archive", "30d", "--yes").expect(0);
     parley("streams", "show", name).expect(0, "3650d", "30d");
     parley("streams", "set", name, "--retention", "none", "--archive", "none").expect(0);
