@@ -121,6 +121,16 @@ public final class ArchiveReader {
     return List.copyOf(records.archived().values());
   }
 
+  /** Whether {@link #recheck} has work. It does not read the archive. */
+  public boolean hasFailedReads() {
+    return checked.hasFailedReads();
+  }
+
+  /** Repeats the reads that met a missing or damaged object, and throws if one still fails. */
+  public void recheck() {
+    checked.recheck(this::firstSequence);
+  }
+
   /** Whether the archive's signed head covers the entries before a cut. */
   public boolean reaches(LogStart cut) {
     String key = Layout.checkpoint(cut.origin());

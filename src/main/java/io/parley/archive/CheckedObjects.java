@@ -2,6 +2,7 @@ package io.parley.archive;
 
 import io.parley.archive.format.BodyObject;
 import io.parley.archive.format.Layout;
+import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import io.parley.replica.Absence;
@@ -12,14 +13,22 @@ import io.parley.tlog.Tile;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /**
  * Reads the archive without trusting it. A body must match its header, a header its tile, and each
  * tile the one above, up to the hashes that the local cut keeps of the signed tree. Thread-safe.
  */
 final class CheckedObjects {
+  private static final int MAX_FAILED_READS = 64;
+
+  /** A read that met damage. It matters until all entries before {@code end} have expired. */
+  private record FailedRead(Origin origin, long end, Supplier<?> retry) {}
+
+  private final SortedMap<String, FailedRead> failed = new ConcurrentSkipListMap<>();
   private final ObjectStore objects;
   private final RemovalRecords records;
   private final ObjectCache<List<Hash>> tiles;
@@ -37,21 +46,33 @@ final class CheckedObjects {
   /** A full tile before the cut. */
   List<Hash> tile(LogStart cut, int level, long index) {
     String key = Layout.tile(cut.origin(), new Tile(level, index, Tile.WIDTH));
-    return tiles.get(
+    return noteDamage(
         key,
-        bytes -> checked(key, () -> Tile.decode(bytes), hash -> hash, hash(cut, level + 1, index)));
+        cut.origin(),
+        (index + 1) << (Tile.HEIGHT * (level + 1)),
+        () ->
+            tiles.get(
+                key,
+                bytes ->
+                    checked(
+                        key, () -> Tile.decode(bytes), hash -> hash, hash(cut, level + 1, index))));
   }
 
   /** The headers of a block before the cut. */
   List<Entry> block(LogStart cut, long index) {
     String key = Layout.bundle(cut.origin(), new Tile(0, index, Tile.WIDTH));
-    return bundles.get(
+    return noteDamage(
         key,
-        bytes ->
-            checked(key, () -> Bundle.decode(bytes), MerkleTree::leafHash, hash(cut, 1, index))
-                .stream()
-                .map(leaf -> Entry.decode(leaf).without(Absence.ARCHIVED))
-                .toList());
+        cut.origin(),
+        (index + 1) * Tile.WIDTH,
+        () -> bundles.get(key, bytes -> headers(cut, index, key, bytes)));
+  }
+
+  private List<Entry> headers(LogStart cut, long index, String key, byte[] bytes) {
+    return checked(key, () -> Bundle.decode(bytes), MerkleTree::leafHash, hash(cut, 1, index))
+        .stream()
+        .map(leaf -> Entry.decode(leaf).without(Absence.ARCHIVED))
+        .toList();
   }
 
   private Hash hash(LogStart cut, int level, long position) {
@@ -84,6 +105,10 @@ final class CheckedObjects {
 
   private Entry fetch(Entry header) {
     String key = Layout.body(header);
+    return noteDamage(key, header.origin(), header.sequence() + 1, () -> fetch(key, header));
+  }
+
+  private Entry fetch(String key, Entry header) {
     try {
       Entry found =
           Optional.ofNullable(
@@ -99,6 +124,32 @@ final class CheckedObjects {
       // It may have expired during the request.
       return records.removed(header).orElseThrow(() -> e);
     }
+  }
+
+  private <T> T noteDamage(String key, Origin origin, long end, Supplier<T> read) {
+    try {
+      return read.get();
+    } catch (ArchiveException e) {
+      if (e.kind() == ArchiveException.Kind.DAMAGED && failed.size() < MAX_FAILED_READS) {
+        failed.put(key, new FailedRead(origin, end, read));
+      }
+      throw e;
+    }
+  }
+
+  boolean hasFailedReads() {
+    return !failed.isEmpty();
+  }
+
+  /** See {@link ArchiveReader#recheck}. */
+  void recheck(ToLongFunction<Origin> firstSequence) {
+    failed.forEach(
+        (key, read) -> {
+          if (firstSequence.applyAsLong(read.origin()) < read.end()) {
+            var unused = read.retry().get();
+          }
+          failed.remove(key, read);
+        });
   }
 
   /** For an entry that no record removes: refuses the archive's claim that one does. */

@@ -1,5 +1,6 @@
 package io.parley.gossip;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -54,6 +55,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One node and a folder: what the archive holds, and what a reader gets when that is changed. */
 class ArchiverTest {
@@ -315,6 +318,29 @@ class ArchiverTest {
     assertTrue(message.contains(key), message);
     Files.write(folder.resolve(key), intact);
     assertTrue(reader.entry(origin, 5).orElseThrow().hasBody());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void damageThatAReadMetIsReportedUntilItIsRepairedOrExpires(boolean inHeaders) {
+    archive(1000);
+    String key =
+        inHeaders
+            ? Layout.bundle(origin, new Tile(0, 0, BLOCK))
+            : Layout.body(reader().entry(origin, 5).orElseThrow());
+    byte[] intact = objects.get(key).orElseThrow().bytes();
+    objects.delete(key);
+    List<ArchiveReader> readers = List.of(reader(), reader());
+    for (ArchiveReader reader : readers) {
+      assertDoesNotThrow(reader::recheck);
+      assertThrows(ArchiveException.class, () -> reader.entry(origin, 5));
+      assertTrue(assertThrows(ArchiveException.class, reader::recheck).getMessage().contains(key));
+    }
+    objects.put(key, intact, null);
+    assertDoesNotThrow(readers.get(0)::recheck);
+    keep("sales", 1, 700);
+    assertTrue(objects.get(key).isEmpty());
+    assertDoesNotThrow(readers.get(1)::recheck);
   }
 
   @Test

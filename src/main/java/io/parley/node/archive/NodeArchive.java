@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeArchive {
   private static final System.Logger LOG = System.getLogger(NodeArchive.class.getName());
   private static final int CHECK_EVERY_TICKS = 30;
+  private static final int RECHECK_EVERY_TICKS = 5;
   private static final int COUNT_EVERY_TICKS = 5;
 
   /**
@@ -80,6 +81,10 @@ public final class NodeArchive {
   private final AtomicLong ticks = new AtomicLong();
   private volatile Totals totals = new Totals(0, 0, false);
   private volatile Health checked;
+
+  /** Not part of {@link #checked}, whose failure is retried every second: damage may last. */
+  private volatile @Nullable String damage;
+
   private volatile long failingSince;
   private Health logged;
 
@@ -149,8 +154,9 @@ public final class NodeArchive {
   /** Call it once a second; never waits. */
   public void tick() {
     long tick = ticks.getAndIncrement();
+    int interval = reader.hasFailedReads() ? RECHECK_EVERY_TICKS : CHECK_EVERY_TICKS;
     if (url != null
-        && (tick % CHECK_EVERY_TICKS == 0 || checked.problem() != null || objects.isCheckDue())) {
+        && (tick % interval == 0 || checked.problem() != null || objects.isCheckDue())) {
       checking.ask();
     }
     if (tick % COUNT_EVERY_TICKS == 0) {
@@ -165,6 +171,13 @@ public final class NodeArchive {
       checked = new Health(ArchiveView.State.OK, null);
     } catch (ArchiveException e) {
       checked = new Health(ArchiveView.State.FAILING, e.getMessage());
+      return;
+    }
+    try {
+      reader.recheck();
+      damage = null;
+    } catch (ArchiveException e) {
+      damage = e.getMessage();
     }
   }
 
@@ -197,6 +210,7 @@ public final class NodeArchive {
             () ->
                 Optional.ofNullable(checked.problem())
                     .or(() -> Optional.ofNullable(archiver.status().problem()))
+                    .or(() -> Optional.ofNullable(damage))
                     .map(problem -> new Health(ArchiveView.State.FAILING, problem)))
         .or(() -> objects.slowness().map(problem -> new Health(ArchiveView.State.SLOW, problem)))
         .orElse(checked);

@@ -87,8 +87,7 @@ public final class H2Backup {
             // This read fails while a reopened database lacks commits.
             reads.read("the last commit", em -> true);
             // The last commit may not be in the redo log yet. After a kill, the node would issue
-            // its
-            // numbers again, and contradict the backup.
+            // its numbers again, and contradict the backup.
             transactions.store(em -> {}, true);
             snapshot[0] = new StoreSnapshot(h2);
           } catch (SQLException | ReflectiveOperationException e) {

@@ -93,9 +93,18 @@ public final class ArchivedStream {
       }
       assertTrue(get("/log/events?stream=" + name).body().contains("archive-unavailable"));
       assertEquals(ENTRIES, get("/log/lag?stream=" + name).json().getInt("entries"));
+      assertTrue(awaitState("failing").getString("problem").contains(name));
     } finally {
       Files.move(moved, bodies);
     }
+    awaitState("ok");
+  }
+
+  private JsonObject awaitState(String state) {
+    return eventually(
+        "the archive is " + state,
+        () -> get("/status").json().getJsonObject("archive"),
+        archive -> archive.getString("state").equals(state));
   }
 
   public void assertFeedsAreWhole() {
