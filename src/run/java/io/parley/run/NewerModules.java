@@ -1,9 +1,10 @@
 package io.parley.run;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -64,8 +65,17 @@ final class NewerModules {
   /** The server searches the top of its modules folder before its bundled modules. */
   private static void put(Path newer, Path older, Path module) throws IOException {
     Files.createDirectories(module);
-    Files.copy(newer, module.resolve(name(newer)), StandardCopyOption.REPLACE_EXISTING);
+    update(module.resolve(name(newer)), Files.readAllBytes(newer));
     String description = Files.readString(older.resolveSibling("module.xml"));
-    Files.writeString(module.resolve("module.xml"), description.replace(name(older), name(newer)));
+    update(
+        module.resolve("module.xml"),
+        description.replace(name(older), name(newer)).getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Leaves an equal file alone, because another node may be reading it. */
+  private static void update(Path file, byte[] content) throws IOException {
+    if (Files.notExists(file) || !Arrays.equals(Files.readAllBytes(file), content)) {
+      Files.write(file, content);
+    }
   }
 }
