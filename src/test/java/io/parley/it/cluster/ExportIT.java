@@ -52,7 +52,8 @@ class ExportIT extends ClusterTest {
     CheckpointClient.State state = new CheckpointClient.State(name.hashCode(), 40, -1);
     CheckpointClient checkpoints = new CheckpointClient(from);
     checkpoints.open(name, false, CheckpointClient.LONG);
-    assertEquals(200, checkpoints.submit(name, from.name(), 0, state));
+    // Later than the checkpoints that other tests have completed.
+    assertEquals(200, checkpoints.submit(name, from.name(), Integer.MAX_VALUE, state));
     byte[] file = api(from).get("/replica/export?after=" + cursor).is(200).body();
     assertEquals(0, api(from).call("HEAD", "/replica/export", null).is(200).body().length);
     api(from).get("/replica/export?after=x").is(400);

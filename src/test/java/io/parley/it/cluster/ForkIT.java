@@ -82,7 +82,8 @@ class ForkIT extends ClusterTest {
       node.append("{\"id\":\"fork." + side + i + "a\"}");
       node.append("{\"id\":\"fork." + side + i + "b\"}");
     }
-    String root = SignedHeads.awaitAll(node).get(node.origin()).getString("root");
+    // Only its own log: the backup may lack the last heads of its peers, which are down.
+    String root = SignedHeads.awaitOwn(node).getString("root");
     return Base64.getEncoder().encodeToString(HexFormat.of().parseHex(root));
   }
 

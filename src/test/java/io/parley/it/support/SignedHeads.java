@@ -29,14 +29,7 @@ public final class SignedHeads {
     eventually(
         "every log is signed",
         () -> {
-          for (JsonObject log :
-              node.call("GET", "/tlog?limit=100", null, null)
-                  .expect(200)
-                  .json()
-                  .getJsonArray("items")
-                  .getValuesAs(JsonObject.class)) {
-            logs.put(log.getString("origin"), log);
-          }
+          logs.putAll(logs(node));
           assertEquals(sizes.keySet(), logs.keySet());
           // Read each time, because a further custodian may sign meanwhile.
           Policy policy = Policy.parse(text(node, "/tlog/policy?quorum=none"));
@@ -48,6 +41,25 @@ public final class SignedHeads {
               });
         });
     return logs;
+  }
+
+  /** Waits until a head covers the log that the node writes, and returns that log's item. */
+  public static JsonObject awaitOwn(NodeClient node) {
+    return eventually(
+        "its own log is signed",
+        () -> logs(node).get(node.origin()),
+        log -> log.getInt("unsigned") == 0);
+  }
+
+  private static Map<String, JsonObject> logs(NodeClient node) {
+    return node
+        .call("GET", "/tlog?limit=100", null, null)
+        .expect(200)
+        .json()
+        .getJsonArray("items")
+        .getValuesAs(JsonObject.class)
+        .stream()
+        .collect(Collectors.toMap(log -> log.getString("origin"), log -> log));
   }
 
   /** Fetches an entry's receipt and verifies it. */
