@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.it.server.Server;
 import io.parley.it.support.Admin;
+import io.parley.it.support.Eventually;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -64,6 +65,8 @@ final class WebPage implements BeforeEachCallback, AfterEachCallback {
         browser.executeScript(new String(in.readAllBytes(), StandardCharsets.UTF_8));
       }
     }
+    // The default of 30 s is too short on a busy machine.
+    browser.manage().timeouts().scriptTimeout(Eventually.DEADLINE);
     return (List<?>) browser.executeAsyncScript(LOOK);
   }
 
