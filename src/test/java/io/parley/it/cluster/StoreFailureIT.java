@@ -112,6 +112,34 @@ public class StoreFailureIT extends ClusterTest {
         () -> assertEquals(0, node.verify().getJsonArray("mismatches").size()));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"wildfly", "payara"})
+  void aConnectionThatIsDeadWhenATransactionBeginsIsNotUsedAgain(String product) {
+    Server server = cluster.on(product);
+    NodeClient node = server.client();
+    String counter = "store.dropped." + product;
+    // Repeated, because the pool's own check or a read may find the dead connections first.
+    for (int i = 0; i < 3; i++) {
+      readAtOnce(node);
+      // An append, because it reads nothing before its transaction.
+      withoutStore(
+          server,
+          "exclusive",
+          () ->
+              checkRefused(
+                  node.call("POST", "/log/entries", NodeClient.JSON, "{\"id\":\"never\"}")));
+      eventually("it takes writes again", () -> node.append("{\"id\":\"again\"}"), a -> true);
+    }
+    eventually("it opens new connections", () -> readAtOnce(node), Set.of(200)::equals);
+    server.awaitReady();
+    // The writer moves from thread to thread, and none may have kept a dead connection.
+    for (int i = 0; i < 100; i++) {
+      node.increment(counter, 1);
+    }
+    assertEquals(100, node.counter(counter));
+    cluster.awaitEqual();
+  }
+
   private void closeDatabaseBetweenAppends(Server server) throws IOException {
     NodeClient node = server.client();
     deployBreaker(server);
