@@ -3,16 +3,21 @@ package io.parley.it.upgrade;
 import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.parley.it.server.NodeContainer;
 import io.parley.it.server.Nodes;
 import io.parley.it.server.Ports;
 import io.parley.it.server.Server;
 import io.parley.it.server.ServerProcess;
 import io.parley.it.server.ServerSetup;
 import io.parley.it.support.Admin;
+import io.parley.it.support.Eventually.Check;
 import io.parley.it.support.NodeClient;
 import io.parley.postgres.PostgresServer;
 import io.parley.released.Folders;
 import io.parley.released.Released;
+import io.parley.released.SavedFiles;
+import io.parley.replica.ArchiveCell;
+import io.parley.run.Database;
 import io.parley.run.NodeSpec;
 import io.parley.run.ServerProduct;
 import java.io.IOException;
@@ -22,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,13 +36,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Makes the files that {@link ReleasedDataIT} opens, where they are missing: runs two nodes of a
- * released WAR, writes {@link SampleData}, kills both and saves n1's database. It is a tool and in
- * no tier: {@code mvn verify -Dit.test=DataRecorder}. It needs Git and {@code pg_dump}.
+ * released WAR, writes {@link SampleData}, runs {@link SamplePrograms} and saves n1's database. It
+ * is a tool and in no tier: {@code mvn verify -Dit.test=DataRecorder}. It needs Git and {@code
+ * pg_dump}.
  */
 class DataRecorder {
   private final List<ServerProcess> processes = new ArrayList<>();
 
-  @TempDir Path saved;
+  @TempDir Path folder;
+
+  /** For the nodes' files that are not saved as they are. */
+  @TempDir Path scratch;
 
   @ParameterizedTest
   @EnumSource
@@ -44,14 +54,25 @@ class DataRecorder {
     if (Files.exists(release.file("h2.zip"))) {
       return;
     }
-    Path data = saved.resolve("data");
+    Path data = scratch.resolve("data");
     // Format 1 has no redo log: H2 writes its file at each commit.
     int delay = release == Released.FORMAT_1 ? 0 : Integer.MAX_VALUE;
     String url = "jdbc:h2:file:%s/parley;WRITE_DELAY=%d;DB_CLOSE_ON_EXIT=FALSE";
     ServerSetup setup = ServerSetup.of("wildfly");
     Map<String, String> settings = Map.of("parley.db.url", url.formatted(data, delay));
-    record(release, new ServerSetup(setup.product(), setup.installation(), settings));
-    Folders.pack(saved, release.file("h2.zip"));
+    record(
+        release,
+        new ServerSetup(setup.product(), setup.installation(), settings),
+        () -> copyAsAfterAKill(data));
+    pack(release.file("h2.zip"));
+  }
+
+  /** A node that ran on would move its last writes from the redo log into H2's file. */
+  private void copyAsAfterAKill(Path data) throws IOException {
+    processes.get(0).freeze();
+    Folders.copy(data, saved().data());
+    processes.get(0).thaw();
+    Files.deleteIfExists(saved().data().resolve("parley.trace.db"));
   }
 
   @ParameterizedTest
@@ -60,43 +81,80 @@ class DataRecorder {
     if (Files.exists(release.file("postgresql.zip"))) {
       return;
     }
-    Path dump = saved.resolve("dump.sql");
+    Path dump = saved().dump();
     try (PostgresServer postgres = PostgresServer.create()) {
       String database = postgres.createDatabase();
       record(
           release,
           ServerSetup.of("wildfly")
-              .onPostgres(postgres.url(database), postgres.user(), postgres.password()));
+              .onPostgres(postgres.url(database), postgres.user(), postgres.password()),
+          () -> {});
       String source =
           "host=127.0.0.1 port=%d dbname=%s user=%s password='%s'"
               .formatted(postgres.port(), database, postgres.user(), postgres.password());
-      int status = ReleasedWar.run(saved, dump, "pg_dump", "--inserts", "--no-owner", source);
+      int status = ReleasedWar.run(folder, dump, "pg_dump", "--inserts", "--no-owner", source);
       assertEquals(0, status, Files.readString(dump));
     }
     // JDBC does not know the commands of psql.
     Files.writeString(dump, Files.readString(dump).replaceAll("(?m)^\\\\(un)?restrict .*$", ""));
-    Folders.pack(saved, release.file("postgresql.zip"));
+    pack(release.file("postgresql.zip"));
   }
 
-  private void record(Released release, ServerSetup first) throws Exception {
+  private SavedFiles saved() {
+    return new SavedFiles(folder);
+  }
+
+  private void pack(Path zip) throws IOException {
+    Files.createDirectories(zip.getParent());
+    Folders.pack(folder, zip);
+  }
+
+  private void record(Released release, ServerSetup first, Check afterLastWrite) throws Exception {
     NodeClient n1 = start("n1", release, first);
     NodeClient n2 = start("n2", release, ServerSetup.of("wildfly"));
-    SampleData data = new SampleData(release, n1, n2);
+    awaitReady(n1);
+    awaitReady(n2);
+    SampleData data = new SampleData(release, n1, n2, saved().archive());
+    String url = "http://127.0.0.1:" + Ports.of("n1", "http").number();
+    SamplePrograms programs = new SamplePrograms(release, n1, url, saved());
+    boolean hasPrograms = Released.withCommandLine().contains(release);
     data.writeAtBothNodes();
+    if (hasPrograms) {
+      programs.runWithPeer();
+      data.awaitEqual();
+    }
     processes.get(1).kill();
     eventually("n2 is stale", () -> assertEquals("stale", n1.peer("n2").getString("state")));
-    Recording recording = data.finish();
+    data.writeAlone();
+    if (hasPrograms) {
+      programs.exportAndAudit();
+      data.record().write(saved().earlierRecording());
+    }
+    data.writeLast();
+    afterLastWrite.run();
+    data.record().write(saved().recording());
     processes.get(0).kill();
-    recording.write(saved);
   }
 
   /** Unlike {@link Server}, passes only the settings that the release knows. */
   private NodeClient start(String name, Released release, ServerSetup setup) throws Exception {
     Map<String, String> settings = new HashMap<>(setup.settings());
-    settings.put("parley.hazelcast.members", "127.0.0.1:" + Ports.of("n1", "hazelcast").number());
+    settings.put(
+        "parley.hazelcast.members",
+        Stream.of("n1", "n2")
+            .map(member -> "127.0.0.1:" + Ports.of(member, "hazelcast").number())
+            .collect(Collectors.joining(",")));
     if (release != Released.FORMAT_1) {
       settings.put("parley.admin-password-file", Admin.file().toString());
       settings.put("parley.cluster.secret-file", Server.secret().toString());
+    }
+    if (release.has(ArchiveCell.KIND)) {
+      settings.put("parley.archive.url", Files.createDirectories(saved().archive()).toString());
+      settings.put("parley.retention.identities", "1s");
+      settings.put("parley.retention.tombstones", "1s");
+      if (setup.installation().database() == Database.H2) {
+        settings.put("parley.backup.folder", scratch.toString());
+      }
     }
     NodeSpec node =
         new NodeSpec(
@@ -111,20 +169,25 @@ class DataRecorder {
     product.prepare(node);
     Files.copy(ReleasedWar.of(release), product.deployments(node).resolve("parley.war"));
     Files.createDirectories(node.console().getParent());
+    List<String> command = new ArrayList<>(product.command(node));
+    command.addAll(1, NodeContainer.SHORT_LIVED);
+    command.add(1, "-XX:TieredStopAtLevel=1");
     Process process =
-        new ProcessBuilder(product.command(node))
+        new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(node.console().toFile())
             .start();
     processes.add(new ServerProcess(process.toHandle()));
-    NodeClient client = new NodeClient(node.http().number(), product.health(node).number());
+    return new NodeClient(node.http().number(), product.health(node).number());
+  }
+
+  private static void awaitReady(NodeClient node) {
     eventually(
-        name + " is ready",
+        "the node is ready",
         () -> {
-          client.replica();
-          client.health().expect(200);
+          node.replica();
+          node.health().expect(200);
         });
-    return client;
   }
 
   /** The WAR of format 1 uses the server's default data source. */

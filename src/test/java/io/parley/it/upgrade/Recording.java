@@ -12,16 +12,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
- * What a released node responded just before its database was saved.
+ * What a released node responded when its data was saved.
  *
  * @param responses by the path of a GET, each in the form of {@link #summary}
  * @param keyed the response to the append of {@link #KEYED} with {@link #KEY}
  */
-record Recording(Instant time, JsonObject responses, JsonObject keyed) {
+public record Recording(Instant time, JsonObject responses, JsonObject keyed) {
   static final String KEY = "recorded-key";
   static final String KEYED = "{\"id\":\"keyed\"}";
 
@@ -30,13 +32,23 @@ record Recording(Instant time, JsonObject responses, JsonObject keyed) {
 
   static final String PASSWORD = "a password of the tests";
 
+  /** A user of the cluster, who may read only the orders. */
+  static final String RESTRICTED_USER = "shop";
+
+  /** Fields that depend on the time or on the running process, and not only on stored data. */
+  private static final Pattern TRANSIENT =
+      Pattern.compile(
+          String.join(
+              "|",
+              "/stats .*\\.(accepted|duplicates|conflicts)",
+              "/(streams|retention) .*\\.heldBy",
+              "/groups.*\\.(seconds|members|owner|target)"));
+
   /** Lists that grow when a node starts. */
   private static final List<String> GROWING = List.of("/audit", "/events");
 
-  private static final String FILE = "recording.json";
-
-  static Recording read(Path folder) throws IOException {
-    try (JsonReader reader = Json.createReader(Files.newBufferedReader(folder.resolve(FILE)))) {
+  public static Recording read(Path file) throws IOException {
+    try (JsonReader reader = Json.createReader(Files.newBufferedReader(file))) {
       JsonObject json = reader.readObject();
       return new Recording(
           Instant.parse(json.getString("time")),
@@ -45,13 +57,23 @@ record Recording(Instant time, JsonObject responses, JsonObject keyed) {
     }
   }
 
-  void write(Path folder) throws IOException {
+  void write(Path file) throws IOException {
     JsonObjectBuilder json =
         Json.createObjectBuilder()
             .add("time", time.toString())
             .add("responses", responses)
             .add("keyed", keyed);
-    Files.writeString(folder.resolve(FILE), json.build().toString());
+    Files.writeString(file, json.build().toString());
+  }
+
+  /** The time as the core counts it. */
+  public long micros() {
+    return ChronoUnit.MICROS.between(Instant.EPOCH, time);
+  }
+
+  /** The recorded body of a GET. */
+  public JsonObject json(String path) {
+    return responses.getJsonObject(path).getJsonObject("json");
   }
 
   /** The status, the headers that describe stored data, and the body. */
@@ -64,7 +86,7 @@ record Recording(Instant time, JsonObject responses, JsonObject keyed) {
       response.headers().firstValue(header).ifPresent(value -> summary.add(header, value));
     }
     String type = response.headers().firstValue("Content-Type").orElse("");
-    return type.startsWith(NodeClient.JSON)
+    return type.startsWith(NodeClient.JSON) && response.body().startsWith("{")
         ? summary.add("json", response.json()).build()
         : summary.add("type", type).add("text", response.body()).build();
   }
@@ -80,6 +102,9 @@ record Recording(Instant time, JsonObject responses, JsonObject keyed) {
   }
 
   private static void compare(String at, JsonValue want, JsonValue got, List<String> differences) {
+    if (TRANSIENT.matcher(at).matches()) {
+      return;
+    }
     if (want instanceof JsonObject fields && got instanceof JsonObject actual) {
       fields.forEach((key, field) -> compare(at + "." + key, field, actual.get(key), differences));
     } else if (want instanceof JsonArray items && got instanceof JsonArray actual) {

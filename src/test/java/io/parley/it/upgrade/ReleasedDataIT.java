@@ -1,10 +1,13 @@
 package io.parley.it.upgrade;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.gossip.HeadMessage;
 import io.parley.it.Tier;
 import io.parley.it.cluster.Cluster;
+import io.parley.it.server.Ports;
 import io.parley.it.server.Server;
 import io.parley.it.server.ServerSetup;
 import io.parley.it.support.Admin;
@@ -12,8 +15,11 @@ import io.parley.it.support.LogEntry;
 import io.parley.it.support.NodeClient;
 import io.parley.it.support.SignedHeads;
 import io.parley.postgres.PostgresServer;
-import io.parley.released.Folders;
 import io.parley.released.Released;
+import io.parley.released.SavedFiles;
+import io.parley.replica.ArchiveCell;
+import io.parley.replica.GroupCell;
+import io.parley.replica.UserCell;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.io.IOException;
@@ -21,14 +27,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jboss.arquillian.container.test.api.ContainerController;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.ArquillianExtension;
@@ -39,95 +46,176 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Starts today's WAR on the databases that {@link DataRecorder} took from released WARs. */
 @ExtendWith(ArquillianExtension.class)
 @RunAsClient
 @Tag(Tier.DEFAULT)
 class ReleasedDataIT {
+  /**
+   * What belongs to one node, and so differs at the node that imports its export. The statistics
+   * count only the streams of which a node has had a body.
+   */
+  private static final Pattern NOT_EXPORTED =
+      Pattern.compile(
+          String.join(
+              "|",
+              "^/(audit|events|users|gossip|peers|tlog/keys|checkpoints/policy)",
+              "^/replica \\S*json\\.origin:",
+              "^/stats \\S*log\\.streams:"));
+
   @ArquillianResource private ContainerController containers;
 
   @TempDir Path folder;
 
+  static List<Released> older() {
+    return Stream.of(Released.values()).filter(release -> release != Released.newest()).toList();
+  }
+
+  @Test
+  void theNewestH2FolderOpensWithEverythingInIt() throws Exception {
+    anH2FolderOpensWithEverythingInIt(Released.newest());
+  }
+
+  @Tag(Tier.FULL)
   @ParameterizedTest
-  @EnumSource
-  void anH2FolderOpensWithEverythingInIt(Released release) throws IOException {
-    Folders.unpack(release.file("h2.zip"), folder);
-    Server server = server(ServerSetup.of("wildfly"));
-    server.restoreDatabase(folder.resolve("data"));
-    assertOpensWhole(server, release);
+  @MethodSource("older")
+  void anH2FolderOpensWithEverythingInIt(Released release) throws Exception {
+    SavedFiles saved = SavedFiles.unpack(release.file("h2.zip"), folder);
+    Server server = server(ServerSetup.of("wildfly"), saved);
+    server.restoreDatabase(saved.data());
+    assertOpensWhole(server, release, saved);
   }
 
   @Tag(Tier.FULL)
   @ParameterizedTest
   @EnumSource
   void aPostgresDatabaseOpensWithEverythingInIt(Released release) throws Exception {
-    Folders.unpack(release.file("postgresql.zip"), folder);
+    SavedFiles saved = SavedFiles.unpack(release.file("postgresql.zip"), folder);
     try (PostgresServer postgres = PostgresServer.create()) {
       String url = postgres.url(postgres.createDatabase());
       try (Connection connection =
               DriverManager.getConnection(url, postgres.user(), postgres.password());
           Statement statement = connection.createStatement()) {
-        statement.execute(Files.readString(folder.resolve("dump.sql")));
+        statement.execute(Files.readString(saved.dump()));
       }
-      assertOpensWhole(
-          server(ServerSetup.of("wildfly").onPostgres(url, postgres.user(), postgres.password())),
-          release);
+      ServerSetup setup =
+          ServerSetup.of("wildfly").onPostgres(url, postgres.user(), postgres.password());
+      assertOpensWhole(server(setup, saved), release, saved);
     }
   }
 
-  /** Otherwise the test above would pass without replaying the redo log. */
-  @Test
-  void someEntriesOfFormat2AreOnlyInTheRedoLog() throws IOException, SQLException {
-    Folders.unpack(Released.FORMAT_2.file("h2.zip"), folder);
-    JsonObject stats = Recording.read(folder).responses().getJsonObject("/stats");
-    int acknowledged = stats.getJsonObject("json").getJsonObject("log").getInt("entries");
-    String url = "jdbc:h2:file:" + folder.resolve("data/parley");
-    try (Connection connection = DriverManager.getConnection(url, "sa", "sa");
-        Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery("select count(*) from parley_entry")) {
-      assertTrue(rows.next());
-      assertTrue(rows.getInt(1) < acknowledged, rows.getInt(1) + " of " + acknowledged);
+  @Tag(Tier.FULL)
+  @ParameterizedTest
+  @MethodSource("io.parley.released.Released#withCommandLine")
+  void anEmptyNodeImportsAnExportWithEverythingInIt(Released release) throws Exception {
+    SavedFiles saved = SavedFiles.unpack(release.file("h2.zip"), folder);
+    Recording recording = Recording.read(saved.earlierRecording());
+    Server server = server(ServerSetup.of("wildfly"), saved);
+    server.wipe();
+    boot(server, recording);
+    try {
+      server.deploy();
+      ContinuedPrograms programs = new ContinuedPrograms(server, saved);
+      programs.parley("import", saved.export()).expect(0);
+      List<String> differences = new ArrayList<>(recording.differences(server.client()));
+      differences.removeIf(NOT_EXPORTED.asPredicate());
+      assertEquals(List.of(), differences);
+      programs.assertAppendAndTailContinue();
+      assertEquals(JsonValue.EMPTY_JSON_ARRAY, server.client().verify().get("mismatches"));
+    } finally {
+      server.kill();
     }
   }
 
-  /** A server that takes its users from the database, not from a file. */
-  private Server server(ServerSetup setup) {
+  /** A server without peers that takes its users from the database, not from a file. */
+  private Server server(ServerSetup setup, SavedFiles saved) throws IOException {
     Cluster.stopShared();
     Map<String, String> settings = new HashMap<>(setup.settings());
     settings.put("parley.admin-password-file", Admin.file().toString());
+    settings.put("parley.archive.url", Files.createDirectories(saved.archive()).toString());
+    settings.put("parley.hazelcast.members", "127.0.0.1:" + Ports.of("n1", "hazelcast").number());
     return new Server(
             "n1", new ServerSetup(setup.product(), setup.installation(), settings), containers)
         .withItsOwnClock();
   }
 
-  private void assertOpensWhole(Server server, Released release) throws IOException {
-    Recording recording = Recording.read(folder);
-    // Idempotency keys expire after a day, so the node's clock goes back to the recording.
+  /** Idempotency keys and ids expire, so the node's clock goes back to the recording. */
+  private static void boot(Server server, Recording recording) {
     Duration back = Duration.between(Instant.now(), recording.time()).plusMinutes(1);
     server.clock().ifPresent(clock -> clock.by(back));
     server.boot();
+  }
+
+  private void assertOpensWhole(Server server, Released release, SavedFiles saved)
+      throws Exception {
+    Recording recording = Recording.read(saved.recording());
+    boot(server, recording);
     try {
       server.deploy();
       NodeClient node = server.client();
       assertEquals(List.of(), recording.differences(node));
       assertEquals(JsonValue.EMPTY_JSON_ARRAY, node.verify().get("mismatches"));
       if (server.clock().isPresent()) {
-        JsonObject replayed = node.append(Recording.KEYED, Recording.KEY);
-        recording
-            .keyed()
-            .forEach((field, value) -> assertEquals(value, replayed.get(field), field));
+        assertRetriesChangeNothing(node, release, recording);
       }
       if (release != Released.FORMAT_1) {
-        String login = Admin.basic(Recording.USER, Recording.PASSWORD);
-        node.call("GET", server.url() + "/parley/api/v1/stats", null, null, Admin.HEADER, login)
-            .expect(200);
+        getAs(Recording.USER, server, "/stats").expect(200);
       }
-      assertEveryLogIsSigned(node);
+      if (release.has(UserCell.KIND)) {
+        getAs(Recording.RESTRICTED_USER, server, "/streams/orders.berlin").expect(200);
+        getAs(Recording.RESTRICTED_USER, server, "/streams/people").expect(403);
+      }
+      if (!release.speaks(HeadMessage.SINCE)) {
+        assertEveryLogIsSigned(node);
+      }
       assertWritesContinue(node);
+      if (release.has(GroupCell.KIND)) {
+        assertTheGroupContinues(node);
+      }
+      if (Released.withCommandLine().contains(release)) {
+        ContinuedPrograms programs = new ContinuedPrograms(server, saved);
+        assertAll(
+            programs::assertAppendAndTailContinue,
+            programs::assertTheProcessorContinues,
+            programs::assertTheOutboxIsSent,
+            programs::assertTheAuditContinues);
+      }
     } finally {
       server.kill();
     }
+  }
+
+  private static void assertRetriesChangeNothing(
+      NodeClient node, Released release, Recording recording) {
+    String digest = node.digest();
+    JsonObject replayed = node.append(Recording.KEYED, Recording.KEY);
+    recording.keyed().forEach((field, value) -> assertEquals(value, replayed.get(field), field));
+    if (release.has(ArchiveCell.KIND)) {
+      SampleData.writeWithKeys(node);
+      SampleStreams.assertRetriesAreDuplicates(node);
+    }
+    assertEquals(digest, node.digest());
+  }
+
+  private static NodeClient.Answer getAs(String user, Server server, String path) {
+    String login = Admin.basic(user, Recording.PASSWORD);
+    return server
+        .client()
+        .call("GET", server.url() + "/parley/api/v1" + path, null, null, Admin.HEADER, login);
+  }
+
+  private static void assertTheGroupContinues(NodeClient node) {
+    node.call("PUT", SampleStreams.MEMBER, null, null).expect(200);
+    JsonObject page =
+        SampleStreams.send(node, "POST", SampleStreams.MEMBER + "/poll", "{}").expect(200).json();
+    assertEquals(
+        List.of("till-1", "unread"),
+        page.getJsonArray("items").getValuesAs(JsonObject.class).stream()
+            .map(SampleStreams::order)
+            .sorted()
+            .toList());
   }
 
   /**
@@ -150,7 +238,12 @@ class ReleasedDataIT {
     JsonObject appended = node.append("{}");
     node.increment("visits", 1);
     assertEquals(
-        before.stream().filter(e -> e.origin().equals(appended.getString("origin"))).count(),
+        before.stream()
+                .filter(e -> e.origin().equals(appended.getString("origin")))
+                .mapToLong(LogEntry::sequence)
+                .max()
+                .orElseThrow()
+            + 1,
         appended.getInt("sequence"));
     assertEquals(before, node.entries().subList(0, before.size()));
     assertEquals(visits + 1, node.counter("visits"));

@@ -9,6 +9,7 @@ import io.parley.client.Codec;
 import io.parley.client.Parley;
 import io.parley.client.Processor;
 import io.parley.client.State;
+import io.parley.gossip.HeadMessage;
 import io.parley.it.Tier;
 import io.parley.it.cluster.Cluster;
 import io.parley.it.server.Deployments;
@@ -22,6 +23,8 @@ import io.parley.it.support.LogEntry;
 import io.parley.it.support.NodeClient;
 import io.parley.it.support.SignedHeads;
 import io.parley.released.Released;
+import io.parley.replica.Entry;
+import io.parley.replica.UserCell;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
@@ -36,10 +39,11 @@ import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.arquillian.test.api.ArquillianResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Upgrades a cluster of the released WAR node by node under load, and uses it at each step. */
+/** Upgrades a cluster of each released WAR node by node under load, and uses it at each step. */
 @ExtendWith(ArquillianExtension.class)
 @RunAsClient
 @Tag(Tier.FULL)
@@ -50,9 +54,10 @@ class ReleasedNodesIT {
   private UpgradeLoad load;
   private int steps;
 
-  @Test
-  void releasedAndUpgradedNodesWorkInOneCluster() throws Exception {
-    Path released = ReleasedWar.of(Released.LATEST);
+  @ParameterizedTest
+  @MethodSource("io.parley.released.Released#withApi")
+  void releasedAndUpgradedNodesWorkInOneCluster(Released release) throws Exception {
+    Path released = ReleasedWar.of(release);
     cluster =
         Cluster.started(
             List.of(
@@ -60,7 +65,7 @@ class ReleasedNodesIT {
                 new Server("n2", withAccounts("payara"), containers).withWar(released),
                 new Server("n3", withAccounts("wildfly"), containers).withWar(released)));
     useEveryNode();
-    load = new UpgradeLoad(cluster);
+    load = new UpgradeLoad(cluster, release);
     for (Server server : cluster.servers()) {
       String origin = server.client().origin();
       load.start();
@@ -73,14 +78,16 @@ class ReleasedNodesIT {
       load.check();
       assertEquals(origin, server.client().origin(), "the incarnation of " + server);
       useEveryNode();
-      assertWhoSigns(server);
-      if (server != cluster.server(2)) {
+      assertWhoSigns(server, release);
+      if (server != cluster.server(2) && !release.has(UserCell.KIND)) {
         String refusal = putUser(server, "the first password").expect(503).body();
         assertTrue(refusal.matches(".*n[23].*"), refusal);
         assertNewWritesWaitForOldPeers(server);
       }
     }
-    assertAllEntriesAreInDefault();
+    if (!release.speaks(Entry.STREAMS_SINCE)) {
+      assertAllEntriesAreInDefault();
+    }
     useStreams();
     useClusterUser();
     useGroup();
@@ -107,11 +114,13 @@ class ReleasedNodesIT {
   }
 
   /** Upgraded nodes vouch for the logs of the others until those can sign. */
-  private void assertWhoSigns(Server upgraded) {
+  private void assertWhoSigns(Server upgraded, Released release) {
     Map<String, JsonObject> logs = SignedHeads.awaitAll(upgraded.client());
     for (Server writer : cluster.servers()) {
+      boolean signs =
+          release.speaks(HeadMessage.SINCE) || writer.name().compareTo(upgraded.name()) <= 0;
       assertEquals(
-          writer.name().compareTo(upgraded.name()) <= 0 ? "writer" : "custodian",
+          signs ? "writer" : "custodian",
           logs.get(writer.client().origin()).getString("role"),
           writer + " at " + upgraded);
     }

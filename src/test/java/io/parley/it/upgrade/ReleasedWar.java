@@ -42,6 +42,11 @@ final class ReleasedWar {
     return Files.move(sources.resolve("target/parley.war"), war);
   }
 
+  /** Returns a jar of the same build. */
+  static Path jar(Released release, String name) throws IOException, InterruptedException {
+    return of(release).resolveSibling("sources/target").resolve(name);
+  }
+
   /** Returns the exit code of a program. */
   static int run(Path directory, Path output, String... command)
       throws IOException, InterruptedException {

@@ -2,15 +2,24 @@ package io.parley.it.upgrade;
 
 import static io.parley.it.support.Eventually.eventually;
 import static io.parley.it.support.NodeClient.JSON;
+import static io.parley.it.upgrade.SampleStreams.send;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.parley.gossip.HeadMessage;
 import io.parley.it.support.NodeClient;
 import io.parley.released.Released;
+import io.parley.replica.Absence;
+import io.parley.replica.ArchiveCell;
+import io.parley.replica.MaxCell;
+import io.parley.replica.UserCell;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Writes every kind of data that a release stores, and records how n1 then shows it. */
@@ -20,20 +29,32 @@ final class SampleData {
 
   private static final String UNICODE = "%C3%A4%2F%F0%9F%98%80";
 
+  private final Released release;
   private final NodeClient n1;
   private final NodeClient n2;
-  private final boolean format1;
+  private final Optional<SampleStreams> streams;
   private final JsonObjectBuilder responses = Json.createObjectBuilder();
+  private JsonObject keyed = JsonValue.EMPTY_JSON_OBJECT;
 
-  SampleData(Released release, NodeClient n1, NodeClient n2) {
+  /** The sequence at which n1's numbered entries in the default stream begin. */
+  private int first;
+
+  SampleData(Released release, NodeClient n1, NodeClient n2, Path archive) {
+    this.release = release;
     this.n1 = n1;
     this.n2 = n2;
-    this.format1 = release == Released.FORMAT_1;
+    this.streams =
+        release.has(ArchiveCell.KIND)
+            ? Optional.of(new SampleStreams(n1, n2, archive))
+            : Optional.empty();
   }
 
   /** Writes at both nodes, and waits until n1 has everything. */
   void writeAtBothNodes() {
     eventually("n2 is live", () -> assertEquals("live", n1.peer("n2").getString("state")));
+    eventually("n1 is live", () -> assertEquals("live", n2.peer("n1").getString("state")));
+    streams.ifPresent(SampleStreams::writeWhatIsArchived);
+    first = n1.append("{\"id\":\"first\"}").getInt("sequence") + 1;
     for (NodeClient node : List.of(n1, n2)) {
       node.appendLines(IntStream.range(0, ENTRIES).mapToObj(i -> "{\"n\":" + i + "}").toList());
       node.call("POST", "/log/entries", "text/plain", "grüße 😀").expect(201);
@@ -49,13 +70,22 @@ final class SampleData {
     n2.put("empty", "");
     n2.put("deleted", "soon gone");
     n2.call("DELETE", "/registers/deleted", null, null).expect(200);
-    if (!format1) {
+    if (release.has(MaxCell.KIND)) {
       n2.call("POST", "/maxima/high", JSON, "{\"value\":42}").expect(200);
       String user = "{\"password\":\"%s\",\"roles\":[\"parley-reader\"]}";
       n1.call("PUT", "/users/" + Recording.USER, JSON, user.formatted(Recording.PASSWORD))
           .expect(201);
     }
+    if (release.has(UserCell.KIND)) {
+      clusterUsers();
+    }
+    if (release.speaks(Absence.SINCE)) {
+      resetsAndExpiry();
+    }
+    streams.ifPresent(SampleStreams::writeWhatStaysLocal);
     checkpoints();
+    streams.ifPresent(SampleStreams::writeGroups);
+    streams.ifPresent(SampleStreams::expireAndErase);
     n1.call("PATCH", "/checkpoints/policy", JSON, "{\"retain\":7}").expect(200);
     n1.call("PATCH", "/gossip", JSON, "{\"fanout\":2}").expect(200);
     n1.call("PUT", "/peers/retired", null, null).expect(200);
@@ -63,13 +93,39 @@ final class SampleData {
     awaitEqual();
   }
 
+  private void clusterUsers() {
+    String user =
+        "{'password':'%s','roles':['parley-reader'],'rights':{'readStreams':['orders.*']}}";
+    for (String name : List.of(Recording.RESTRICTED_USER, "dismissed")) {
+      send(n1, "PUT", "/users/" + name + "?scope=cluster", user.formatted(Recording.PASSWORD))
+          .expect(201);
+    }
+    n1.call("DELETE", "/users/dismissed", null, null).expect(204);
+  }
+
+  private void resetsAndExpiry() {
+    n2.increment("metered", 9);
+    send(n2, "POST", "/maxima/peak", "{'value':9}").expect(200);
+    awaitEqual();
+    n1.call("DELETE", "/counters/metered", null, null).expect(204);
+    n1.call("DELETE", "/maxima/peak", null, null).expect(204);
+    awaitEqual();
+    n2.increment("metered", 4);
+    send(n2, "POST", "/maxima/peak", "{'value':4}").expect(200);
+    send(n1, "PUT", "/registers/lease", "{}", "Parley-Expires", "2200-01-01T00:00:00Z").expect(200);
+    send(n1, "PUT", "/registers/expired", "{}", "Parley-Expires", "1s").expect(200);
+  }
+
   private void checkpoints() {
-    for (String id : List.of("automatic", "submitted", "aborted")) {
+    for (String id : List.of("automatic", "submitted", "aborted", "removed")) {
       String opening = "{\"id\":\"%s\",\"automatic\":%s,\"expectedNodes\":[\"n1\",\"n2\"]}";
       n1.call("POST", "/checkpoints", JSON, opening.formatted(id, id.equals("automatic")))
           .expect(201);
     }
-    n1.call("DELETE", "/checkpoints/aborted", null, null).expect(200);
+    // The first DELETE aborts a checkpoint, and the second removes it.
+    for (String id : List.of("aborted", "removed", "removed")) {
+      n1.call("DELETE", "/checkpoints/" + id, null, null).expect(200);
+    }
     awaitEqual();
     String states = "/checkpoints/submitted/nodes/";
     n1.call("PUT", states + "n1?logicalTime=7", "text/plain", "two chunks ".repeat(8000))
@@ -82,23 +138,50 @@ final class SampleData {
     }
   }
 
-  private void awaitEqual() {
+  void awaitEqual() {
     eventually("both nodes are equal", () -> assertEquals(n1.digest(), n2.digest()));
   }
 
-  /** Makes the last writes, which only n1 gets, and reads everything. */
-  Recording finish() {
-    String cursor = n1.feed(null, 2 * ENTRIES).getString("next");
-    JsonObject keyed = n1.append(Recording.KEYED, Recording.KEY);
-    n1.append("{\"id\":\"last\"}");
+  /** Call it once n2 is down. Tombstones that a peer lacks are not purged. */
+  void writeAlone() {
+    n1.put("buried", "soon gone");
+    n1.call("DELETE", "/registers/buried", null, null).expect(200);
+    if (release.speaks(Absence.SINCE)) {
+      n1.increment("reset", 3);
+      n1.call("DELETE", "/counters/reset", null, null).expect(204);
+    }
+    streams.ifPresent(SampleStreams::awaitWipe);
+  }
+
+  /** With a redo log, these writes are not yet in the database's file when it returns. */
+  void writeLast() {
+    keyed = n1.append(Recording.KEYED, Recording.KEY);
+    if (release.has(ArchiveCell.KIND)) {
+      writeWithKeys(n1);
+    }
     n1.increment("visits", 100);
     n1.put("motd", "the last one");
     n1.put("late", "written just before the kill");
-    recordLog(cursor);
-    for (String name : List.of("visits", "large", "events", "activity")) {
+    streams.ifPresent(SampleStreams::writeLast);
+    n1.append("{\"id\":\"last\"}");
+  }
+
+  /** Writes other than appends under idempotency keys, so a repetition changes nothing. */
+  static void writeWithKeys(NodeClient node) {
+    send(node, "POST", "/counters/visits/increments", "{'by':7}", "Idempotency-Key", "increment")
+        .expect(200);
+    String batch = "[{'op':'append','json':{}},{'op':'increment','name':'visits','by':2}]";
+    send(node, "POST", "/batch", batch, "Idempotency-Key", "batch").expect(200);
+  }
+
+  /** Reads everything. */
+  Recording record() {
+    recordLog(n1.feed(null, 2 * ENTRIES).getString("next"));
+    for (String name : List.of("visits", "large", "events", "activity", "metered", "reset")) {
       record("/counters/" + name);
     }
-    for (String name : List.of("motd", "late", "empty", "deleted", UNICODE)) {
+    for (String name :
+        List.of("motd", "late", "empty", "deleted", "buried", "lease", "expired", UNICODE)) {
       record("/registers/" + name);
     }
     List.of("/counters", "/registers", "/checkpoints", "/checkpoints/policy").forEach(this::record);
@@ -110,12 +193,16 @@ final class SampleData {
     record("/gossip", "fanout");
     record("/peers/n2", "node");
     record("/peers/retired", "state");
-    if (format1) {
+    if (release == Released.FORMAT_1) {
       // Format 2 hashes cells differently, so digests and the roots of logs change.
       record("/replica", "origin");
     } else {
       List.of("/replica", "/maxima", "/users", "/audit?limit=1000", "/events?limit=1000")
           .forEach(this::record);
+    }
+    streams.ifPresent(sample -> sample.paths().forEach(this::record));
+    if (release.speaks(HeadMessage.SINCE)) {
+      record("/tlog/keys");
     }
     return new Recording(Instant.now(), responses.build(), keyed);
   }
@@ -125,7 +212,7 @@ final class SampleData {
     record("/log/entries?limit=1000");
     record("/log/feed?after=" + cursor, "items", "more");
     for (int sequence : List.of(0, ENTRIES, ENTRIES + 1)) {
-      record("/log/entries/" + n1.origin() + "/" + sequence);
+      record("/log/entries/" + n1.origin() + "/" + (first + sequence));
     }
   }
 

@@ -1,0 +1,43 @@
+package io.parley.cli;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.parley.released.Released;
+import io.parley.released.SavedFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Verifies the receipts and audits the archives that releases wrote. */
+@NullMarked
+class ReleasedProofsTest {
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @MethodSource("io.parley.released.Released#withCommandLine")
+  void aReceiptVerifies(Released release) throws IOException {
+    SavedFiles saved = SavedFiles.unpack(release.file("h2.zip"), folder);
+    Run.of("verify", saved.receipt(), "--policy", saved.policy())
+        .expect(0, "proved: entry 400 of parley/n1~", "history", "customer-1", "parley/witness/n2");
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.parley.released.Released#withCommandLine")
+  void theAuditOfAnArchiveContinuesFromItsState(Released release) throws IOException {
+    SavedFiles saved = SavedFiles.unpack(release.file("h2.zip"), folder);
+    Run audit =
+        Run.of(
+                "audit",
+                saved.archive(),
+                "--strict",
+                "--policy",
+                saved.policyWithoutWitnesses(),
+                "--state",
+                saved.auditState())
+            .expect(0, "2 of 2 logs verified", "822 with their bodies", "1 marked erased");
+    assertFalse(audit.out().contains("read from"), audit.out());
+  }
+}

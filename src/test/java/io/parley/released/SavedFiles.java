@@ -1,0 +1,90 @@
+package io.parley.released;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
+
+/** The files in a release's {@code h2.zip} or {@code postgresql.zip}, once it is unpacked. */
+@NullMarked
+public record SavedFiles(Path folder) {
+  /** Stands for {@link #folder} in the audit's state, which names an archive by its full path. */
+  public static final String FOLDER = "${folder}";
+
+  public static SavedFiles unpack(Path zip, Path folder) throws IOException {
+    Folders.unpack(zip, folder);
+    SavedFiles saved = new SavedFiles(folder);
+    if (Files.exists(saved.auditState())) {
+      String state = Files.readString(saved.auditState());
+      Files.writeString(saved.auditState(), state.replace(FOLDER, folder.toString()));
+    }
+    return saved;
+  }
+
+  /** The H2 database and its redo log. */
+  public Path data() {
+    return folder.resolve("data");
+  }
+
+  /** The PostgreSQL database. */
+  public Path dump() {
+    return folder.resolve("dump.sql");
+  }
+
+  /** The node's responses after its last write. */
+  public Path recording() {
+    return folder.resolve("recording.json");
+  }
+
+  public Path archive() {
+    return folder.resolve("archive");
+  }
+
+  public Path export() {
+    return folder.resolve("export.parley");
+  }
+
+  /** Only H2 has one. */
+  public Path backup() {
+    return folder.resolve("backup.mv.db");
+  }
+
+  /** The node's responses at the time of the export and the backup. */
+  public Path earlierRecording() {
+    return folder.resolve("recording-at-export.json");
+  }
+
+  public Path receipt() {
+    return folder.resolve("receipt.tlog-proof");
+  }
+
+  /** Asks for one witness. */
+  public Path policy() {
+    return folder.resolve("policy");
+  }
+
+  /** For a node that runs without its peer. */
+  public Path policyWithoutWitnesses() {
+    return folder.resolve("policy-without-witnesses");
+  }
+
+  /** What {@code parley audit} remembers of the node and of the archive. */
+  public Path auditState() {
+    return folder.resolve("parley-audit.json");
+  }
+
+  /** The input of {@code parley append}. */
+  public Path appended() {
+    return folder.resolve("visitors.jsonl");
+  }
+
+  /** Where {@code parley tail} stopped reading the appended lines. */
+  public Path cursor() {
+    return folder.resolve("visitors.cursor");
+  }
+
+  /** An application's H2 database, with a row in the client's outbox. */
+  public String applicationUrl() {
+    return "jdbc:h2:file:" + folder.resolve("application") + ";OPTIMIZE_REUSE_RESULTS=0";
+  }
+}
