@@ -7,7 +7,6 @@ import io.parley.crdt.VersionVector;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.Hash;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -45,16 +44,13 @@ public final class WriteBatch {
 
   private final ReplicaState base;
   private final CounterCache counters;
-  private final HybridClock clock;
   private final RandomGenerator random;
   private final long now;
   private final Compatibility compatibility;
   private final IdentityCache identities = new IdentityCache();
+  private final LocalWrites local;
+  private final RemoteWrites remote;
   private WriteSet writeSet;
-  private Origin current;
-  private boolean wrote;
-  private long latest;
-  private @Nullable RuntimeException refusal;
 
   WriteBatch(
       ReplicaState base,
@@ -70,11 +66,10 @@ public final class WriteBatch {
     this.counters = counters;
     this.random = random;
     this.writeSet = new WriteSet(base, store, removals);
-    this.clock = clock;
     this.now = now;
-    this.latest = Math.min(now, Long.MAX_VALUE - maxAhead) + maxAhead;
     this.compatibility = compatibility;
-    this.current = base.current();
+    this.local = new LocalWrites(base.current(), clock, now);
+    this.remote = new RemoteWrites(clock, compatibility, now, maxAhead);
   }
 
   /** This node's time in microseconds, as given when the batch began. */
@@ -84,7 +79,7 @@ public final class WriteBatch {
 
   /** The origin under which local writes are staged. */
   public Origin current() {
-    return current;
+    return local.origin();
   }
 
   /** The version of an origin, including staged writes. */
@@ -117,11 +112,11 @@ public final class WriteBatch {
    */
   public Entry append(NewEntry next) {
     NewEntry understood = next.within(compatibility);
-    Frontier log = writeSet.state(current).log();
+    Frontier log = writeSet.state(current()).log();
     byte[] salt = new byte[Entry.SALT_BYTES];
     random.nextBytes(salt);
     Entry entry = understood.at(stamp(), log.size(), salt);
-    return stage(entry, log.append(entry.leaf()));
+    return local.stage(writeSet, entry, log.append(entry.leaf()));
   }
 
   /** The stored identities that were looked up for this batch. */
@@ -176,7 +171,7 @@ public final class WriteBatch {
    * wait for an older peer, which could not catch up anyway.
    */
   public <C extends NamedCell> C writeImplied(Function<Stamp, C> cell) {
-    return stage(cell.apply(stamp()), writeSet.state(current).log());
+    return local.stage(writeSet, cell.apply(stamp()), writeSet.state(current()).log());
   }
 
   /** Throws an {@link UnknownKindException} unless all nodes speak this protocol version. */
@@ -198,11 +193,7 @@ public final class WriteBatch {
    * Issues a version that counts as a purged tombstone, so that peers compare their cells (I20).
    */
   public void announcePurge() {
-    OriginState own = writeSet.state(current);
-    long version = nextVersion();
-    writeSet.advance(
-        own.with(version, own.timestamp(), own.log())
-            .with(own.pruning().purged(version, Math.max(0, base.purgedTimestamp()))));
+    local.announcePurge(writeSet);
   }
 
   boolean hasPurged() {
@@ -219,12 +210,12 @@ public final class WriteBatch {
    */
   public void together(Runnable operations) {
     WriteSet before = writeSet.copy();
-    boolean wroteBefore = wrote;
+    boolean wroteBefore = local.wrote();
     try {
       operations.run();
     } catch (RuntimeException e) {
       writeSet = before;
-      wrote = wroteBefore;
+      local.undo(wroteBefore);
       throw e;
     }
   }
@@ -236,7 +227,7 @@ public final class WriteBatch {
 
   private PnCounter count(String name, long up, long down) {
     PnCounter before = counter(name);
-    PnCounter after = up > 0 ? before.increment(current, up) : before.decrement(current, down);
+    PnCounter after = up > 0 ? before.increment(current(), up) : before.decrement(current(), down);
     addShare(name, new PnCounter.Share(up, down));
     return after;
   }
@@ -277,7 +268,7 @@ public final class WriteBatch {
 
   /** The least timestamp that the next local write can get. */
   public long nextTimestamp() {
-    return Math.max(clock.last() + 1, now);
+    return local.nextTimestamp();
   }
 
   /**
@@ -295,7 +286,11 @@ public final class WriteBatch {
   /** A globally unique checkpoint id, built from the origin and version of the next write. */
   public String freshId() {
     return String.format(
-        Locale.ROOT, "%s-%016x-%d", current.node(), current.incarnation(), nextVersion());
+        Locale.ROOT,
+        "%s-%016x-%d",
+        current().node(),
+        current().incarnation(),
+        local.nextVersion(writeSet));
   }
 
   /** Submits a node's state to a checkpoint that {@code barrier} opened. */
@@ -326,40 +321,25 @@ public final class WriteBatch {
     return stage(new RemovalCell(stamp(), id, opened));
   }
 
-  private long nextVersion() {
-    return version(current) + 1;
-  }
-
   /** Makes every local write throw this exception. Operations that write no cell still succeed. */
   public void refuseWrites(RuntimeException exception) {
-    refusal = exception;
+    local.refuseWith(exception);
   }
 
   /** Whether this is the exception that {@link #refuseWrites} has set. */
   public boolean refusesWritesWith(RuntimeException exception) {
-    return exception.equals(refusal);
+    return local.refusesWith(exception);
   }
 
   private Stamp stamp() {
-    if (refusal != null) {
-      throw refusal;
-    }
-    return new Stamp(current, nextVersion(), clock.tick(now));
+    return local.stamp(writeSet);
   }
 
   private <C extends NamedCell> C stage(C cell) {
     if (cell.since() > 0) {
       require(cell.since());
     }
-    return stage(cell, writeSet.state(current).log());
-  }
-
-  /** Adds the cell to the batch. Every check that can refuse it must run before this. */
-  private <C extends Cell> C stage(C cell, Frontier log) {
-    writeSet.advance(writeSet.state(current).with(cell.version(), cell.timestamp(), log));
-    writeSet.add(cell);
-    wrote = true;
-    return cell;
+    return local.stage(writeSet, cell, writeSet.state(current()).log());
   }
 
   /** A counter, including staged writes. */
@@ -381,16 +361,12 @@ public final class WriteBatch {
    * @throws IllegalStateException if this batch has local writes already
    */
   public void startIncarnation(long incarnation) {
-    if (wrote) {
-      throw new IllegalStateException(
-          "a new incarnation must come before the batch's local writes");
-    }
-    current = new Origin(current.node(), incarnation);
+    local.startIncarnation(incarnation);
   }
 
   /** Accepts timestamps up to this one, however far ahead of this node's clock they are. */
   public void acceptUpTo(long timestamp) {
-    latest = Math.max(latest, timestamp);
+    remote.acceptUpTo(timestamp);
   }
 
   /**
@@ -403,33 +379,7 @@ public final class WriteBatch {
    */
   public Applied apply(List<Delta> deltas, Set<Origin> forked, ToLongFunction<Origin> max)
       throws RefusedException {
-    PageCheck.Taken taken =
-        new PageCheck(writeSet, current, latest, compatibility::maxOrigins)
-            .check(deltas, forked, max);
-    taken.accepted().forEach(this::apply);
-    return taken.applied();
-  }
-
-  private void apply(DeltaCheck.Accepted accepted) {
-    OriginState state = accepted.state();
-    if (state.version() == 0) {
-      return;
-    }
-    if (accepted.jump() != null) {
-      pruner().jump(accepted.jump());
-    }
-    OriginState before = writeSet.state(state.origin());
-    writeSet.advance(state.with(before.cells(), before.usage()));
-    // Later writes must win against tombstones that a peer may still hold (I4).
-    clock.observe(state.pruning().purgedTimestamp());
-    for (Cell cell : accepted.cells()) {
-      clock.observe(cell.timestamp());
-      if (cell instanceof Entry entry) {
-        writeSet.receive(entry);
-      } else {
-        writeSet.add(cell);
-      }
-    }
+    return remote.apply(writeSet, current(), deltas, forked, max);
   }
 
   /** Commits an attachment with this batch, in place of one with the same class and key. */
@@ -444,34 +394,22 @@ public final class WriteBatch {
 
   /** Whether there is anything to commit. */
   public boolean isEmpty() {
-    return writeSet.isEmpty() && current.equals(base.current());
+    return writeSet.isEmpty() && current().equals(base.current());
   }
 
   /** What the transaction has to write. */
   public Changes changes() {
-    return writeSet.changes(current);
+    return writeSet.changes(current());
   }
 
   /** The state once it is committed. */
   public ReplicaState result() {
-    return new ReplicaState(current, writeSet.origins(), writeSet.checkpoints());
+    return new ReplicaState(current(), writeSet.origins(), writeSet.checkpoints());
   }
 
   /** The local writes of this batch as a delta to push; empty if there are none. */
   public Optional<Delta> written() {
-    // Only a page can announce a purge.
-    if (!wrote || writeSet.state(current).pruning().purgedVersion() > base.version(current)) {
-      return Optional.empty();
-    }
-    List<Cell> cells =
-        writeSet
-            .cells()
-            .filter(cell -> cell.origin().equals(current))
-            .sorted(Comparator.comparingLong(Cell::version))
-            .toList();
-    OriginState state = writeSet.state(current);
-    return Optional.of(
-        new Delta(current, base.version(current), state.version(), cells, state.head()));
+    return local.delta(writeSet);
   }
 
   /** The versions of other origins that this batch's local writes may depend on. */
@@ -482,7 +420,7 @@ public final class WriteBatch {
   /** The part of {@link #seen} that is above an earlier vector. */
   public VersionVector seenAbove(VersionVector earlier) {
     Map<Origin, Long> seen = result().version().above(earlier);
-    seen.remove(current);
+    seen.remove(current());
     return VersionVector.of(seen);
   }
 }

@@ -1,0 +1,63 @@
+package io.parley.replica;
+
+import io.parley.crdt.HybridClock;
+import io.parley.crdt.Origin;
+import java.util.List;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+
+/** Checks the deltas of peers, and stages them for one {@link WriteBatch}. */
+final class RemoteWrites {
+  private final HybridClock clock;
+  private final Compatibility compatibility;
+
+  /** The greatest timestamp that is accepted. */
+  private long latest;
+
+  RemoteWrites(HybridClock clock, Compatibility compatibility, long now, long maxAhead) {
+    this.clock = clock;
+    this.compatibility = compatibility;
+    this.latest = Math.min(now, Long.MAX_VALUE - maxAhead) + maxAhead;
+  }
+
+  void acceptUpTo(long timestamp) {
+    latest = Math.max(latest, timestamp);
+  }
+
+  /** As {@link WriteBatch#apply}. */
+  WriteBatch.Applied apply(
+      WriteSet writeSet,
+      Origin current,
+      List<Delta> deltas,
+      Set<Origin> forked,
+      ToLongFunction<Origin> max)
+      throws RefusedException {
+    PageCheck.Taken taken =
+        new PageCheck(writeSet, current, latest, compatibility::maxOrigins)
+            .check(deltas, forked, max);
+    taken.accepted().forEach(accepted -> stage(writeSet, accepted));
+    return taken.applied();
+  }
+
+  private void stage(WriteSet writeSet, DeltaCheck.Accepted accepted) {
+    OriginState state = accepted.state();
+    if (state.version() == 0) {
+      return;
+    }
+    if (accepted.jump() != null) {
+      new Pruner(writeSet).jump(accepted.jump());
+    }
+    OriginState before = writeSet.state(state.origin());
+    writeSet.advance(state.with(before.cells(), before.usage()));
+    // Later writes must win against tombstones that a peer may still hold (I4).
+    clock.observe(state.pruning().purgedTimestamp());
+    for (Cell cell : accepted.cells()) {
+      clock.observe(cell.timestamp());
+      if (cell instanceof Entry entry) {
+        writeSet.receive(entry);
+      } else {
+        writeSet.add(cell);
+      }
+    }
+  }
+}
