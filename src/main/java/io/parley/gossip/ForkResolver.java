@@ -3,16 +3,12 @@ package io.parley.gossip;
 import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
-import io.parley.crdt.VersionVector;
 import io.parley.gossip.ForkRefusedException.Reason;
 import io.parley.gossip.ForkResolution.Phase;
 import io.parley.replica.CopyErasures;
 import io.parley.replica.CounterBaselines;
-import io.parley.replica.Digest;
 import io.parley.replica.ForkComparison;
 import io.parley.replica.LocalRecord;
-import io.parley.replica.LogHead;
-import io.parley.replica.LogStart;
 import io.parley.replica.OriginState;
 import io.parley.replica.RepairStore;
 import io.parley.replica.Replica;
@@ -89,12 +85,8 @@ public final class ForkResolver {
   private final Faults faults;
   private final ForkSides sides;
   private final PeerReader reader;
-  private final CounterBaselines baselines;
+  private final PeerComparison compared;
   private @Nullable ForkResolution unfinished;
-  private @Nullable ForkComparison comparison;
-  private String comparedWith = "";
-  private VersionVector peerHas = VersionVector.EMPTY;
-  private @Nullable ForkChecks checks;
   private @Nullable ForkFetch fetch;
   private int idleTicks;
 
@@ -122,7 +114,8 @@ public final class ForkResolver {
     this.faults = gossip.group().faults;
     this.sides = new ForkSides(gossip);
     this.reader = new PeerReader(gossip);
-    this.baselines = new CounterBaselines(records, replica.state());
+    CounterBaselines baselines = new CounterBaselines(records, replica.state());
+    this.compared = new PeerComparison(replica, rows, baselines, gossip, reader);
     gossip.keep(baselines);
     follow(ForkResolution.unfinished(records).orElse(null));
   }
@@ -154,16 +147,7 @@ public final class ForkResolver {
 
   /** Returns whether a step waits for this message. */
   public boolean receive(RepairMessage message) {
-    LogStart start = message instanceof RepairMessage.Cells cells ? cells.delta().start() : null;
-    if (start != null
-        && comparison != null
-        && comparedWith.equals(message.sender().node())
-        && comparison.origin().equals(start.origin())
-        && comparison.nextEntry().orElse(Long.MAX_VALUE) < start.size()) {
-      comparison.compare(start);
-      return true;
-    }
-    return reader.receive(message);
+    return compared.receive(message) || reader.receive(message);
   }
 
   /**
@@ -173,10 +157,10 @@ public final class ForkResolver {
    */
   public void begin(boolean fresh) {
     idleTicks = 0;
-    checks = null;
+    compared.restartChecks();
     reader.reset();
     if (fresh) {
-      comparison = null;
+      compared.discard();
     }
   }
 
@@ -193,12 +177,12 @@ public final class ForkResolver {
 
   /** The result of {@link #compare}. */
   public ForkComparison comparison() {
-    return Objects.requireNonNull(comparison);
+    return compared.result();
   }
 
   /** The peer of the {@link #comparison}. */
   public String comparedWith() {
-    return comparedWith;
+    return compared.peer();
   }
 
   private Next timed(Origin origin, Next next) {
@@ -215,42 +199,11 @@ public final class ForkResolver {
 
   private Next compareWith(Origin origin, String peer) {
     sides.requireReadable(peer);
-    if (comparison == null
-        || !comparison.origin().equals(origin)
-        || !comparedWith.equals(peer)
-        || comparison.isOutdated()) {
-      Digest.Summary there = faults.summary(peer, origin).orElse(null);
-      if (there == null || there.log().equals(LogHead.UNKNOWN)) {
-        return Next.WAIT;
-      }
-      ForkComparison.Bounds known =
-          unfinished != null && unfinished.origin().equals(origin)
-              ? unfinished.bounds()
-              : ForkComparison.Bounds.NONE;
-      comparison = new ForkComparison(replica, rows, baselines, origin, there, known);
-      comparedWith = peer;
-      peerHas = gossip.group().peers.known(peer);
-      checks = null;
-    }
-    ForkComparison running = comparison;
-    if (running.nextEntry().isPresent()) {
-      var response = reader.entries(peer, origin, running.nextEntry().getAsLong());
-      response.ifPresent(one -> running.compare(one.copies().get(0), one.leaves()));
-      return response.isPresent() ? Next.STEP : Next.WAIT;
-    }
-    if (running.nextCells().isPresent()) {
-      var response = reader.cells(peer, origin, running.nextCells().getAsLong());
-      response.ifPresent(
-          one -> {
-            peerHas = peerHas.merge(one.has());
-            running.compare(one.delta());
-          });
-      return response.isPresent() ? Next.STEP : Next.WAIT;
-    }
-    if (!faults.apart(peer).containsAll(peerHas.above(replica.state().version()).keySet())) {
-      return Next.WAIT;
-    }
-    return running.classify() ? Next.DONE : Next.STEP;
+    ForkComparison.Bounds known =
+        unfinished != null && unfinished.origin().equals(origin)
+            ? unfinished.bounds()
+            : ForkComparison.Bounds.NONE;
+    return compared.step(origin, peer, known);
   }
 
   /** A step of giving up this node's side. */
@@ -313,20 +266,20 @@ public final class ForkResolver {
   private Next decide(Request request, boolean rewrites) {
     Origin origin = request.origin();
     ForkComparison found = comparison();
-    if (!request.discard() && !checks().checkCopies(rewrites)) {
+    if (!request.discard() && !compared.checks().checkCopies(rewrites)) {
       return Next.STEP;
     }
     // A peer that has refused nothing may still take this side's last writes.
     boolean flowing =
         rewrites
             && found.version() != found.peerVersion()
-            && !faults.apart(comparedWith).contains(origin);
+            && !faults.apart(compared.peer()).contains(origin);
     if (flowing || (!request.discard() && found.version() != replica.state().version(origin))) {
-      comparison = null;
+      compared.discard();
       return Next.WAIT;
     }
     if (rewrites) {
-      checks().requireAmounts(request, 0);
+      compared.checks().requireAmounts(request, 0);
       ForkChecks.requireUpgraded(gossip.compatibility());
     }
     if (found.logsDiffer() && !hasEvidence.test(origin) && idleTicks < EVIDENCE_TICKS) {
@@ -335,7 +288,7 @@ public final class ForkResolver {
     return save(
         new ForkResolution(
             origin,
-            comparedWith,
+            compared.peer(),
             rewrites ? Phase.REWRITING : Phase.REMOVING,
             found.bounds(),
             0,
@@ -343,13 +296,6 @@ public final class ForkResolver {
             0,
             0,
             0));
-  }
-
-  private ForkChecks checks() {
-    if (checks == null) {
-      checks = new ForkChecks(replica, rows, comparison(), comparedWith);
-    }
-    return checks;
   }
 
   private Next advance(ForkResolution begun, Request request) {
@@ -364,7 +310,7 @@ public final class ForkResolver {
               .formatted(origin, begun.peer()));
     }
     if (begun.phase() == Phase.REMOVING) {
-      comparison = null;
+      compared.discard();
       OriginState here = replica.state().of(origin);
       // A cut cannot be undone in part, so all of the origin is then fetched again.
       boolean whole = here.version() == 0 || begun.bounds().common() < here.pruning().cutVersion();
@@ -385,7 +331,7 @@ public final class ForkResolver {
       if (next != Next.DONE) {
         return next;
       }
-      checks().requireAmounts(request, begun.through());
+      compared.checks().requireAmounts(request, begun.through());
       return Next.WRITE;
     }
     if (fetch == null) {
