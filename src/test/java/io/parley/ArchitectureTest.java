@@ -13,9 +13,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
+import com.tngtech.archunit.core.domain.InstanceofCheck;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.ReferencedClassObject;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -26,6 +28,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.parley.limit.FairShares;
 import io.parley.node.Node;
+import io.parley.replica.NamedCell;
 import io.parley.tlog.SigningKey;
 import java.io.File;
 import java.util.ArrayList;
@@ -38,8 +41,10 @@ import java.util.SplittableRandom;
 import java.util.Timer;
 import java.util.TimerTask;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Checks package dependencies and the Java APIs that the core uses. A package may be absent. */
 @AnalyzeClasses(packages = "io.parley", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -148,6 +153,35 @@ class ArchitectureTest {
           "io.parley.persistence.transaction.PayaraTransactions",
           "io.parley.timer.ClockCheck",
           "io.parley.persistence.transaction.Statements");
+
+  /** Each is about the kinds of cell that it tests for, so a new kind never concerns it. */
+  private static final Set<String> KIND_SPECIFIC =
+      Set.of(
+          // Checkpoints
+          "Checkpoint",
+          "CheckpointCells",
+          "Checkpoints",
+          "ConflictText",
+          "Drain",
+          "RemovalCell",
+          "RestampedCheckpoints",
+          "SharedRemovals",
+          // Counters
+          "CounterBaselines",
+          "CounterCache",
+          // Groups
+          "GroupService",
+          "Holds",
+          "KeptStates",
+          // Erasure and expiry
+          "Erasures",
+          "ExpiringCells",
+          "MemoryNode",
+          "WipeMark",
+          // Users
+          "ClusterUsers",
+          "MissingPasswords",
+          "UserMigration");
 
   private static final Set<String> UNSEEDED_FACTORIES = Set.of("getDefault", "of");
 
@@ -472,6 +506,26 @@ class ArchitectureTest {
                       && parameters(access) == 1;
                 }
               });
+
+  /** Other code asks the kind's behavior. A class literal counts too, for {@code isInstance}. */
+  @ArchTest
+  static void onlyKindSpecificCodeTestsForAKindOfCell(JavaClasses classes) {
+    Set<String> testing = new TreeSet<>();
+    for (JavaClass type : classes) {
+      JavaClass owner = topLevel(type);
+      Stream.concat(
+              type.getInstanceofChecks().stream().map(InstanceofCheck::getRawType),
+              type.getReferencedClassObjects().stream()
+                  .map(ReferencedClassObject::getValue)
+                  // Stores select the cells that a replica's state holds by their interface.
+                  .filter(tested -> !tested.isInterface()))
+          .filter(tested -> tested.isAssignableTo(NamedCell.class))
+          .filter(tested -> !tested.isEquivalentTo(NamedCell.class) && !tested.equals(owner))
+          .forEach(tested -> testing.add(owner.getSimpleName()));
+    }
+    testing.removeAll(KIND_SPECIFIC);
+    assertEquals(Set.of(), testing, "these test for a kind of cell; ask its KindBehavior instead");
+  }
 
   /** Code that only tests and benchmarks use does not belong in the WAR. */
   @ArchTest

@@ -4,16 +4,16 @@ import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import io.parley.merkle.SetHash;
 import io.parley.replica.CanonicalWriter;
-import io.parley.replica.CheckpointCell;
-import io.parley.replica.CounterCell;
+import io.parley.replica.CellKind;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
-import io.parley.replica.MemberCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginPages;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
+import io.parley.replica.internal.KindTraits.InSnapshot;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,6 +22,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,9 +64,8 @@ public final class Snapshot {
    * @throws io.parley.replica.StoreException if the store cannot be read now
    */
   public static void write(ReplicaState state, Store store, Consumer<byte[]> out) {
-    // Read first, because even an idle group would replace its leases during any long snapshot.
     Map<Origin, List<NamedCell>> early =
-        Stream.<NamedCell>concat(store.all(MemberCell.KIND).stream(), resets(state, store).stream())
+        Stream.concat(readFirst(store).stream(), tombstones(state, store).stream())
             .filter(cell -> isIn(state, cell))
             .sorted(Comparator.comparingLong(NamedCell::version))
             .collect(Collectors.groupingBy(NamedCell::origin));
@@ -85,39 +85,54 @@ public final class Snapshot {
     return cell.version() <= state.version(cell.origin());
   }
 
-  /** The resets that apply to a share. These are never purged, so equal replicas have the same. */
-  private static List<CounterCell> resets(ReplicaState state, Store store) {
-    List<CounterCell> resets = new ArrayList<>();
+  private static List<NamedCell> readFirst(Store store) {
+    List<NamedCell> cells = new ArrayList<>();
+    for (CellKind<?> kind : CellKinds.ALL) {
+      if (CellKinds.traits(kind).inSnapshot() == InSnapshot.READ_FIRST) {
+        store.all(kind).stream().filter(NamedCell::live).forEach(cells::add);
+      }
+    }
+    return cells;
+  }
+
+  /**
+   * The tombstones that affect a value. These are never purged, so equal replicas have the same.
+   */
+  private static List<NamedCell> tombstones(ReplicaState state, Store store) {
+    List<NamedCell> found = new ArrayList<>();
     state
         .states()
-        .forEach((origin, of) -> resets.addAll(resets(state, store, origin, 0, of.version())));
-    // No hash shows that a later reset has replaced one of them.
+        .forEach((origin, of) -> found.addAll(tombstones(state, store, origin, 0, of.version())));
+    // No hash shows that a later tombstone has replaced one of them.
     for (Origin origin :
         Stream.concat(state.origins().keySet().stream(), Stream.of(state.current()))
             .distinct()
             .toList()) {
-      if (!resets(state, store, origin, state.version(origin), Limits.MAX_VERSION).isEmpty()) {
+      if (!tombstones(state, store, origin, state.version(origin), Limits.MAX_VERSION).isEmpty()) {
         throw new TornSnapshotException(origin + " has reset a counter meanwhile");
       }
     }
-    return resets;
+    return found;
   }
 
-  private static List<CounterCell> resets(
+  private static List<NamedCell> tombstones(
       ReplicaState state, Store store, Origin origin, long after, long upTo) {
-    List<CounterCell> resets = new ArrayList<>();
+    List<NamedCell> found = new ArrayList<>();
     for (long at = after; at < upTo; ) {
       List<NamedCell> page = store.tombstones(origin, at, upTo, TOMBSTONES_AT_ONCE);
       for (NamedCell cell : page) {
-        if (cell instanceof CounterCell reset
-            && store.named(CounterCell.KIND, reset.name()).stream()
-                .anyMatch(share -> isIn(state, share) && reset.appliesTo(share))) {
-          resets.add(reset);
+        Supplier<List<? extends NamedCell>> rivals =
+            () ->
+                store.named(cell.kind(), cell.name()).stream()
+                    .filter(one -> isIn(state, one))
+                    .toList();
+        if (CellKinds.traits(cell.kind()).affectsValue(cell, rivals)) {
+          found.add(cell);
         }
       }
       at = page.size() < TOMBSTONES_AT_ONCE ? upTo : page.get(page.size() - 1).version();
     }
-    return resets;
+    return found;
   }
 
   private static byte[] origin(OriginState state) {
@@ -132,14 +147,12 @@ public final class Snapshot {
   }
 
   private static void writeCell(NamedCell cell, SetHash.Accumulator read, Consumer<byte[]> out) {
+    byte[] canonical = cell.canonical();
     if (cell.live()) {
-      byte[] canonical = cell.canonical();
       read.add(canonical);
-      if (!cell.confidential()) {
-        out.accept(canonical);
-      }
-    } else if (cell instanceof CounterCell) {
-      out.accept(cell.canonical());
+    }
+    if (!cell.confidential()) {
+      out.accept(canonical);
     }
   }
 
@@ -155,7 +168,7 @@ public final class Snapshot {
         while (!early.isEmpty() && early.getFirst().version() < cell.version()) {
           writeCell(early.remove(), read, out);
         }
-        if (cell.live() && !(cell instanceof CheckpointCell || cell instanceof MemberCell)) {
+        if (cell.live() && CellKinds.traits(cell.kind()).inSnapshot() == InSnapshot.PAGED) {
           writeCell(cell, read, out);
         }
       }

@@ -8,13 +8,13 @@ import io.parley.head.Head;
 import io.parley.head.HeadsState;
 import io.parley.replica.ArchiveCell;
 import io.parley.replica.Cell;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Delta;
-import io.parley.replica.HeaderCell;
 import io.parley.replica.Limits;
 import io.parley.replica.LogHead;
+import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.Page;
-import io.parley.replica.PartitionCell;
 import io.parley.replica.Removals;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Stamp;
@@ -222,12 +222,8 @@ public final class Exporter {
   }
 
   private static Stream<StateHead> states(Cell cell) {
-    if (cell instanceof HeaderCell header) {
-      return Stream.of(new StateHead(header.size(), header.root()));
-    }
-    return cell instanceof PartitionCell partition
-        ? partition.states().stream()
-            .filter(state -> state.size() > 0)
+    return cell instanceof NamedCell named
+        ? CellKinds.traits(named.kind()).states(named).stream()
             .map(state -> new StateHead(state.size(), state.root()))
         : Stream.empty();
   }

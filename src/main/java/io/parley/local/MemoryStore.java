@@ -25,7 +25,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -271,15 +270,11 @@ public final class MemoryStore implements Store {
         Entry moved = e.at(stamp);
         of.put(e.version(), moved);
         logOf(origin).put(e.version(), moved);
-      } else if (!(cell instanceof CheckpointCell)) {
+      } else {
         NamedCell before = (NamedCell) cell;
         take(before);
-        put(CellKinds.read(stamp, before.content()));
+        put(restamping.apply(before));
       }
-    }
-    for (CheckpointCell cell : restamping.checkpoints()) {
-      take((NamedCell) Objects.requireNonNull(of.get(cell.version())));
-      put(cell);
     }
     index.recount(entries.values().stream().flatMap(log -> log.values().stream()));
     origins.put(origin, restamping.state());
@@ -338,7 +333,7 @@ public final class MemoryStore implements Store {
     TreeMap<Stamp, NamedCell> of =
         named.computeIfAbsent(CellKey.of(cell), place -> new TreeMap<>(ORDER));
     of.values().stream()
-        .filter(there -> !(cell instanceof CheckpointCell))
+        .filter(there -> CellKinds.traits(cell.kind()).mergesByName())
         .filter(there -> there.replaces(cell) || cell.replaces(there))
         .forEach(
             there -> {

@@ -14,6 +14,9 @@ public record AbortCell(Stamp stamp, String id, long opened) implements Checkpoi
           false,
           (stamp, in) -> new AbortCell(stamp, in.name(), in.natural()));
 
+  static final KindBehavior<AbortCell> BEHAVIOR =
+      new CheckpointBehavior<>(KIND, KindBehavior.InFork.DROP);
+
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public AbortCell {
     BarrierCell.requireId(id);

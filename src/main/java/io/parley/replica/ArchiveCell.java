@@ -48,6 +48,21 @@ public record ArchiveCell(
                   in.natural(),
                   in.natural()));
 
+  static final KindBehavior<ArchiveCell> BEHAVIOR =
+      new RetentionBehavior<>(KIND, "group") {
+        @Override
+        void committed(ArchiveCell cell, Removals removals) {
+          removals.add(cell);
+        }
+
+        @Override
+        ForkedWrite forked(ArchiveCell cell, ForkedSide side) {
+          return side.isSuperseded(cell) || !side.isForked(cell.upTo)
+              ? side.asDeclared(cell)
+              : ForkedWrite.dropped(cell);
+        }
+      };
+
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public ArchiveCell {
     StreamPattern.requireName(name);

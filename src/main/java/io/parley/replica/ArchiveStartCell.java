@@ -15,6 +15,8 @@ public record ArchiveStartCell(Stamp stamp, String name, LogMark start) implemen
           false,
           (stamp, in) -> new ArchiveStartCell(stamp, in.name(), LogMark.read(in)));
 
+  static final KindBehavior<ArchiveStartCell> BEHAVIOR = new KindBehavior<>(KIND, "group");
+
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public ArchiveStartCell {
     Checks.name(name);

@@ -23,6 +23,9 @@ public record BarrierCell(
   public static final CellKind<BarrierCell> KIND =
       new CellKind<>(4, 0, BarrierCell.class, false, BarrierCell::read);
 
+  static final KindBehavior<BarrierCell> BEHAVIOR =
+      new CheckpointBehavior<>(KIND, KindBehavior.InFork.DROP);
+
   private static final String ID =
       "[A-Za-z0-9][A-Za-z0-9._-]{0," + (Limits.MAX_CHECKPOINT_ID_CHARS - 1) + "}";
 

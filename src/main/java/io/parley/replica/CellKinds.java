@@ -1,5 +1,6 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.KindTraits;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -9,33 +10,56 @@ import java.util.stream.Collectors;
  * All kinds of {@link NamedCell}. Every kind listed here is replicated, stored, sent and tested.
  */
 public final class CellKinds {
-  public static final List<CellKind<?>> ALL =
+  static final List<KindBehavior<?>> BEHAVIORS =
       List.of(
-          CounterCell.KIND,
-          RegisterCell.KIND,
-          BarrierCell.KIND,
-          HeaderCell.KIND,
-          AbortCell.KIND,
-          RemovalCell.KIND,
-          MaxCell.KIND,
-          UserCell.KIND,
-          GroupCell.KIND,
-          MemberCell.KIND,
-          PartitionCell.KIND,
-          MovesCell.KIND,
-          ReplayCell.KIND,
-          RetentionCell.KIND,
-          ErasureLockCell.KIND,
-          ErasureCell.KIND,
-          ExpiryCell.KIND,
-          ArchiveCell.KIND,
-          ArchiveStartCell.KIND,
-          CopiesCell.KIND);
+          CounterCell.BEHAVIOR,
+          RegisterCell.BEHAVIOR,
+          BarrierCell.BEHAVIOR,
+          HeaderCell.BEHAVIOR,
+          AbortCell.BEHAVIOR,
+          RemovalCell.BEHAVIOR,
+          MaxCell.BEHAVIOR,
+          UserCell.BEHAVIOR,
+          GroupCell.BEHAVIOR,
+          MemberCell.BEHAVIOR,
+          PartitionCell.BEHAVIOR,
+          MovesCell.BEHAVIOR,
+          ReplayCell.BEHAVIOR,
+          RetentionCell.BEHAVIOR,
+          ErasureLockCell.BEHAVIOR,
+          ErasureCell.BEHAVIOR,
+          ExpiryCell.BEHAVIOR,
+          ArchiveCell.BEHAVIOR,
+          ArchiveStartCell.BEHAVIOR,
+          CopiesCell.BEHAVIOR);
+
+  public static final List<CellKind<?>> ALL =
+      BEHAVIORS.stream().<CellKind<?>>map(KindBehavior::kind).toList();
+
+  private static final Map<Class<?>, KindBehavior<?>> BY_TYPE =
+      BEHAVIORS.stream().collect(Collectors.toMap(one -> one.kind().type(), Function.identity()));
 
   private static final Map<Long, CellKind<?>> BY_TAG =
       ALL.stream().collect(Collectors.toMap(kind -> (long) kind.tag(), Function.identity()));
 
   private CellKinds() {}
+
+  /** What a kind declares for Parley's other packages. Programs cannot use the result's type. */
+  public static KindTraits<NamedCell> traits(CellKind<?> kind) {
+    return behavior(kind);
+  }
+
+  /** The behavior of a cell's kind. Pass it only cells of that kind. */
+  static KindBehavior<NamedCell> behavior(NamedCell cell) {
+    return behavior(cell.kind());
+  }
+
+  /** A program's own kind is not listed, and gets the defaults. */
+  @SuppressWarnings("unchecked") // An override casts its argument to the kind's class.
+  private static KindBehavior<NamedCell> behavior(CellKind<?> kind) {
+    KindBehavior<?> listed = BY_TYPE.get(kind.type());
+    return (KindBehavior<NamedCell>) (listed != null ? listed : new KindBehavior<>(kind, "other"));
+  }
 
   /** As {@link #read(Stamp, byte[], int)}, of any kind. */
   public static NamedCell read(Stamp stamp, byte[] content) {

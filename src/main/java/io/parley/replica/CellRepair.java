@@ -174,7 +174,7 @@ public final class CellRepair {
   private boolean hasSuccessor(long version) {
     return store.rows(origin, version - 1, version, 1).stream()
         .flatMap(row -> row.cell().stream())
-        .filter(cell -> !(cell instanceof CheckpointCell))
+        .filter(cell -> CellKinds.behavior(cell).mergesByName())
         .flatMap(
             cell ->
                 new LateMerge(replica).rivals(cell).stream().filter(rival -> rival.replaces(cell)))

@@ -37,6 +37,8 @@ public record CopiesCell(Stamp stamp, String name, List<Copy> copies) implements
           false,
           (stamp, in) -> new CopiesCell(stamp, in.name(), in.records(MAX_COPIES, Copy::read)));
 
+  static final KindBehavior<CopiesCell> BEHAVIOR = new KindBehavior<>(KIND, "group");
+
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public CopiesCell {
     Checks.name(name);

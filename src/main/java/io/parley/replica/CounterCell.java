@@ -1,8 +1,11 @@
 package io.parley.replica;
 
+import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +44,57 @@ public record CounterCell(
                   in.natural(),
                   in.flag() ? EntryRef.read(in) : null,
                   in.natural()));
+
+  static final KindBehavior<CounterCell> BEHAVIOR =
+      new KindBehavior<>(KIND, "counter") {
+        @Override
+        void contested(CounterCell theirs, ForkedCounters counters) {
+          counters.add(theirs);
+        }
+
+        @Override
+        ForkedWrite forked(CounterCell cell, ForkedSide side) {
+          return side.isForked(cell.subject()) ? side.ofShare(cell) : side.asDeclared(cell);
+        }
+
+        /** The sum is not checked, because it still includes the share that is given up. */
+        @Override
+        boolean rewrite(
+            CounterCell cell,
+            ForkedWrite write,
+            WriteBatch batch,
+            Map<String, PnCounter.Share> amounts) {
+          if (!cell.live()) {
+            return write.copy(cell, batch);
+          }
+          PnCounter.Share amount =
+              Objects.requireNonNull(amounts.getOrDefault(cell.name, write.amount()));
+          if (amount.equals(PnCounter.Share.ZERO)) {
+            return false;
+          }
+          batch.addShare(cell.name, amount);
+          return true;
+        }
+
+        @Override
+        void deleteAgain(CounterCell cell, Origin forked, WriteBatch batch) {
+          // The forked origin's share is also missing if that side only added to it.
+          if (!cell.origin().equals(forked)) {
+            batch.writeImplied(cell::resetAt);
+          }
+        }
+
+        @Override
+        public PnCounter.Share share(CounterCell cell) {
+          return cell.share;
+        }
+
+        @Override
+        public boolean affectsValue(
+            CounterCell tombstone, Supplier<List<? extends CounterCell>> rivals) {
+          return rivals.get().stream().anyMatch(tombstone::appliesTo);
+        }
+      };
 
   static final Comparator<CounterCell> ORDER =
       Comparator.<CounterCell>comparingLong(cell -> cell.subject().version())

@@ -32,16 +32,8 @@ public final class DisplacedCells {
   public static void deleteAgain(
       Replica replica, Delta delta, Origin forked, long purged, WriteBatch batch) {
     for (NamedCell cell : missing(replica, delta)) {
-      if (!cell.live() || cell.timestamp() > purged) {
-        continue;
-      }
-      if (cell instanceof RegisterCell register) {
-        batch.writeImplied(register::expiry);
-      } else if (cell instanceof MaxCell max) {
-        batch.writeImplied(stamp -> new MaxCell(stamp, max.name(), max.value(), max.epoch(), true));
-      } else if (cell instanceof CounterCell share && !share.origin().equals(forked)) {
-        // The forked origin's share is also missing if that side only added to it.
-        batch.writeImplied(share::resetAt);
+      if (cell.live() && cell.timestamp() <= purged) {
+        CellKinds.behavior(cell).deleteAgain(cell, forked, batch);
       }
     }
   }

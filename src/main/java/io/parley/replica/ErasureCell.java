@@ -47,6 +47,34 @@ public record ErasureCell(
                   in.flag() ? EntryRef.read(in) : null,
                   in.natural()));
 
+  static final KindBehavior<ErasureCell> BEHAVIOR =
+      new RetentionBehavior<>(KIND, "erasure") {
+        @Override
+        void committed(ErasureCell cell, Removals removals) {
+          removals.add(cell);
+        }
+
+        @Override
+        void onlyThere(ErasureCell theirs, PeerRemovals removals) {
+          removals.erased(theirs);
+        }
+
+        @Override
+        void staged(ErasureCell cell, WriteSet writeSet) {
+          writeSet.erase(cell);
+        }
+
+        @Override
+        NamedCell copy(ErasureCell cell, Stamp stamp) {
+          return cell.copy(stamp);
+        }
+
+        @Override
+        boolean keepsOriginal() {
+          return true;
+        }
+      };
+
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public ErasureCell {
     Checks.text("reason", reason, Absence.MAX_REASON_CHARS);

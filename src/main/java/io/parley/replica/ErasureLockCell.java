@@ -15,6 +15,8 @@ public record ErasureLockCell(Stamp stamp, String name) implements NamedCell {
           false,
           (stamp, in) -> new ErasureLockCell(stamp, in.name()));
 
+  static final KindBehavior<ErasureLockCell> BEHAVIOR = new KindBehavior<>(KIND, "retention");
+
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public ErasureLockCell {
     StreamPattern.requireName(name);

@@ -24,6 +24,34 @@ public record ExpiryCell(
           (stamp, in) ->
               new ExpiryCell(stamp, in.name(), EntryRef.read(in), in.text(), in.natural()));
 
+  static final KindBehavior<ExpiryCell> BEHAVIOR =
+      new RetentionBehavior<>(KIND, "retention") {
+        @Override
+        void committed(ExpiryCell cell, Removals removals) {
+          removals.add(cell);
+        }
+
+        @Override
+        void onlyThere(ExpiryCell theirs, PeerRemovals removals) {
+          removals.expired(theirs);
+        }
+
+        /** Only the part that concerns the common history is written again. */
+        @Override
+        ForkedWrite forked(ExpiryCell cell, ForkedSide side) {
+          if (side.isSuperseded(cell) || !side.isForked(cell.upTo)) {
+            return side.asDeclared(cell);
+          }
+          ForkComparison.Bounds bounds = side.bounds();
+          if (bounds.common() == 0) {
+            return ForkedWrite.dropped(cell);
+          }
+          EntryRef common = new EntryRef(cell.upTo.origin(), bounds.common());
+          return ForkedWrite.of(
+              new ExpiryCell(cell.stamp, cell.name, common, cell.cutAt, bounds.timestamp()), false);
+        }
+      };
+
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public ExpiryCell {
     StreamPattern.requireName(name);

@@ -1,15 +1,14 @@
 package io.parley.replica;
 
+import static io.parley.replica.CellComparison.end;
+
 import io.parley.crdt.Origin;
 import io.parley.crdt.PnCounter;
 import io.parley.merkle.Hash;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +25,6 @@ import org.jspecify.annotations.Nullable;
  * cell that differs. Only the writer may use it.
  */
 public final class ForkComparison {
-  private static final int PAGE_CELLS = 512;
-  private static final long PAGE_BYTES = 1L << 20;
-
   /**
    * Where two histories part.
    *
@@ -51,26 +47,17 @@ public final class ForkComparison {
   private final OriginState here;
   private final Digest.Summary there;
 
-  private final LogComparison log;
+  private final ForkPoint point;
   private final PeerRemovals removals;
-  private final ForkedCounters counters;
-
-  private final Set<Long> unsharedCells = new HashSet<>();
-  private final Set<Long> superseded = new HashSet<>();
+  private final LogComparison log;
+  private final CellComparison named;
+  private final ForkedSide side;
 
   private final SortedMap<String, Long> unknownAmounts = new TreeMap<>();
   private @Nullable Entry lastEntry;
   private long unsearched;
-  private long compared;
   private long bounded;
   private long counted = -1;
-  private long common;
-  private long commonTimestamp;
-  private long different;
-
-  /** Of the first write that is known to be only the peer's. */
-  private long peerTimestamp = Long.MAX_VALUE;
-
   private long cells;
 
   /**
@@ -86,16 +73,17 @@ public final class ForkComparison {
       Bounds known) {
     this.replica = replica;
     this.rows = rows;
-    this.counters = new ForkedCounters(baselines, origin);
     this.origin = origin;
     this.here = replica.state().of(origin);
     this.there = there;
     this.log = new LogComparison(replica.store(), rows, here, there.log());
     this.removals = new PeerRemovals(replica, origin);
     this.unsearched = here.log().size();
-    this.common = known.common();
-    this.commonTimestamp = known.timestamp();
-    this.different = Math.min(known.different(), Math.min(here.version(), there.version()));
+    this.point = new ForkPoint(origin, known);
+    point.differsAt(Math.min(here.version(), there.version()));
+    ForkedCounters counters = new ForkedCounters(baselines, origin);
+    this.named = new CellComparison(replica, here, point, removals, counters);
+    this.side = new ForkedSide(replica.store(), point, log, named, removals, counters);
   }
 
   /** The origin whose histories are compared. */
@@ -134,7 +122,7 @@ public final class ForkComparison {
   public void compare(Entry entry, List<Hash> leaves) {
     if (log.compare(entry, leaves)) {
       removals.add(entry);
-      onlyThere(entry);
+      point.onlyThere(entry);
     }
   }
 
@@ -146,82 +134,13 @@ public final class ForkComparison {
 
   /** Takes the peer's named cells after {@link #nextCells}. */
   public void compare(Delta delta) {
-    Optional.ofNullable(delta.purged()).ifPresent(removals::purged);
-    Map<Long, Cell> theirs = new TreeMap<>();
-    delta
-        .cells()
-        .forEach(
-            cell ->
-                theirs.put(
-                    cell.version(), cell instanceof NamedCell named ? named.redacted() : cell));
-    long end = Math.min(delta.to(), version());
-    for (long after = delta.from(); after < end; ) {
-      List<NamedCell> page = named(after, end);
-      for (NamedCell cell : page) {
-        if (!theirs.remove(cell.version(), cell.redacted())) {
-          unsharedCells.add(cell.version());
-          if (theirs.containsKey(cell.version())) {
-            differsAt(cell.version());
-          }
-        }
-      }
-      after = end(page, end);
-    }
-    for (Cell cell : theirs.values()) {
-      if (cell instanceof NamedCell named) {
-        compareRivals(named);
-      }
-    }
-    compared = delta.to();
+    named.compare(delta);
   }
 
   /** The version after which the peer's named cells are needed next. */
   public OptionalLong nextCells() {
+    long compared = named.compared();
     return compared < there.version() ? OptionalLong.of(compared) : OptionalLong.empty();
-  }
-
-  private void compareRivals(NamedCell theirs) {
-    LateMerge merge = new LateMerge(replica);
-    removals.add(theirs);
-    if (!merge.isReplaced(theirs) && !mayBePurgedHere(theirs)) {
-      onlyThere(theirs);
-    }
-    Collection<? extends NamedCell> rivals =
-        theirs instanceof CheckpointCell
-            ? replica.state().checkpoints().all()
-            : merge.rivals(theirs);
-    for (NamedCell own : rivals) {
-      if (!own.origin().equals(origin)) {
-        continue;
-      }
-      boolean replaced = theirs.replaces(own);
-      if (replaced) {
-        superseded.add(own.version());
-      }
-      if (theirs instanceof CounterCell share) {
-        counters.add(share);
-      }
-      NamedCell first = own.version() < theirs.version() ? own : theirs;
-      NamedCell second = own.version() < theirs.version() ? theirs : own;
-      if (first.timestamp() >= second.timestamp() || !second.follows(first)) {
-        differsAt(first.version());
-      }
-    }
-  }
-
-  private boolean mayBePurgedHere(NamedCell theirs) {
-    return theirs.version() <= version()
-        && theirs.deletableFrom() <= replica.state().purgedTimestamp()
-        && replica.store().cells(origin, theirs.version() - 1, theirs.version(), 1, 1).isEmpty();
-  }
-
-  private void onlyThere(Cell cell) {
-    differsAt(cell.version());
-    peerTimestamp = Math.min(peerTimestamp, cell.timestamp());
-  }
-
-  private void differsAt(long version) {
-    different = Math.min(different, version);
   }
 
   /**
@@ -235,8 +154,8 @@ public final class ForkComparison {
     if (counted < 0) {
       narrowBounds();
     } else if (counted < version()) {
-      List<NamedCell> page = named(counted, version());
-      for (ForkedWrite write : unshared(page)) {
+      List<NamedCell> page = named.page(counted, version());
+      for (ForkedWrite write : side.unshared(page)) {
         cells++;
         if (write.action() == ForkedWrite.Action.NEEDS_AMOUNT) {
           unknownAmounts.put(((NamedCell) write.cell()).name(), write.cell().version());
@@ -255,48 +174,37 @@ public final class ForkComparison {
           return false;
         }
         Entry entry = entry(unsearched - 1);
-        lastEntry = getsCopy(entry) ? entry : null;
+        lastEntry = side.getsCopy(entry) ? entry : null;
       }
     }
     return true;
   }
 
-  private boolean getsCopy(Entry entry) {
-    return entry.hasBody() && erasure(entry).isEmpty();
-  }
-
   private void narrowBounds() {
     Optional<LogStart> start = replica.store().start(origin);
-    start.filter(own -> !log.fits(own)).ifPresent(own -> differsAt(own.version()));
+    start.filter(own -> !log.fits(own)).ifPresent(own -> point.differsAt(own.version()));
     if (bounded == 0 && log.firstUnshared() < here.log().size()) {
-      differsAt(entry(log.firstUnshared()).version());
+      point.differsAt(entry(log.firstUnshared()).version());
     }
-    if (bounded < different - 1) {
-      List<NamedCell> page = named(bounded, different - 1);
+    if (bounded < point.different() - 1) {
+      List<NamedCell> page = named.page(bounded, point.different() - 1);
       for (NamedCell cell : page) {
-        if (isShared(cell)) {
-          sameAt(cell.stamp());
-        } else if (!superseded.contains(cell.version()) && !removals.mayHavePurged(cell)) {
-          differsAt(cell.version());
+        if (named.isShared(cell)) {
+          point.sameAt(cell.stamp());
+        } else if (!named.isSuperseded(cell) && !removals.mayHavePurged(cell)) {
+          point.differsAt(cell.version());
         }
       }
-      bounded = end(page, different - 1);
+      bounded = end(page, point.different() - 1);
       return;
     }
-    List<Entry> next = replica.store().entries(origin, different - 1, version(), 1, 1);
+    List<Entry> next = replica.store().entries(origin, point.different() - 1, version(), 1, 1);
     long size = next.isEmpty() ? here.log().size() : next.get(0).sequence();
-    start.ifPresent(own -> sameAt(new Stamp(origin, own.version(), own.timestamp())));
+    start.ifPresent(own -> point.sameAt(new Stamp(origin, own.version(), own.timestamp())));
     if (size > here.pruning().firstSequence()) {
-      sameAt(entry(size - 1).stamp());
+      point.sameAt(entry(size - 1).stamp());
     }
-    counted = common;
-  }
-
-  private void sameAt(Stamp write) {
-    if (write.version() > common && write.version() < different) {
-      common = write.version();
-      commonTimestamp = write.timestamp();
-    }
+    counted = point.common();
   }
 
   private Entry entry(long sequence) {
@@ -306,19 +214,11 @@ public final class ForkComparison {
             () -> new DamagedException(List.of(Damage.entry(origin, sequence)), List.of()));
   }
 
-  private List<NamedCell> named(long after, long upTo) {
-    return replica.store().named(origin, after, upTo, PAGE_CELLS, PAGE_BYTES);
-  }
-
-  private static long end(List<? extends Cell> page, long ifEmpty) {
-    return page.isEmpty() ? ifEmpty : page.get(page.size() - 1).version();
-  }
-
   // ---- results ----
 
   /** Where the histories part. */
   public Bounds bounds() {
-    return new Bounds(common, commonTimestamp, different);
+    return point.bounds();
   }
 
   /** The number of entries that only this node has. */
@@ -343,7 +243,7 @@ public final class ForkComparison {
 
   /** The timestamp of the last tombstone that this side may have written and purged; or 0. */
   public long purged() {
-    return here.pruning().purgedVersion() > common ? here.pruning().purgedTimestamp() : 0;
+    return here.pruning().purgedVersion() > point.common() ? here.pruning().purgedTimestamp() : 0;
   }
 
   /** The counters after a version whose amounts the caller must state. */
@@ -357,7 +257,7 @@ public final class ForkComparison {
   /** This node's share of a counter, if only this node has it. */
   public Optional<PnCounter.Share> share(String counter) {
     return replica.store().named(CounterCell.KIND, counter, origin).stream()
-        .filter(cell -> cell.live() && cell.version() > common && !isShared(cell))
+        .filter(cell -> cell.live() && cell.version() > point.common() && !named.isShared(cell))
         .map(CounterCell::share)
         .findFirst();
   }
@@ -365,7 +265,7 @@ public final class ForkComparison {
   /** Reads up to {@code max} cells after a version. */
   public Writes list(long after, int max, long bytes) {
     List<Cell> page = read(after, max, bytes);
-    return new Writes(unshared(page), end(page, version()));
+    return new Writes(side.unshared(page), end(page, version()));
   }
 
   /** As {@link #list}, but ends between commits where it can (I13). */
@@ -374,67 +274,18 @@ public final class ForkComparison {
     if (end(page, version()) < version()) {
       List<Cell> next = replica.store().cells(origin, end(page, 0), version(), 1, 1);
       if (next.isEmpty()) {
-        return new Writes(unshared(page), version());
+        return new Writes(side.unshared(page), version());
       }
       List<Cell> whole =
           page.stream().filter(cell -> !PageEnd.sameCommit(cell, next.get(0))).toList();
       page = whole.isEmpty() ? page : whole;
     }
-    return new Writes(unshared(page), end(page, version()));
+    return new Writes(side.unshared(page), end(page, version()));
   }
 
   private List<Cell> read(long after, int max, long bytes) {
     return replica
         .store()
-        .cells(origin, Math.min(Math.max(after, common), version()), version(), max, bytes);
-  }
-
-  private boolean isShared(Cell cell) {
-    if (cell instanceof Entry entry) {
-      return log.isShared(entry.sequence());
-    }
-    return cell.version() <= compared && !unsharedCells.contains(cell.version());
-  }
-
-  private List<ForkedWrite> unshared(List<? extends Cell> page) {
-    return page.stream().filter(cell -> !isShared(cell)).map(this::write).toList();
-  }
-
-  private ForkedWrite write(Cell cell) {
-    if (cell instanceof Entry entry) {
-      return getsCopy(entry) ? ForkedWrite.of(entry, false) : ForkedWrite.dropped(entry);
-    }
-    if (cell instanceof CounterCell counter && isForked(counter.subject())) {
-      boolean reset =
-          replica.store().named(CounterCell.KIND, counter.name()).stream()
-              .anyMatch(other -> other.appliesTo(counter));
-      return counters.write(counter, bounds(), peerTimestamp, reset || removals.hasPurged());
-    }
-    if (superseded.contains(cell.version())) {
-      return ForkedWrite.of(cell, true);
-    }
-    if (cell instanceof ArchiveCell archived && isForked(archived.upTo())) {
-      return ForkedWrite.dropped(cell);
-    }
-    if (cell instanceof ExpiryCell expiry && isForked(expiry.upTo())) {
-      return common == 0
-          ? ForkedWrite.dropped(cell)
-          : ForkedWrite.of(
-              new ExpiryCell(
-                  expiry.stamp(),
-                  expiry.name(),
-                  new EntryRef(origin, common),
-                  expiry.cutAt(),
-                  commonTimestamp),
-              false);
-    }
-    // It may be from before the fork, and deleted since.
-    return cell.version() < different && removals.mayHavePurged((NamedCell) cell)
-        ? ForkedWrite.dropped(cell)
-        : ForkedWrite.of(cell, false);
-  }
-
-  private boolean isForked(EntryRef write) {
-    return write.origin().equals(origin) && write.version() > common;
+        .cells(origin, Math.min(Math.max(after, point.common()), version()), version(), max, bytes);
   }
 }

@@ -2,8 +2,6 @@ package io.parley.replica;
 
 import io.parley.crdt.PnCounter;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,24 +31,12 @@ public record ForkedWrite(
     NEEDS_AMOUNT
   }
 
-  private static final Set<CellKind<?>> DROPPED =
-      Set.of(
-          BarrierCell.KIND,
-          HeaderCell.KIND,
-          AbortCell.KIND,
-          MemberCell.KIND,
-          PartitionCell.KIND,
-          MovesCell.KIND,
-          ReplayCell.KIND);
-
   static ForkedWrite dropped(Cell cell) {
     return new ForkedWrite(cell, Action.DROP, null, null);
   }
 
   static ForkedWrite of(Cell cell, boolean superseded) {
-    boolean dropped = cell instanceof NamedCell named && DROPPED.contains(named.kind());
-    return new ForkedWrite(
-        cell, superseded ? Action.SUPERSEDED : dropped ? Action.DROP : Action.REWRITE, null, null);
+    return new ForkedWrite(cell, superseded ? Action.SUPERSEDED : Action.REWRITE, null, null);
   }
 
   /**
@@ -66,13 +52,12 @@ public record ForkedWrite(
       batch.append(NewEntry.copyOf(entry, true));
       return true;
     }
-    if (cell instanceof CounterCell counter && counter.live()) {
-      return add(
-          batch,
-          counter.name(),
-          Objects.requireNonNull(amounts.getOrDefault(counter.name(), amount)));
-    }
     NamedCell named = (NamedCell) cell;
+    return CellKinds.behavior(named).rewrite(named, this, batch, amounts);
+  }
+
+  /** Writes a copy of the named cell unless it is superseded, and returns whether it did. */
+  boolean copy(NamedCell named, WriteBatch batch) {
     // An earlier write of this batch may have replaced it.
     NamedCell original =
         batch.named(named.kind(), named.name()).stream()
@@ -82,27 +67,15 @@ public record ForkedWrite(
     if (action != Action.REWRITE || original == null) {
       return false;
     }
+    KindBehavior<NamedCell> behavior = CellKinds.behavior(named);
     batch.write(
         stamp -> {
-          NamedCell copy =
-              named instanceof ErasureCell erasure
-                  ? erasure.copy(stamp)
-                  : CellKinds.read(stamp, named.content());
-          if (!(copy instanceof CheckpointCell || copy instanceof ErasureCell)
-              && !copy.replaces(original)) {
+          NamedCell copy = behavior.copy(named, stamp);
+          if (!behavior.keepsOriginal() && !copy.replaces(original)) {
             batch.pruner().dropOriginal(original);
           }
           return copy;
         });
-    return true;
-  }
-
-  /** The sum is not checked, because it still includes the share that is given up. */
-  private static boolean add(WriteBatch batch, String name, PnCounter.Share amount) {
-    if (amount.equals(PnCounter.Share.ZERO)) {
-      return false;
-    }
-    batch.addShare(name, amount);
     return true;
   }
 }

@@ -46,6 +46,8 @@ public record GroupCell(
                   in.records(Partitions.MAX, one -> new Assigned(Partitions.read(one), one.name())),
                   in.natural()));
 
+  static final KindBehavior<GroupCell> BEHAVIOR = new KindBehavior<>(KIND, "group");
+
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
   private static final int MAX_NAME_CHARS = 128;
   private static final Comparator<GroupCell> ORDER =

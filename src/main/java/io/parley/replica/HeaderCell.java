@@ -2,6 +2,7 @@ package io.parley.replica;
 
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -41,6 +42,14 @@ public record HeaderCell(
                   in.natural(),
                   in.natural(),
                   in.hash()));
+
+  static final KindBehavior<HeaderCell> BEHAVIOR =
+      new CheckpointBehavior<>(KIND, KindBehavior.InFork.DROP) {
+        @Override
+        public List<State> states(HeaderCell cell) {
+          return List.of(new State(cell.size, cell.root));
+        }
+      };
 
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public HeaderCell {

@@ -28,8 +28,9 @@ final class LateMerge {
 
   /** Whether an intact cell here replaces this one. */
   boolean isReplaced(NamedCell cell) {
-    return cell instanceof CheckpointCell checkpoint
-        ? !checkpoints.add(checkpoint).taken() && !checkpoints.all().contains(checkpoint)
+    CheckpointCells.Added added = CellKinds.behavior(cell).addTo(checkpoints, cell);
+    return added != null
+        ? !added.taken() && !checkpoints.all().contains(cell)
         : rivals(cell).stream().anyMatch(rival -> rival.replaces(cell));
   }
 
@@ -76,8 +77,10 @@ final class LateMerge {
   private void merge(NamedCell cell) {
     if (isReplaced(cell)) {
       remove(cell);
-    } else if (cell instanceof CheckpointCell checkpoint) {
-      CheckpointCells.Added added = checkpoints.add(checkpoint);
+      return;
+    }
+    CheckpointCells.Added added = CellKinds.behavior(cell).addTo(checkpoints, cell);
+    if (added != null) {
       checkpoints = added.after();
       added.removed().forEach(this::remove);
     } else {

@@ -1,5 +1,6 @@
 package io.parley.replica;
 
+import io.parley.crdt.Origin;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,14 @@ public record MaxCell(Stamp stamp, String name, long value, long epoch, boolean 
           MaxCell.class,
           false,
           (stamp, in) -> new MaxCell(stamp, in.name(), in.number(), in.natural(), in.flag()));
+
+  static final KindBehavior<MaxCell> BEHAVIOR =
+      new KindBehavior<>(KIND, "maximum") {
+        @Override
+        void deleteAgain(MaxCell cell, Origin forked, WriteBatch batch) {
+          batch.writeImplied(stamp -> new MaxCell(stamp, cell.name, cell.value, cell.epoch, true));
+        }
+      };
 
   private static final Comparator<MaxCell> ORDER =
       Comparator.comparingLong(MaxCell::value)

@@ -41,6 +41,15 @@ public record MemberCell(
                   in.flag(),
                   in.records(Partitions.MAX, Partitions::read)));
 
+  static final KindBehavior<MemberCell> BEHAVIOR =
+      new KindBehavior<>(KIND, "group", KindBehavior.InFork.DROP) {
+        /** Even an idle group replaces its leases. */
+        @Override
+        public InSnapshot inSnapshot() {
+          return InSnapshot.READ_FIRST;
+        }
+      };
+
   private static final Comparator<MemberCell> ORDER =
       Comparator.comparingLong(MemberCell::serial).thenComparing(CellMerge.ORDER);
 

@@ -29,6 +29,9 @@ public record MovesCell(Stamp stamp, String name, long generation, long total, L
                   in.natural(),
                   in.records(MAX_RECENT, Move::read)));
 
+  static final KindBehavior<MovesCell> BEHAVIOR =
+      new KindBehavior<>(KIND, "group", KindBehavior.InFork.DROP);
+
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public MovesCell {
     GroupCell.requireName("group", name);

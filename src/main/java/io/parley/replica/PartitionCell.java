@@ -38,6 +38,14 @@ public record PartitionCell(
                   in.natural(),
                   in.natural()));
 
+  static final KindBehavior<PartitionCell> BEHAVIOR =
+      new KindBehavior<>(KIND, "group", KindBehavior.InFork.DROP) {
+        @Override
+        public List<State> states(PartitionCell cell) {
+          return cell.states().stream().map(one -> new State(one.size(), one.root())).toList();
+        }
+      };
+
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public PartitionCell {
     Checks.name(name);

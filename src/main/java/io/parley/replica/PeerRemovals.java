@@ -29,9 +29,18 @@ final class PeerRemovals {
   /** Takes a cell that only the peer has. */
   void add(Cell cell) {
     wrote(cell.version(), cell.timestamp());
-    if (cell instanceof ErasureCell erasure) {
-      erasures.add(erasure);
-    } else if (cell instanceof ExpiryCell expiry && expiry.upTo().origin().equals(origin)) {
+    if (cell instanceof NamedCell named
+        && CellKinds.behavior(named) instanceof RetentionBehavior<NamedCell> behavior) {
+      behavior.onlyThere(named, this);
+    }
+  }
+
+  void erased(ErasureCell erasure) {
+    erasures.add(erasure);
+  }
+
+  void expired(ExpiryCell expiry) {
+    if (expiry.upTo().origin().equals(origin)) {
       expired.merge(expiry.name(), expiry.upTo().version(), Math::max);
     }
   }

@@ -42,6 +42,14 @@ public record RegisterCell(
                       ? new Stamp(new Origin(in.name(), in.number()), in.natural(), in.natural())
                       : null));
 
+  static final KindBehavior<RegisterCell> BEHAVIOR =
+      new KindBehavior<>(KIND, "register") {
+        @Override
+        void deleteAgain(RegisterCell cell, Origin forked, WriteBatch batch) {
+          batch.writeImplied(cell::expiry);
+        }
+      };
+
   private static final Comparator<RegisterCell> ORDER =
       Comparator.<RegisterCell>comparingLong(cell -> cell.place().timestamp())
           .thenComparing(cell -> cell.place().origin())

@@ -19,6 +19,9 @@ public record RemovalCell(Stamp stamp, @Nullable String id, long opened) impleme
           false,
           (stamp, in) -> new RemovalCell(stamp, in.text(), in.natural()));
 
+  static final KindBehavior<RemovalCell> BEHAVIOR =
+      new CheckpointBehavior<>(KIND, KindBehavior.InFork.REWRITE);
+
   private static final String MANY = "*";
 
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */

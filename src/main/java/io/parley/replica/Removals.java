@@ -39,40 +39,51 @@ public final class Removals {
 
   private void load() {
     if (!loaded) {
-      load(RetentionCell.KIND);
-      load(ExpiryCell.KIND);
-      load(ArchiveCell.KIND);
-      load(ErasureCell.KIND);
+      for (KindBehavior<?> behavior : CellKinds.BEHAVIORS) {
+        if (behavior instanceof RetentionBehavior<?> retention) {
+          load(retention);
+        }
+      }
       loaded = true;
     }
   }
 
-  private <C extends NamedCell> void load(CellKind<C> kind) {
-    DamagedException.skipping(kind, () -> store.all(kind)).forEach(this::add);
+  private <C extends NamedCell> void load(RetentionBehavior<C> behavior) {
+    DamagedException.skipping(behavior.kind(), () -> store.all(behavior.kind()))
+        .forEach(cell -> behavior.committed(cell, this));
   }
 
   void committed(List<NamedCell> cells) {
-    if (loaded) {
-      cells.forEach(this::add);
+    if (!loaded) {
+      return;
+    }
+    for (NamedCell cell : cells) {
+      if (CellKinds.behavior(cell) instanceof RetentionBehavior<NamedCell> behavior) {
+        behavior.committed(cell, this);
+      }
     }
   }
 
-  private void add(NamedCell cell) {
-    if (cell instanceof RetentionCell policy) {
-      policies.put(policy.name(), policy);
-    } else if (cell instanceof ExpiryCell expiry) {
-      expiries
-          .computeIfAbsent(expiry.upTo().origin(), origin -> new TreeMap<>())
-          .put(expiry.name(), expiry);
-    } else if (cell instanceof ArchiveCell moved) {
-      archived
-          .computeIfAbsent(moved.upTo().origin(), origin -> new TreeMap<>())
-          .put(moved.name(), moved);
-    } else if (cell instanceof ErasureCell erasure) {
-      pending.put(erasure.stamp(), erasure);
-      if (erasure.entry() == null) {
-        erased.merge(erasure.partition(), erasure.timestamp(), Math::max);
-      }
+  void add(RetentionCell policy) {
+    policies.put(policy.name(), policy);
+  }
+
+  void add(ExpiryCell expiry) {
+    expiries
+        .computeIfAbsent(expiry.upTo().origin(), origin -> new TreeMap<>())
+        .put(expiry.name(), expiry);
+  }
+
+  void add(ArchiveCell moved) {
+    archived
+        .computeIfAbsent(moved.upTo().origin(), origin -> new TreeMap<>())
+        .put(moved.name(), moved);
+  }
+
+  void add(ErasureCell erasure) {
+    pending.put(erasure.stamp(), erasure);
+    if (erasure.entry() == null) {
+      erased.merge(erasure.partition(), erasure.timestamp(), Math::max);
     }
   }
 

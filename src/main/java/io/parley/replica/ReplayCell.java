@@ -30,6 +30,9 @@ public record ReplayCell(Stamp stamp, String name, long epochNumber, List<Reques
                       MAX_REQUESTS,
                       one -> new Request(EntryRef.read(one), one.natural(), one.flag()))));
 
+  static final KindBehavior<ReplayCell> BEHAVIOR =
+      new KindBehavior<>(KIND, "group", KindBehavior.InFork.DROP);
+
   private static final Comparator<ReplayCell> ORDER =
       Comparator.comparingLong(ReplayCell::epochNumber).thenComparing(CellMerge.ORDER);
 

@@ -3,10 +3,7 @@ package io.parley.replica;
 import io.parley.merkle.Frontier;
 import io.parley.merkle.MerkleTree;
 import io.parley.merkle.SetHash;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * New timestamps for the last cells of a node's own origin, which were stamped too far ahead for
@@ -49,12 +46,24 @@ public record Restamping(
     return offset + version;
   }
 
+  /** A named cell of a version from {@link #first} on, as a store must write it. */
+  public NamedCell apply(NamedCell cell) {
+    Stamp stamp = new Stamp(cell.origin(), cell.version(), timestamp(cell.version()));
+    return CellKinds.behavior(cell).restamped(cell, stamp, this::moved);
+  }
+
+  private CheckpointCell moved(CheckpointCell cell, Stamp stamp) {
+    return checkpoints.stream()
+        .filter(one -> one.version() == stamp.version())
+        .findFirst()
+        .orElse(cell);
+  }
+
   private static final class Reader {
     private final OriginState own;
     private final long latest;
     private final SetHash.Accumulator cells = SetHash.empty().accumulate();
-    private final Map<Long, Long> opened = new HashMap<>();
-    private final List<CheckpointCell> checkpoints = new ArrayList<>();
+    private final RestampedCheckpoints checkpoints;
     private Frontier log = Frontier.empty();
     private long floor;
     private long first;
@@ -64,6 +73,7 @@ public record Restamping(
       this.own = own;
       this.latest = latest;
       this.floor = floor;
+      this.checkpoints = new RestampedCheckpoints(latest);
     }
 
     void begin(LogStart start) {
@@ -98,22 +108,8 @@ public record Restamping(
       if (cell instanceof Entry e) {
         return e.at(stamp);
       }
-      if (!(cell instanceof CheckpointCell checkpoint)) {
-        return CellKinds.read(stamp, ((NamedCell) cell).content());
-      }
-      if (cell instanceof BarrierCell barrier) {
-        opened.put(barrier.timestamp(), timestamp);
-      }
-      CheckpointCell moved = checkpoint.at(stamp, opened(checkpoint.opened(), timestamp));
-      checkpoints.add(moved);
-      return moved;
-    }
-
-    /**
-     * The barrier's new timestamp. A barrier that has been removed is placed just before its cell.
-     */
-    private long opened(long barrier, long stamp) {
-      return barrier <= latest ? barrier : opened.getOrDefault(barrier, stamp - 1);
+      NamedCell named = (NamedCell) cell;
+      return CellKinds.behavior(named).restamped(named, stamp, checkpoints::move);
     }
 
     Restamping result() {
@@ -127,7 +123,7 @@ public record Restamping(
               cells.toSetHash(),
               own.usage(),
               Truncation.within(own.pruning(), own.version(), timestamp));
-      return new Restamping(first, floor - first + 1, count, state, checkpoints);
+      return new Restamping(first, floor - first + 1, count, state, checkpoints.moved());
     }
   }
 }

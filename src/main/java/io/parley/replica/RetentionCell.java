@@ -29,6 +29,14 @@ public record RetentionCell(
                   RetentionLimits.read(in),
                   RetentionLimits.read(in)));
 
+  static final KindBehavior<RetentionCell> BEHAVIOR =
+      new RetentionBehavior<>(KIND, "retention") {
+        @Override
+        void committed(RetentionCell cell, Removals removals) {
+          removals.add(cell);
+        }
+      };
+
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public RetentionCell {
     StreamPattern.requireName(name);

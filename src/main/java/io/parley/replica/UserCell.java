@@ -31,6 +31,8 @@ public record UserCell(
           false,
           (stamp, in) -> new UserCell(stamp, in.name(), in.text(), in.texts(MAX_ROLES), in.text()));
 
+  static final KindBehavior<UserCell> BEHAVIOR = new KindBehavior<>(KIND, "user");
+
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public UserCell(
       Stamp stamp,

@@ -36,8 +36,11 @@ final class WriteSet {
   /** The first {@link #indexed} entries. Filled on demand, so neither copies nor merges pay. */
   private final Map<Hash, List<Entry>> byIdentity = new HashMap<>();
 
-  /** Committed cells that many merges of one batch need: tombstones, and erasures of keys. */
+  /** Committed tombstones, which many merges of one batch need. */
   private final Map<CellKey, List<? extends NamedCell>> lookups = new HashMap<>();
+
+  /** The same for the erasures of keys, by name. */
+  private final Map<String, List<ErasureCell>> erasures = new HashMap<>();
 
   private int indexed;
   private long purgedTimestamp;
@@ -217,19 +220,18 @@ final class WriteSet {
 
   private Optional<Absence> erasureOfKey(Entry entry) {
     String name = ErasureCell.nameOf(entry.header().partition());
-    List<? extends NamedCell> stored =
+    List<ErasureCell> stored =
         removals.mayHaveErasedKey(entry)
-            ? lookups.computeIfAbsent(
-                new CellKey(ErasureCell.KIND, name), key -> removals.erasures(name))
+            ? erasures.computeIfAbsent(name, removals::erasures)
             : List.of();
-    return Stream.concat(
-            stored.stream().map(ErasureCell.class::cast), staged(ErasureCell.KIND, name))
+    return Stream.concat(stored.stream(), staged(ErasureCell.KIND, name))
         .filter(erasure -> erasure.covers(entry))
         .min(CellMerge.ORDER)
         .map(ErasureCell::absence);
   }
 
-  private void erase(ErasureCell erasure) {
+  /** Drops the bodies that an erasure covers: all staged ones, and committed ones up to a limit. */
+  void erase(ErasureCell erasure) {
     for (int i = 0; i < entries.size(); i++) {
       Entry entry = entries.get(i);
       if (entry.hasBody() && erasure.covers(entry)) {
@@ -251,18 +253,18 @@ final class WriteSet {
     if (cell instanceof Entry entry) {
       count(entry);
       entries.add(entry);
-    } else if (cell instanceof CheckpointCell checkpoint) {
-      CheckpointCells.Added added = checkpoints.add(checkpoint);
-      if (added.taken()) {
-        checkpoints = added.after();
-        replace(added.removed(), checkpoint);
-      }
-    } else if (cell instanceof NamedCell named) {
-      merge(named, rivals(named, named.kind()));
-      if (cell instanceof ErasureCell erasure) {
-        erase(erasure);
-      }
+      return;
     }
+    NamedCell named = (NamedCell) cell;
+    KindBehavior<NamedCell> behavior = CellKinds.behavior(named);
+    CheckpointCells.Added added = behavior.addTo(checkpoints, named);
+    if (added == null) {
+      merge(named, rivals(named, named.kind()));
+    } else if (added.taken()) {
+      checkpoints = added.after();
+      replace(added.removed(), named);
+    }
+    behavior.staged(named, this);
   }
 
   private <C extends NamedCell> List<? extends NamedCell> rivals(NamedCell cell, CellKind<C> kind) {

@@ -17,19 +17,11 @@ import io.parley.node.Service;
 import io.parley.node.fork.ForkService;
 import io.parley.node.fork.ForkView;
 import io.parley.replica.Cell;
-import io.parley.replica.CellKind;
-import io.parley.replica.CheckpointCell;
-import io.parley.replica.CounterCell;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
-import io.parley.replica.ErasureCell;
-import io.parley.replica.ErasureLockCell;
-import io.parley.replica.ExpiryCell;
 import io.parley.replica.ForkedWrite;
-import io.parley.replica.MaxCell;
 import io.parley.replica.NamedCell;
-import io.parley.replica.RegisterCell;
-import io.parley.replica.RetentionCell;
-import io.parley.replica.UserCell;
+import io.parley.replica.internal.KindTraits;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
@@ -62,24 +54,6 @@ public class ForkResource {
 
   private static final int MAX_BODY_BYTES = 1 << 20;
   private static final char CURSOR = 'k';
-  private static final Map<CellKind<?>, String> KINDS =
-      Map.of(
-          CounterCell.KIND,
-          "counter",
-          RegisterCell.KIND,
-          "register",
-          MaxCell.KIND,
-          "maximum",
-          UserCell.KIND,
-          "user",
-          RetentionCell.KIND,
-          "retention",
-          ErasureLockCell.KIND,
-          "retention",
-          ExpiryCell.KIND,
-          "retention",
-          ErasureCell.KIND,
-          "erasure");
 
   @Inject private Service<ForkService> forks;
   @Inject private AsyncResponses responses;
@@ -193,19 +167,16 @@ public class ForkResource {
           .add("stream", entry.stream());
     }
     NamedCell named = (NamedCell) cell;
-    json.add("kind", kind(named)).add("name", named.name());
+    KindTraits<NamedCell> traits = CellKinds.traits(named.kind());
+    json.add("kind", traits.label()).add("name", named.name());
     if (!named.live()) {
       json.add("deleted", true);
-    } else if (cell instanceof CounterCell counter) {
-      add(json, "share", counter.share());
+    } else {
+      add(json, "share", traits.share(named));
       add(json, "peerShare", write.peerShare());
       add(json, "amount", write.amount());
     }
     return json;
-  }
-
-  private static String kind(NamedCell cell) {
-    return cell instanceof CheckpointCell ? "checkpoint" : KINDS.getOrDefault(cell.kind(), "group");
   }
 
   private static void add(JsonObjectBuilder json, String name, PnCounter.@Nullable Share share) {

@@ -3,13 +3,10 @@ package io.parley.persistence.cell;
 import io.parley.persistence.log.EntryTable;
 import io.parley.persistence.log.LogTree;
 import io.parley.persistence.log.Origins;
-import io.parley.replica.CellKinds;
-import io.parley.replica.CheckpointCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginPages;
 import io.parley.replica.OriginState;
 import io.parley.replica.Restamping;
-import io.parley.replica.Stamp;
 import jakarta.persistence.EntityManager;
 import java.util.List;
 
@@ -36,16 +33,8 @@ public final class TimestampWriter {
             new CellReader(origins, table, Math.max(after, restamping.first() - 1))
                 .named(upTo, max, bytes);
     for (List<NamedCell> page : OriginPages.of(moved, state)) {
-      for (NamedCell cell : page) {
-        if (!(cell instanceof CheckpointCell)) {
-          Stamp stamp =
-              new Stamp(cell.origin(), cell.version(), restamping.timestamp(cell.version()));
-          update(new CellRow(number, CellKinds.read(stamp, cell.content())));
-        }
-      }
+      page.forEach(cell -> update(new CellRow(number, restamping.apply(cell))));
     }
-    // Checkpoint cells also contain the timestamps of other cells.
-    restamping.checkpoints().forEach(cell -> update(new CellRow(number, cell)));
     em.createQuery(
             "update OriginRow o set o.stamp = :stamp, o.setHash = :hash"
                 + " where o.originNo = :number")

@@ -1,0 +1,129 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Finds the named cells of an origin that a peer's side of a fork lacks or has superseded. It holds
+ * about 200 bytes for each cell that differs.
+ */
+final class CellComparison {
+  private static final int PAGE_CELLS = 512;
+  private static final long PAGE_BYTES = 1L << 20;
+
+  private final Replica replica;
+  private final Origin origin;
+  private final long version;
+  private final ForkPoint point;
+  private final PeerRemovals removals;
+  private final ForkedCounters counters;
+  private final Set<Long> unshared = new HashSet<>();
+  private final Set<Long> superseded = new HashSet<>();
+  private long compared;
+
+  CellComparison(
+      Replica replica,
+      OriginState here,
+      ForkPoint point,
+      PeerRemovals removals,
+      ForkedCounters counters) {
+    this.replica = replica;
+    this.origin = here.origin();
+    this.version = here.version();
+    this.point = point;
+    this.removals = removals;
+    this.counters = counters;
+  }
+
+  /** The version up to which the peer's cells were taken. */
+  long compared() {
+    return compared;
+  }
+
+  /** Takes the peer's next named cells. */
+  void compare(Delta delta) {
+    Optional.ofNullable(delta.purged()).ifPresent(removals::purged);
+    Map<Long, Cell> theirs = new TreeMap<>();
+    delta
+        .cells()
+        .forEach(
+            cell ->
+                theirs.put(
+                    cell.version(), cell instanceof NamedCell named ? named.redacted() : cell));
+    long end = Math.min(delta.to(), version);
+    for (long after = delta.from(); after < end; ) {
+      List<NamedCell> page = page(after, end);
+      for (NamedCell cell : page) {
+        if (!theirs.remove(cell.version(), cell.redacted())) {
+          unshared.add(cell.version());
+          if (theirs.containsKey(cell.version())) {
+            point.differsAt(cell.version());
+          }
+        }
+      }
+      after = end(page, end);
+    }
+    for (Cell cell : theirs.values()) {
+      if (cell instanceof NamedCell named) {
+        compareRivals(named);
+      }
+    }
+    compared = delta.to();
+  }
+
+  private void compareRivals(NamedCell theirs) {
+    KindBehavior<NamedCell> behavior = CellKinds.behavior(theirs);
+    LateMerge merge = new LateMerge(replica);
+    removals.add(theirs);
+    if (!merge.isReplaced(theirs) && !mayBePurgedHere(theirs)) {
+      point.onlyThere(theirs);
+    }
+    Collection<? extends NamedCell> rivals =
+        behavior.mergesByName() ? merge.rivals(theirs) : replica.state().checkpoints().all();
+    for (NamedCell own : rivals) {
+      if (!own.origin().equals(origin)) {
+        continue;
+      }
+      if (theirs.replaces(own)) {
+        superseded.add(own.version());
+      }
+      behavior.contested(theirs, counters);
+      NamedCell first = own.version() < theirs.version() ? own : theirs;
+      NamedCell second = own.version() < theirs.version() ? theirs : own;
+      if (first.timestamp() >= second.timestamp() || !second.follows(first)) {
+        point.differsAt(first.version());
+      }
+    }
+  }
+
+  private boolean mayBePurgedHere(NamedCell theirs) {
+    return theirs.version() <= version
+        && theirs.deletableFrom() <= replica.state().purgedTimestamp()
+        && replica.store().cells(origin, theirs.version() - 1, theirs.version(), 1, 1).isEmpty();
+  }
+
+  boolean isShared(NamedCell cell) {
+    return cell.version() <= compared && !unshared.contains(cell.version());
+  }
+
+  /** Whether a cell of the peer replaces this one. */
+  boolean isSuperseded(NamedCell cell) {
+    return superseded.contains(cell.version());
+  }
+
+  /** Reads a page of this node's named cells. */
+  List<NamedCell> page(long after, long upTo) {
+    return replica.store().named(origin, after, upTo, PAGE_CELLS, PAGE_BYTES);
+  }
+
+  /** The version at which a page ends. */
+  static long end(List<? extends Cell> page, long ifEmpty) {
+    return page.isEmpty() ? ifEmpty : page.get(page.size() - 1).version();
+  }
+}

@@ -1,0 +1,60 @@
+package io.parley.replica;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.ForkComparison.Bounds;
+
+/** Where two histories of an origin part, as far as a comparison has narrowed it down. */
+final class ForkPoint {
+  private final Origin origin;
+  private long common;
+  private long commonTimestamp;
+  private long different;
+  private long peerTimestamp = Long.MAX_VALUE;
+
+  ForkPoint(Origin origin, Bounds known) {
+    this.origin = origin;
+    this.common = known.common();
+    this.commonTimestamp = known.timestamp();
+    this.different = known.different();
+  }
+
+  void differsAt(long version) {
+    different = Math.min(different, version);
+  }
+
+  void onlyThere(Cell cell) {
+    differsAt(cell.version());
+    peerTimestamp = Math.min(peerTimestamp, cell.timestamp());
+  }
+
+  void sameAt(Stamp write) {
+    if (write.version() > common && write.version() < different) {
+      common = write.version();
+      commonTimestamp = write.timestamp();
+    }
+  }
+
+  /** As {@link Bounds#common}. */
+  long common() {
+    return common;
+  }
+
+  /** As {@link Bounds#different}. */
+  long different() {
+    return different;
+  }
+
+  Bounds bounds() {
+    return new Bounds(common, commonTimestamp, different);
+  }
+
+  /** The timestamp of the first write that is known to be only the peer's. */
+  long peerTimestamp() {
+    return peerTimestamp;
+  }
+
+  /** Whether a write is of this origin, and after the common history. */
+  boolean isForked(EntryRef write) {
+    return write.origin().equals(origin) && write.version() > common;
+  }
+}

@@ -1,0 +1,87 @@
+package io.parley.replica;
+
+import java.util.List;
+
+/**
+ * Decides what a resolution does with the writes that only this node's side of a fork has. For a
+ * named cell it asks the {@link KindBehavior}, and tells it what the comparison has found.
+ */
+final class ForkedSide {
+  private final Store store;
+  private final ForkPoint point;
+  private final LogComparison log;
+  private final CellComparison cells;
+  private final PeerRemovals removals;
+  private final ForkedCounters counters;
+
+  ForkedSide(
+      Store store,
+      ForkPoint point,
+      LogComparison log,
+      CellComparison cells,
+      PeerRemovals removals,
+      ForkedCounters counters) {
+    this.store = store;
+    this.point = point;
+    this.log = log;
+    this.cells = cells;
+    this.removals = removals;
+    this.counters = counters;
+  }
+
+  /** The writes among these that the peer lacks. */
+  List<ForkedWrite> unshared(List<? extends Cell> page) {
+    return page.stream().filter(cell -> !isShared(cell)).map(this::write).toList();
+  }
+
+  private boolean isShared(Cell cell) {
+    return cell instanceof Entry entry
+        ? log.isShared(entry.sequence())
+        : cells.isShared((NamedCell) cell);
+  }
+
+  private ForkedWrite write(Cell cell) {
+    if (cell instanceof Entry entry) {
+      return getsCopy(entry) ? ForkedWrite.of(entry, false) : ForkedWrite.dropped(entry);
+    }
+    NamedCell named = (NamedCell) cell;
+    return CellKinds.behavior(named).forked(named, this);
+  }
+
+  boolean getsCopy(Entry entry) {
+    return entry.hasBody() && removals.erasure(entry).isEmpty();
+  }
+
+  /** For a cell that does not refer to a forked write: as {@link KindBehavior#inFork} says. */
+  ForkedWrite asDeclared(NamedCell cell) {
+    if (isSuperseded(cell)) {
+      return ForkedWrite.of(cell, true);
+    }
+    // It may be from before the fork, and deleted since.
+    boolean deleted = cell.version() < point.different() && removals.mayHavePurged(cell);
+    return deleted || CellKinds.behavior(cell).inFork() == KindBehavior.InFork.DROP
+        ? ForkedWrite.dropped(cell)
+        : ForkedWrite.of(cell, false);
+  }
+
+  /** For the forked origin's share of a counter, or the reset of it. */
+  ForkedWrite ofShare(CounterCell own) {
+    boolean reset =
+        store.named(CounterCell.KIND, own.name()).stream().anyMatch(other -> other.appliesTo(own));
+    return counters.write(own, bounds(), point.peerTimestamp(), reset || removals.hasPurged());
+  }
+
+  /** Whether a cell of the peer replaces this one. */
+  boolean isSuperseded(NamedCell cell) {
+    return cells.isSuperseded(cell);
+  }
+
+  /** Whether a write is of the forked origin, and after the common history. */
+  boolean isForked(EntryRef write) {
+    return point.isForked(write);
+  }
+
+  ForkComparison.Bounds bounds() {
+    return point.bounds();
+  }
+}

@@ -1,0 +1,44 @@
+package io.parley.replica;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Gives the cells of checkpoints new timestamps, and keeps each with its barrier. */
+final class RestampedCheckpoints {
+  private final long latest;
+
+  /** The barriers' new timestamps, by their old ones. */
+  private final Map<Long, Long> opened = new HashMap<>();
+
+  private final List<CheckpointCell> moved = new ArrayList<>();
+
+  /**
+   * @param latest the greatest timestamp that is left as it is
+   */
+  RestampedCheckpoints(long latest) {
+    this.latest = latest;
+  }
+
+  /** Takes the cells in the order of their versions. */
+  CheckpointCell move(CheckpointCell cell, Stamp stamp) {
+    if (cell instanceof BarrierCell) {
+      opened.put(cell.timestamp(), stamp.timestamp());
+    }
+    CheckpointCell after = cell.at(stamp, opened(cell.opened(), stamp.timestamp()));
+    moved.add(after);
+    return after;
+  }
+
+  /**
+   * The barrier's new timestamp. A barrier that has been removed is placed just before its cell.
+   */
+  private long opened(long barrier, long stamp) {
+    return barrier <= latest ? barrier : opened.getOrDefault(barrier, stamp - 1);
+  }
+
+  List<CheckpointCell> moved() {
+    return moved;
+  }
+}

@@ -1,0 +1,61 @@
+package io.parley.replica.internal;
+
+import io.parley.crdt.PnCounter;
+import io.parley.merkle.Hash;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a kind of cell declares for stores, snapshots, exports and the list of a fork. The defaults
+ * leave no live cell out.
+ *
+ * @param <C> the kind's class
+ */
+public interface KindTraits<C> {
+  /** When a snapshot reads a kind's live cells. */
+  enum InSnapshot {
+    /** Page by page. */
+    PAGED,
+    /** Before all others, because they would be replaced during any long snapshot. */
+    READ_FIRST,
+    /** Never. The replica's state holds the cells of checkpoints, and has their hash. */
+    OMITTED
+  }
+
+  /** Bytes that are stored in chunks, outside the cell that refers to them. */
+  record State(long size, Hash root) {}
+
+  /** The {@code kind} of a write in the list of a fork; {@code openapi.yaml} lists the values. */
+  String label();
+
+  /** The share that the list of a fork shows for a live cell; null if it has none. */
+  default PnCounter.@Nullable Share share(C cell) {
+    return null;
+  }
+
+  /** Whether a cell competes only with those of its kind and name. */
+  default boolean mergesByName() {
+    return true;
+  }
+
+  /** When a snapshot reads the live cells. */
+  default InSnapshot inSnapshot() {
+    return InSnapshot.PAGED;
+  }
+
+  /**
+   * Whether a tombstone is in a snapshot, because it changes the value of a live cell. Such a
+   * tombstone must not be purgeable.
+   *
+   * @param rivals reads the snapshot's cells of its kind and name
+   */
+  default boolean affectsValue(C tombstone, Supplier<List<? extends C>> rivals) {
+    return false;
+  }
+
+  /** The states that an export must hold together with the cell. None is empty. */
+  default List<State> states(C cell) {
+    return List.of();
+  }
+}
