@@ -4,13 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.it.support.Admin;
 import io.parley.it.support.Eventually;
-import jakarta.json.Json;
+import io.parley.it.support.JsonText;
 import jakarta.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.StringReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -55,7 +54,7 @@ public final class ApiClient {
     /** Valid JSON numbers become strings if they exceed this parser's limits. */
     public JsonObject json() {
       String readable = IMMENSE.matcher(text()).replaceAll("\"$0\"");
-      return Json.createReader(new StringReader(readable)).readObject();
+      return JsonText.object(readable);
     }
 
     public String header(String name) {
@@ -72,9 +71,11 @@ public final class ApiClient {
     }
   }
 
-  /** Returns the calls so far, each as "METHOD path status". */
-  Set<String> seen() {
-    return seen;
+  /** Returns and forgets the calls so far, each as "METHOD path status". */
+  List<String> takeSeen() {
+    List<String> calls = List.copyOf(seen);
+    calls.forEach(seen::remove);
+    return calls;
   }
 
   public URI uri(String path) {

@@ -22,12 +22,15 @@ public final class ApiServer {
   private final Server server;
   private final ApiClient client = new ApiClient(Ports.of("n1", "http").number());
 
+  /** Fetched once, because the server generates the description for each request. */
+  private DescribedStatuses described;
+
   private ApiServer(Server server) {
     this.server = server;
   }
 
   /** Returns the ready node. If it is not running, stops the other servers and starts it. */
-  static ApiServer running(ContainerController containers) throws IOException {
+  static ApiServer running(ContainerController containers) throws Exception {
     if (shared == null) {
       for (String other : List.of("n1", "n2", "n3")) {
         if (containers.isStarted(other)) {
@@ -37,16 +40,18 @@ public final class ApiServer {
       ServerSetup tested = ServerSetup.tested();
       Server server =
           new Server(
-                  "n1",
-                  new ServerSetup(tested.product(), tested.installation(), settings()),
-                  containers)
-              .withOptimisedCode();
+              "n1",
+              new ServerSetup(tested.product(), tested.installation(), settings()),
+              containers);
       server.wipe();
       server.boot();
       shared = new ApiServer(server);
     }
-    if (!shared.server.deployments().isDeployed("parley.war")) {
+    if (!shared.server.isDeployed()) {
       shared.server.deploy();
+    }
+    if (shared.described == null) {
+      shared.described = new DescribedStatuses(shared.client.openApi());
     }
     return shared;
   }
@@ -81,6 +86,10 @@ public final class ApiServer {
 
   ApiClient client() {
     return client;
+  }
+
+  DescribedStatuses described() {
+    return described;
   }
 
   Server server() {

@@ -5,18 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.parley.it.api.ApiClient.Answer;
 import io.parley.it.server.Server;
 import jakarta.json.JsonObject;
-import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.jboss.arquillian.container.test.api.ContainerController;
 import org.jboss.arquillian.container.test.api.RunAsClient;
 import org.jboss.arquillian.junit5.ArquillianExtension;
@@ -41,12 +37,14 @@ public abstract class ApiTest {
 
   public Server server;
   public ApiClient api;
+  private DescribedStatuses described;
 
   @BeforeEach
-  void theNodeIsReady() throws IOException {
+  void theNodeIsReady() throws Exception {
     ApiServer running = ApiServer.running(containers);
     server = running.server();
     api = running.client();
+    described = running.described();
   }
 
   public static byte[] bytes(String text) {
@@ -141,48 +139,9 @@ public abstract class ApiTest {
 
   /** The API description must list every status that the tests saw. */
   @AfterEach
-  void everyStatusThatWasSeenIsDescribed() throws Exception {
-    if (server == null || !server.deployments().isDeployed("parley.war")) {
-      return;
+  void everyStatusThatWasSeenIsDescribed() {
+    if (described != null) {
+      assertEquals(List.of(), api.takeSeen().stream().filter(described::lacks).toList());
     }
-    JsonObject description = api.openApi();
-    JsonObject paths = description.getJsonObject("paths");
-    String base = base(description);
-    List<String> undescribed = new ArrayList<>();
-    for (String call : api.seen()) {
-      String[] parts = call.split(" ", 3);
-      if (!List.of("GET", "POST", "PUT", "PATCH", "DELETE").contains(parts[0])
-          || parts[2].equals("405")) {
-        continue;
-      }
-      List<JsonObject> described =
-          paths.entrySet().stream()
-              .filter(path -> matches(base + path.getKey(), parts[1]))
-              .map(path -> path.getValue().asJsonObject())
-              .filter(path -> path.containsKey(parts[0].toLowerCase(Locale.ROOT)))
-              .map(path -> path.getJsonObject(parts[0].toLowerCase(Locale.ROOT)))
-              .toList();
-      boolean unknownPath = described.isEmpty() && List.of("401", "403", "404").contains(parts[2]);
-      if (!unknownPath
-          && described.stream()
-              .noneMatch(d -> d.getJsonObject("responses").containsKey(parts[2]))) {
-        undescribed.add(call);
-      }
-    }
-    assertEquals(List.of(), undescribed);
-  }
-
-  /** Returns the base path. Servers state it either in each path or once. */
-  private static String base(JsonObject description) {
-    if (!description.containsKey("servers") || description.getJsonArray("servers").isEmpty()) {
-      return "";
-    }
-    String url = description.getJsonArray("servers").getJsonObject(0).getString("url");
-    return URI.create(url).getPath().replaceAll("/$", "");
-  }
-
-  private static boolean matches(String template, String path) {
-    String pattern = template.replaceAll("\\{[a-z]+}", "[^/]+");
-    return Pattern.matches(pattern, "/parley/api/v1" + path.replaceAll("/$", ""));
   }
 }

@@ -121,7 +121,7 @@ public final class Cluster {
     for (Server server : servers) {
       if (!server.isAlive()) {
         server.start();
-      } else if (!server.deployments().isDeployed("parley.war")) {
+      } else if (!server.isDeployed()) {
         server.deploy();
       }
     }

@@ -1,14 +1,12 @@
 package io.parley.it.cluster;
 
-import jakarta.json.Json;
+import io.parley.it.support.JsonText;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
 import jakarta.json.JsonString;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -29,7 +27,7 @@ record Commit(String line, String id, String author, long added, long deleted, L
   }
 
   private static Commit of(String line) {
-    JsonObject json = parse(line);
+    JsonObject json = JsonText.object(line);
     return new Commit(
         line,
         json.getString("commit"),
@@ -37,11 +35,5 @@ record Commit(String line, String id, String author, long added, long deleted, L
         json.getInt("added"),
         json.getInt("deleted"),
         json.getJsonArray("areas").getValuesAs(JsonString::getString));
-  }
-
-  private static JsonObject parse(String line) {
-    try (JsonReader reader = Json.createReader(new StringReader(line))) {
-      return reader.readObject();
-    }
   }
 }

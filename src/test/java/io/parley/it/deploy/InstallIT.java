@@ -251,7 +251,7 @@ class InstallIT {
     Path home = folder.resolve("home");
     Path unpacked = ServerSetup.of(product).installation().home();
     // Otherwise another test could configure the server during the copy.
-    NodeContainer.alone(() -> sh("cp -a %s %s".formatted(unpacked, home)));
+    NodeContainer.alone(product, () -> sh("cp -a %s %s".formatted(unpacked, home)));
     sh("chown -R root:root %1$s; chmod -R go+rX,go-w %1$s".formatted(home));
     // The installer checks who can write to its inputs, and the build's folder may be open to all.
     sh(

@@ -8,6 +8,7 @@ import io.parley.it.support.Admin;
 import io.parley.it.support.Eventually;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +18,10 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 
-/** Operates the web page, in a new browser for each test. Each step waits for its element. */
+/** Operates the web page, in a new tab for each test. Each step waits for its element. */
 final class WebPage implements BeforeEachCallback, AfterEachCallback {
   private static final String AXE = "/META-INF/resources/webjars/axe-core/4.6.3/axe.min.js";
 
@@ -32,22 +34,60 @@ final class WebPage implements BeforeEachCallback, AfterEachCallback {
         .map(one => `${one.id}: ${one.nodes[0].html}`)));\
       """;
 
-  private NameProxy names;
-  private ChromeDriver browser;
+  /** All tests share one browser, because it takes longer to start than most of them. */
+  private record SharedBrowser(NameProxy names, ChromeDriver driver, String blankTab)
+      implements AutoCloseable {
+    static SharedBrowser start() {
+      try {
+        NameProxy names = new NameProxy();
+        try {
+          ChromeDriver driver = Browser.start(names);
+          driver.manage().window().setSize(new Dimension(1400, 1200));
+          return new SharedBrowser(names, driver, driver.getWindowHandle());
+        } catch (RuntimeException e) {
+          names.close();
+          throw e;
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
 
-  @Override
-  public void beforeEach(ExtensionContext context) throws IOException {
-    names = new NameProxy();
-    browser = Browser.start(names);
-    browser.manage().window().setSize(new Dimension(1400, 1200));
+    @Override
+    public void close() throws IOException {
+      driver.quit();
+      names.close();
+    }
   }
 
+  private ChromeDriver browser;
+  private String blankTab;
+
   @Override
-  public void afterEach(ExtensionContext context) throws IOException {
-    if (browser != null) {
-      browser.quit();
+  public void beforeEach(ExtensionContext context) {
+    SharedBrowser shared =
+        context
+            .getRoot()
+            .getStore(ExtensionContext.Namespace.GLOBAL)
+            .getOrComputeIfAbsent(
+                SharedBrowser.class, key -> SharedBrowser.start(), SharedBrowser.class);
+    blankTab = shared.blankTab();
+    browser = shared.driver();
+    browser.switchTo().newWindow(WindowType.TAB);
+  }
+
+  /** The login ends with the tab, but a trusted policy would outlast it. */
+  @Override
+  public void afterEach(ExtensionContext context) {
+    if (browser == null) {
+      return;
     }
-    names.close();
+    try {
+      browser.executeScript("if (location.protocol === 'http:') localStorage.clear()");
+    } finally {
+      browser.close();
+      browser.switchTo().window(blankTab);
+    }
   }
 
   ChromeDriver browser() {

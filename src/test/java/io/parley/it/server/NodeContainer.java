@@ -34,7 +34,6 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
    * @param scripts the configuration scripts
    * @param environment variables to add to the inherited environment
    * @param deployed archives that are already deployed at startup, as after a restart
-   * @param optimised whether the JVM optimises hot code, such as password checks
    */
   record Launch(
       ServerProduct product,
@@ -42,8 +41,7 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
       NodeSpec node,
       Deployments deployments,
       Map<String, String> environment,
-      List<Path> deployed,
-      boolean optimised) {}
+      List<Path> deployed) {}
 
   /**
    * Options for short-lived servers. They pick a simple collector, avoid collections during class
@@ -65,13 +63,19 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
           "-XX:-BytecodeVerificationRemote");
 
   /**
-   * A server that lives for some minutes beside two others spends half of its time on optimising
-   * code. Simple code costs less in all, though ciphers and hashes are slower.
+   * A server that lives for some minutes would spend half of its time on optimising code. Only
+   * cryptography is worth it, and needs no profiles.
    */
-  private static final String SIMPLE_CODE = "-XX:TieredStopAtLevel=1";
-
-  /** The same options as the test JVMs. */
-  private static final String AS_TESTS = "@" + Path.of("src/test/jvm.options").toAbsolutePath();
+  private static final List<String> COMPILATION =
+      List.of(
+          "@" + Path.of("src/test/jvm.options").toAbsolutePath(),
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:CompilerDirectivesFile=" + Path.of("src/test/server.directives").toAbsolutePath(),
+          "-XX:-C1ProfileBranches",
+          "-XX:-C1ProfileCalls",
+          "-XX:-C1ProfileCheckcasts",
+          "-XX:-C1ProfileInlinedCalls",
+          "-XX:-C1ProfileVirtualCalls");
 
   private static final Map<String, Launch> LAUNCHES = new ConcurrentHashMap<>();
   private static final Map<String, Process> PROCESSES = new ConcurrentHashMap<>();
@@ -108,7 +112,9 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
           throw new LifecycleException(name + " does not start: something listens on " + port);
         }
       }
-      alone(() -> launch.product().configure(launch.scripts()));
+      alone(
+          launch.scripts().getFileName().toString(),
+          () -> launch.product().configure(launch.scripts()));
       launch.product().prepare(node);
       for (Path war : launch.deployed()) {
         Files.copy(war, launch.product().deployments(node).resolve(war.getFileName()));
@@ -119,7 +125,7 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
       line.addAll(1, SHORT_LIVED);
       // The server's default thresholds suit a node that runs for months.
       line.removeIf(option -> option.startsWith("-XX:CompileCommand"));
-      line.add(1, launch.optimised() ? AS_TESTS : SIMPLE_CODE);
+      line.addAll(1, COMPILATION);
       ProcessBuilder command =
           new ProcessBuilder(line)
               .directory(node.directory().toFile())
@@ -155,9 +161,10 @@ public final class NodeContainer implements DeployableContainer<NodeContainerCon
     void run() throws IOException, InterruptedException, RunFailure;
   }
 
-  /** One JVM at a time. */
-  public static void alone(Change change) throws IOException, InterruptedException, RunFailure {
-    Path lock = Path.of(System.getProperty("it.war")).resolveSibling("configuring.lock");
+  /** One JVM at a time for each product. */
+  public static void alone(String product, Change change)
+      throws IOException, InterruptedException, RunFailure {
+    Path lock = Path.of(System.getProperty("it.war")).resolveSibling(product + ".lock");
     try (FileChannel file =
         FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       file.lock();

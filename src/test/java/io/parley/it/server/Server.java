@@ -36,7 +36,6 @@ public final class Server {
   private final Deployments deployments;
   private ServerProcess process;
   private Optional<ShiftedClock> clock = Optional.empty();
-  private boolean optimised;
   private Path war = Deployments.WAR;
 
   public Server(String name, ServerSetup setup, ContainerController containers) {
@@ -124,12 +123,6 @@ public final class Server {
     return this;
   }
 
-  /** For tests that hash and encrypt a lot. */
-  public Server withOptimisedCode() {
-    optimised = true;
-    return this;
-  }
-
   /** Deploys another WAR from now on. */
   public Server withWar(Path war) {
     this.war = war;
@@ -177,6 +170,19 @@ public final class Server {
     return process != null && process.isAlive();
   }
 
+  /** Whether the WAR is deployed. A call to it costs much less than one to the management port. */
+  public boolean isDeployed() {
+    return responds() || deployments.isDeployed("parley.war");
+  }
+
+  private boolean responds() {
+    try {
+      return client.call("GET", "", null, null).status() == 200;
+    } catch (UncheckedIOException e) {
+      return false;
+    }
+  }
+
   private NodeContainer.Launch launch(List<Path> deployed) {
     Map<String, String> settings = new HashMap<>(node.given());
     if (!war.equals(Deployments.WAR)) {
@@ -190,8 +196,7 @@ public final class Server {
         new NodeSpec(name, node.directory(), node.ports(), settings, true),
         deployments,
         clock.map(ShiftedClock::environment).orElse(Map.of()),
-        deployed,
-        optimised);
+        deployed);
   }
 
   /** Starts the server, without the WAR. */

@@ -1,9 +1,6 @@
 package io.parley.it.support;
 
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
-import java.io.StringReader;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -35,7 +32,7 @@ public final class EventStream implements AutoCloseable {
           line -> {
             if (line.isEmpty()) {
               if (!data.isEmpty()) {
-                events.add(new Event(id[0], json(data.toString())));
+                events.add(new Event(id[0], JsonText.object(data.toString())));
                 data.setLength(0);
               }
             } else if (line.startsWith("id:")) {
@@ -46,12 +43,6 @@ public final class EventStream implements AutoCloseable {
           });
     } catch (RuntimeException e) {
       // One side closed the stream. A caller that waits for more events will report that.
-    }
-  }
-
-  private static JsonObject json(String text) {
-    try (JsonReader json = Json.createReader(new StringReader(text))) {
-      return json.readObject();
     }
   }
 

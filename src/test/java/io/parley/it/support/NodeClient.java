@@ -1,10 +1,7 @@
 package io.parley.it.support;
 
-import jakarta.json.Json;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -46,9 +43,7 @@ public final class NodeClient {
   /** A raw response. */
   public record Answer(int status, HttpHeaders headers, String body) {
     public JsonObject json() {
-      try (JsonReader reader = Json.createReader(new StringReader(body))) {
-        return reader.readObject();
-      }
+      return JsonText.object(body);
     }
 
     public Answer expect(int wanted) {
