@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.it.PayaraShortSuite;
 import io.parley.it.Tier;
 import jakarta.json.JsonObject;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Many writes in one request. */
 @Tag(Tier.DEFAULT)
+@Tag(PayaraShortSuite.TAG)
 class ApiBatchIT extends ApiTest {
   /** Keeps these names out of the lists that other classes fetch by this run's prefix. */
   private static final String NAMES = "batch-" + RUN;

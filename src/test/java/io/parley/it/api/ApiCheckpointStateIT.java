@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.it.PayaraShortSuite;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiClient.Answer;
 import io.parley.verify.Verify;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The states of a checkpoint: read back, whole or in part, checked again, and proved. */
 @Tag(Tier.DEFAULT)
+@Tag(PayaraShortSuite.TAG)
 class ApiCheckpointStateIT extends ApiTest {
   private static final int CHUNK = 65_536;
 
@@ -118,6 +120,7 @@ class ApiCheckpointStateIT extends ApiTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aClientMayHangUpInTheMiddle() throws Exception {
     String node = checkpoints.peer();
     byte[] state = random(16 << 20);

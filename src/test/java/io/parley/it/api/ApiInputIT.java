@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.it.PayaraShortSuite;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiClient.Answer;
 import io.parley.it.server.ServerSetup;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Requests as people type them, and bodies as their tools save them. */
 @Tag(Tier.DEFAULT)
+@Tag(PayaraShortSuite.TAG)
 class ApiInputIT extends ApiTest {
   private static final String NAMES = "input-" + RUN;
   private static final String APPEND = "{\"op\":\"append\",\"json\":{\"n\": 1.0}}";

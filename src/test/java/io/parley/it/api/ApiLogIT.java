@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.it.PayaraShortSuite;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiClient.Answer;
 import jakarta.json.JsonArray;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Appending to the log and looking at it. */
 @Tag(Tier.DEFAULT)
+@Tag(PayaraShortSuite.TAG)
 class ApiLogIT extends ApiTest {
   @Test
   void entriesAreAppendedAndReadBackAsTheyWereWritten() {

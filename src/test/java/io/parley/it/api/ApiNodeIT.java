@@ -4,6 +4,7 @@ import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.it.PayaraShortSuite;
 import io.parley.it.PayaraSuite;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiClient.Answer;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** The node itself: its index, figures, health, replica, peers and gossip. */
 @Tag(Tier.DEFAULT)
+@Tag(PayaraShortSuite.TAG)
 class ApiNodeIT extends ApiTest {
   private static final Pattern METRIC = Pattern.compile("\\bparley(_[a-z0-9]+)+");
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.it.PayaraShortSuite;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiClient.Answer;
 import jakarta.json.JsonObject;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Registers. */
 @Tag(Tier.DEFAULT)
+@Tag(PayaraShortSuite.TAG)
 class ApiRegisterIT extends ApiTest {
   @Test
   void registersAreWrittenUnderConditions() {

@@ -9,6 +9,7 @@ import io.parley.access.Role;
 import io.parley.api.stream.FeedCursor;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.it.PayaraShortSuite;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiClient.Answer;
 import io.parley.it.support.Admin;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** Tests event streams. Runs last among the API tests, because one test undeploys the WAR. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag(Tier.DEFAULT)
+@Tag(PayaraShortSuite.TAG)
 class ApiStreamIT extends ApiTest {
   @Test
   void eventsComeAsTheyAreWrittenAndResumeByTheirIds() throws Exception {

@@ -171,6 +171,7 @@ class CloudEventsIT extends ApiTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void rightsTheWriterAndLevelsApply() throws IOException {
     String user =
         """

@@ -108,6 +108,7 @@ class CommandLineIT extends ApiTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aUserIsAddedRestrictedAndRemoved() throws IOException {
     Path password = Files.writeString(folder.resolve("password"), "the first password\r\n");
     Object[] append = {"append", name, file(2), "-u", name, "--password-file", password};

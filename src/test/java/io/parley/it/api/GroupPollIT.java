@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.it.PayaraShortSuite;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiClient.Answer;
 import jakarta.json.Json;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Polls of a group's member, and the group's metrics. */
 @Tag(Tier.DEFAULT)
+@Tag(PayaraShortSuite.TAG)
 class GroupPollIT extends ApiTest {
   private final String name = "poll-" + UUID.randomUUID();
   private final String group = "/groups/" + name;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The client of a user with limited rights. */
-@Tag(Tier.DEFAULT)
+@Tag(Tier.FULL)
 class ClientRightsIT extends ApiTest {
   @Test
   void aUserWhoMayOnlyWriteUsesABatch() {

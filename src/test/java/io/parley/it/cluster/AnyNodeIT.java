@@ -58,6 +58,7 @@ class AnyNodeIT extends ClusterTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aCursorCoversTheValueThatItComesWith() {
     NodeClient node = cluster.client(0);
     Runnable put = () -> node.call("PUT", "/registers/covered", "text/plain", "x").expect(200);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Real events are sent to both sides of a split, and each consumer gets each of them once. */
 @NullMarked
-@Tag(Tier.DEFAULT)
+@Tag(Tier.FULL)
 @Order(Integer.MAX_VALUE) // Other tests read the whole log, and count the commits in it.
 class DeduplicationIT extends ClusterTest {
   private static final int BATCH = 500;

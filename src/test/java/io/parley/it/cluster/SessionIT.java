@@ -160,6 +160,7 @@ class SessionIT extends ClusterTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aStateCountsOnlyWhereItsBytesAre() {
     Server owner = cluster.server(0);
     byte[] bytes = new byte[6 << 20];

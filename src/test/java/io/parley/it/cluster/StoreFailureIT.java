@@ -31,13 +31,12 @@ import org.junit.jupiter.params.provider.ValueSource;
  * An unwritable database only causes 503s for that node's writers. The node counts and gossips
  * nothing uncommitted, and recovers by itself.
  */
-@Tag(Tier.DEFAULT)
+@Tag(Tier.FULL)
 public class StoreFailureIT extends ClusterTest {
   private static final String BREAKER = "breaker.war";
 
   @ParameterizedTest
   @CsvSource({"lock, wildfly", "lock, payara", "exclusive, wildfly", "exclusive, payara"})
-  @Tag(Tier.FULL)
   void aDatabaseThatIsTakenAwayIsAnErrorForWritersAndHealsByItself(String way, String product)
       throws IOException {
     Server server = cluster.on(product);

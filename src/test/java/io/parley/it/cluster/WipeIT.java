@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** I7: a database that is lost, or set back, begins a new incarnation and loses nothing. */
-@Tag(Tier.DEFAULT)
+@Tag(Tier.FULL)
 class WipeIT extends ClusterTest {
 
   @Test
@@ -69,7 +69,6 @@ class WipeIT extends ClusterTest {
   }
 
   @Test
-  @Tag(Tier.FULL)
   void aNodeWithAnOlderCopyOfItsDatabaseIssuesNoNumberAgain() throws Exception {
     Server server = cluster.server(1);
     NodeClient node = server.client();
@@ -105,7 +104,6 @@ class WipeIT extends ClusterTest {
   }
 
   @Test
-  @Tag(Tier.FULL)
   void aNodeWithoutItsDatabaseIsNoMajorityAlone() throws Exception {
     Server server = cluster.server(2);
     cluster.awaitEqual();

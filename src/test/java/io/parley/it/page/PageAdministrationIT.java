@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests the page's user management, on a node that keeps its users in the database. */
-@Tag(Tier.DEFAULT)
+@Tag(Tier.FULL)
 class PageAdministrationIT extends ApiTest {
   private static final String NAME = "page-user";
   private static final String FIRST = "the first password";

@@ -97,6 +97,7 @@ class PageGroupsIT extends ApiTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void parkedEntriesAreReplayedAndDiscardedOnAPhoneInDarkMode() throws IOException {
     List<String> refs = parkAll();
     page.emulatePhone();
@@ -132,6 +133,7 @@ class PageGroupsIT extends ApiTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aRestrictedReaderFollowsAGroupUntilItIsDeleted() {
     parkAll();
     create(

@@ -138,6 +138,7 @@ class PageIT extends ClusterTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aReaderPagesThroughRegistersAndTheirValues() {
     for (int i = 100; i <= 150; i++) {
       cluster.client(0).put("paged-" + i, "value " + i);
@@ -157,6 +158,7 @@ class PageIT extends ClusterTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void anOpenRegisterFollowsItsValueButKeepsWhatIsTyped() {
     NodeClient other = cluster.client(1);
     other.put("0-edited", "first");
@@ -313,6 +315,7 @@ class PageIT extends ClusterTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void everyViewCanBeUsedWithoutEyesOrAMouseAndFitsAPhone() throws IOException {
     NodeClient node = cluster.client(0);
     node.append("{\"written\":\"for the page\"}");

@@ -84,6 +84,7 @@ class PageStreamsIT extends ApiTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aRestrictedUserSeesAndAppendsToTheirOwnStreamsOnly() {
     String password = "the password of the shop";
     String user =

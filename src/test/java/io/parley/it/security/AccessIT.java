@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.Role;
+import io.parley.it.PayaraShortSuite;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiClient.Answer;
 import io.parley.it.api.ApiTest;
@@ -72,25 +73,34 @@ class AccessIT extends ApiTest {
   void nobodyMakesACallThatItsRolesDoNotAllowAndWhoIsNobodyMakesNone() throws Exception {
     Map<String, String> strangers = new LinkedHashMap<>();
     strangers.put("anonymous", null);
-    strangers.put("wrong password", Admin.basic("reader-of-all", "a wrong password"));
     strangers.put("unknown scheme", "Digest username=\"admin\"");
     strangers.putAll(Tokens.bad());
     Map<String, Role> known = new LinkedHashMap<>();
     for (Role role : Role.values()) {
-      known.put(made(role.label().substring("parley-".length()) + "-of-all", role), role);
       known.put(Tokens.good(role), role);
     }
+    int checked = checkEveryCall(known, strangers);
+    assertTrue(checked > 1000, "calls that were checked: " + checked);
+  }
+
+  @Test
+  @Tag(Tier.FULL)
+  void aPasswordAllowsTheCallsOfItsRolesAndAWrongOneNone() throws Exception {
+    Map<String, Role> known = new LinkedHashMap<>();
+    for (Role role : Role.values()) {
+      known.put(made(role.label().substring("parley-".length()) + "-of-all", role), role);
+    }
+    String wrong = Admin.basic("reader-of-all", "a wrong password");
+    int checked = checkEveryCall(known, Map.of("wrong password", wrong));
+    assertTrue(checked > 500, "calls that were checked: " + checked);
+  }
+
+  /** Makes every call as each caller, and returns the number of calls. */
+  private int checkEveryCall(Map<String, Role> known, Map<String, String> strangers)
+      throws IOException {
     List<String> wrong = new ArrayList<>();
     int checked = 0;
     for (Call call : calls()) {
-      for (Map.Entry<String, String> stranger : strangers.entrySet()) {
-        Answer answer = as(stranger.getValue(), call.method(), call.path());
-        if (!isUnauthenticated(answer)
-            && !(stranger.getKey().equals("wrong password") && isUnread(answer))) {
-          wrong.add(stranger.getKey() + " " + call + ": " + answer.status() + answer.text());
-        }
-        checked++;
-      }
       for (Map.Entry<String, Role> caller : known.entrySet()) {
         boolean may = caller.getValue().includes(call.least());
         // An authorized caller gets a validation error, so nothing changes and no stream opens.
@@ -103,8 +113,19 @@ class AccessIT extends ApiTest {
         checked++;
       }
     }
+    // Wrong passwords come in a row, so that the node soon stops hashing them.
+    for (Map.Entry<String, String> stranger : strangers.entrySet()) {
+      for (Call call : calls()) {
+        Answer answer = as(stranger.getValue(), call.method(), call.path());
+        if (!isUnauthenticated(answer)
+            && !(stranger.getKey().equals("wrong password") && isUnread(answer))) {
+          wrong.add(stranger.getKey() + " " + call + ": " + answer.status() + answer.text());
+        }
+        checked++;
+      }
+    }
     assertEquals(List.of(), wrong);
-    assertTrue(checked > 1000, "calls that were checked: " + checked);
+    return checked;
   }
 
   private static boolean isUnauthenticated(Answer answer) {
@@ -130,6 +151,7 @@ class AccessIT extends ApiTest {
 
   /** These files ship with the release and are the same on every node. */
   @Test
+  @Tag(PayaraShortSuite.TAG)
   void thePagesFilesAreForEverybodyAndNothingBesideThemIs() throws Exception {
     for (String path : List.of("/parley/", "/parley/page/main.js", "/parley/page/uplot/LICENSE")) {
       String request = "GET " + path + " HTTP/1.1\nHost: localhost\nConnection: close\n\n";
@@ -144,6 +166,7 @@ class AccessIT extends ApiTest {
   }
 
   @Test
+  @Tag(PayaraShortSuite.TAG)
   void whereThereIsNothingAndWhatNobodyTakesIsForNobodyEither() throws Exception {
     for (String request :
         List.of(
@@ -183,6 +206,7 @@ class AccessIT extends ApiTest {
   }
 
   @Test
+  @Tag(PayaraShortSuite.TAG)
   void aBodyIsNotReadBeforeItsSenderIsKnown() throws Exception {
     String head = "POST BASE/log/entries HTTP/1.1\nHost: localhost\nContent-Type: text/plain\n";
     int first = api.raw(head + "Content-Length: 9\nExpect: 100-continue\n\n").get(0);
@@ -193,12 +217,14 @@ class AccessIT extends ApiTest {
   }
 
   @Test
+  @Tag(PayaraShortSuite.TAG)
   void aMalformedCookieDoesNotGetAheadOfTheLogin() throws Exception {
     assertEquals(
         List.of(401), api.raw("GET BASE/stats HTTP/1.1\nHost: localhost\nCookie: $a=\n\n"));
   }
 
   @Test
+  @Tag(Tier.FULL)
   void anUploadInChunksEndsWith401WhenItsUserIsRemoved() throws Exception {
     String head =
         """
@@ -329,6 +355,7 @@ class AccessIT extends ApiTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void guessingIsSlowedAndWhoKnowsThePasswordIsNot() {
     String zoe = made("zoe", Role.READER);
     as(zoe, "GET", "/stats").is(200);
@@ -342,6 +369,7 @@ class AccessIT extends ApiTest {
   }
 
   @Test
+  @Tag(PayaraShortSuite.TAG)
   void whereACallComesFromIsSaidByTheTrustedProxyAlone() throws Exception {
     // No valid password is this long, so the node refuses it without hashing.
     String guess =
@@ -370,6 +398,7 @@ class AccessIT extends ApiTest {
   }
 
   @Test
+  @Tag(PayaraShortSuite.TAG)
   void aHostThatIsNotThisServerIsToldSo() throws Exception {
     String head = "GET BASE/stats HTTP/1.1\nConnection: close\nAuthorization: %s\nHost: %s\n\n";
     for (String host : List.of("localhost", "127.0.0.1:80", "[::1]", "parley.example.org:443")) {
@@ -381,6 +410,7 @@ class AccessIT extends ApiTest {
   }
 
   @Test
+  @Tag(PayaraShortSuite.TAG)
   void aBrowserDoesNothingWithWhatIsStoredAndKeepsNothingPersonal() {
     String page = "<script>alert(1)</script>";
     api.call("PUT", "/registers/page", bytes(page), "Content-Type", "text/html").is(200);
@@ -397,6 +427,7 @@ class AccessIT extends ApiTest {
   }
 
   @Test
+  @Tag(PayaraShortSuite.TAG)
   void healthTellsAnOutsiderNothingAndStatusTellsWhoMayKnow() {
     String health = server.client().health().body();
     assertFalse(health.contains("problem"), health);

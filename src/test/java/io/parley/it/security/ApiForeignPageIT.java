@@ -149,6 +149,7 @@ class ApiForeignPageIT extends ApiTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void itReachesNothingByANameThatLeadsHereLater() {
     long before = entries();
     String here = "http://attacker.example:" + port();

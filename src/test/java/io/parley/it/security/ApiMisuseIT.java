@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.it.PayaraShortSuite;
 import io.parley.it.Tier;
 import io.parley.it.api.ApiClient.Answer;
 import io.parley.it.api.ApiTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** Misuses every call. Each must return the right problem and change nothing. */
 @Tag(Tier.DEFAULT)
+@Tag(PayaraShortSuite.TAG)
 class ApiMisuseIT extends ApiTest {
   @Test
   void everyBadCallGetsItsProblemAndChangesNothing() throws Exception {

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** I12: a member has the cluster's secret and abuses Hazelcast. */
-@Tag(Tier.DEFAULT)
+@Tag(Tier.FULL)
 class IntruderIT extends ClusterTest {
   private static final String INTRUDER = "intruder";
 

@@ -305,6 +305,7 @@ class RightsIT extends ApiTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aWatchShowsOnlyReadableNamesAndEndsWhenRightsChange() throws Exception {
     writeNames(hidden);
     writeNames(own);
@@ -360,6 +361,7 @@ class RightsIT extends ApiTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void anAuditorProvesAnEntryButNeverSeesItsBody() {
     putUser("{'password':'%s','roles':['parley-auditor']}".formatted(PASSWORD)).is(201);
     String auditor = Admin.basic(id, PASSWORD);
