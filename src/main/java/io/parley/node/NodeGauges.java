@@ -88,31 +88,8 @@ final class NodeGauges {
         all -> all.get(LimitSettings.MAX_LOG_STREAMS));
   }
 
-  static void register(
-      Metrics metrics,
-      Settings settings,
-      Writer writer,
-      HazelcastTransport transport,
-      NodeCheckpoints checkpoints,
-      NodeMonitor monitor) {
+  static void registerWriter(Metrics metrics, Settings settings, Writer writer) {
     metrics.watch(writer::state, writer::status);
-    metrics.gauge(
-        "parley.ready", "1 while this node is ready", () -> monitor, m -> m.ready() ? 1 : 0);
-    metrics.gauge(
-        "parley.connections.refused",
-        "Connections to the member port that ended before the other side was authenticated",
-        () -> transport,
-        HazelcastTransport::refusedConnections);
-    metrics.gauge(
-        "parley.credential.changes",
-        "How often this node's secret or certificate was changed while it ran",
-        () -> transport,
-        HazelcastTransport::credentialChanges);
-    metrics.gauge(
-        "parley.protocol.version",
-        "The protocol version that this node uses for messages to all peers",
-        () -> transport,
-        HazelcastTransport::versionForAll);
     metrics.gauge(
         "parley.peers.incompatible",
         "Members with no protocol version in common with this node, or too old for its data",
@@ -149,12 +126,39 @@ final class NodeGauges {
         "1 while the store cannot be written",
         () -> writer,
         w -> w.failure() == null ? 0 : 1);
+  }
+
+  static void registerMonitor(Metrics metrics, NodeMonitor monitor) {
+    metrics.gauge(
+        "parley.ready", "1 while this node is ready", () -> monitor, m -> m.ready() ? 1 : 0);
+  }
+
+  static void registerTransport(Metrics metrics, HazelcastTransport transport) {
+    metrics.gauge(
+        "parley.connections.refused",
+        "Connections to the member port that ended before the other side was authenticated",
+        () -> transport,
+        HazelcastTransport::refusedConnections);
+    metrics.gauge(
+        "parley.credential.changes",
+        "How often this node's secret or certificate was changed while it ran",
+        () -> transport,
+        HazelcastTransport::credentialChanges);
+    metrics.gauge(
+        "parley.protocol.version",
+        "The protocol version that this node uses for messages to all peers",
+        () -> transport,
+        HazelcastTransport::versionForAll);
     metrics.watchTransport(transport::statistics);
     metrics.gauge(
         "parley.duplicate.node.ids",
         "Node ids that several members use",
         transport::statistics,
         statistics -> statistics.duplicateNodeIds().size());
+  }
+
+  static void registerCheckpoints(
+      Metrics metrics, NodeCheckpoints checkpoints, HazelcastTransport transport) {
     metrics.watchCheckpoints(
         checkpoints.service()::all,
         checkpoints::transferred,

@@ -54,7 +54,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /**
@@ -93,6 +92,7 @@ final class RunningNode implements AutoCloseable {
   final Verifier verifier;
   final NodeExports exports;
   private final Integrity integrity;
+  private final Components components;
 
   static RunningNode start(
       DataSource dataSource,
@@ -148,7 +148,6 @@ final class RunningNode implements AutoCloseable {
             clock::instant,
             work -> executor.getThreadFactory().newThread(work).start());
     this.integrity = core.integrity;
-    integrity.register(metrics);
     this.monitor =
         new NodeMonitor(
             writer,
@@ -263,18 +262,71 @@ final class RunningNode implements AutoCloseable {
             clock,
             Administration.storedInterval(settings.get(ProtocolSettings.INTERVAL), changed));
     this.housekeeping = new Housekeeping(this, database, peers, clusterUsers, executor);
+    this.components = components();
     transport.subscribe(
         new Membership(writer, peers, monitor::beat), writer::mail, checkpoints::mail);
-    NodeGauges.register(metrics, settings, writer, transport, checkpoints, monitor);
-    NodeGauges.registerDatabase(metrics, database);
-    NodeGauges.registerLog(metrics, data);
-    NodeGauges.registerBackups(metrics, backups);
-    NodeGauges.registerArchive(metrics, archive::view);
-    NodeGauges.registerHeads(metrics, heads, writer);
-    // Nothing to write yet. This preloads classes, because Payara loads none during undeployment.
-    audit.flush();
+    components.start(metrics);
+    // Last, because a failed start stops nothing, and the member would keep its port.
     transport.start();
     LOG.log(System.Logger.Level.INFO, "Parley node {0} has started", replica.state().current());
+  }
+
+  /**
+   * The parts of a node, each after those that must outlast it. A new feature goes at the end. The
+   * node leaves the cluster before its writer stops, so that peers know at once.
+   */
+  private Components components() {
+    return new Components(
+        new Component("the store")
+            .metrics(all -> NodeGauges.registerDatabase(all, database))
+            .problems(database::problems)
+            .warnings(database::warnings)
+            .stop(deadline -> database.close()),
+        new Component("the waiting writes").stop(deadline -> replication.stop()),
+        new Component("the writer")
+            .metrics(all -> NodeGauges.registerWriter(all, settings, writer))
+            .tick(writer::retryDue)
+            .stop(writer::stop),
+        new Component("the log").metrics(all -> NodeGauges.registerLog(all, data)),
+        new Component("the journal").stop(deadline -> monitor.stopped()),
+        new Component("the Hazelcast member")
+            .metrics(all -> NodeGauges.registerTransport(all, transport))
+            .tick(transport::revive)
+            .stop(deadline -> transport.close()),
+        new Component("the monitor")
+            .metrics(all -> NodeGauges.registerMonitor(all, monitor))
+            .tick(monitor::beat)
+            .stop(monitor::stop),
+        // The first flush has nothing to write. It loads the classes that the last one needs.
+        new Component("the audit").start(audit::flush).stop(deadline -> audit.flush()),
+        new Component("housekeeping").tick(housekeeping::tick).stop(housekeeping::stop),
+        new Component("the scrub")
+            .metrics(integrity::register)
+            .tick(integrity::tick)
+            .stop(integrity::stop),
+        new Component("signing")
+            .metrics(all -> NodeGauges.registerHeads(all, heads, writer))
+            .tick(heads::tick)
+            .warnings(() -> heads.warnings(clock.time()))
+            .stop(heads::stop),
+        new Component("the backup")
+            .metrics(all -> NodeGauges.registerBackups(all, backups))
+            .tick(backups::tick)
+            .warnings(backups::warnings)
+            .stop(backups::stop),
+        new Component("the archive")
+            .metrics(all -> NodeGauges.registerArchive(all, archive::view))
+            .tick(archive::tick)
+            .warnings(archive::warnings)
+            .stop(archive::stop),
+        new Component("the cleaner").tick(cleaner::tick),
+        new Component("checkpoints")
+            .metrics(all -> NodeGauges.registerCheckpoints(all, checkpoints, transport))
+            .tick(checkpoints::beat)
+            .stop(checkpoints::stop),
+        new Component("draining").tick(administration.drain()::tick),
+        new Component("forks").tick(forks::tick).problems(forks::problems),
+        new Component("exports").warnings(() -> NodeExports.warnings(writer.status())));
   }
 
   private boolean hasForkEvidence(Origin origin) {
@@ -287,18 +339,11 @@ final class RunningNode implements AutoCloseable {
   }
 
   private List<String> problems() {
-    return Stream.concat(database.problems().stream(), forks.problems().stream()).toList();
+    return components.problems();
   }
 
   private List<String> warnings() {
-    return Stream.of(
-            database.warnings(),
-            heads.warnings(clock.time()),
-            archive.warnings(),
-            NodeExports.warnings(writer.status()),
-            backups.warnings())
-        .flatMap(List::stream)
-        .toList();
+    return components.warnings();
   }
 
   private void writeUser(String name, Function<Stamp, UserCell> cell) {
@@ -316,52 +361,16 @@ final class RunningNode implements AutoCloseable {
 
   /** The beat that does not depend on the rounds' interval. */
   void beat() {
-    transport.revive();
-    writer.retryDue();
-    housekeeping.tick();
-    heads.tick();
-    archive.tick();
-    cleaner.tick();
-    checkpoints.beat();
-    administration.drain().tick();
-    integrity.tick();
-    forks.tick();
-    backups.tick();
-    monitor.beat();
+    components.tick();
   }
 
-  /** Leaves the cluster first, so that peers know at once. */
   @Override
   public void close() {
-    end("checkpoints", () -> checkpoints.stop(STOP_DEADLINE));
-    end("the archive", () -> archive.stop(STOP_DEADLINE));
-    end("the backup", () -> backups.stop(STOP_DEADLINE));
-    end("signing", () -> heads.stop(STOP_DEADLINE));
-    end("the scrub", () -> integrity.stop(STOP_DEADLINE));
-    end("the users", () -> housekeeping.stop(STOP_DEADLINE));
-    end("the audit", audit::flush);
-    end("the monitor", () -> monitor.stop(STOP_DEADLINE));
-    end("the Hazelcast member", transport::close);
-    end("the journal", monitor::stopped);
-    end("the writer", () -> writer.stop(STOP_DEADLINE));
-    end("the waiting writes", replication::stop);
-    end("the store", database::close);
+    components.stop(STOP_DEADLINE);
     LOG.log(
         System.Logger.Level.INFO,
         "Parley node {0} has stopped",
         settings.get(MemberSettings.NODE_ID));
-  }
-
-  /**
-   * Runs one shutdown step. A failure must not skip the later steps, or a port, threads and their
-   * classes would leak.
-   */
-  private static void end(String what, Runnable ending) {
-    try {
-      ending.run();
-    } catch (RuntimeException | LinkageError e) {
-      LOG.log(System.Logger.Level.WARNING, "Ending " + what + " failed; shutdown continues", e);
-    }
   }
 
   boolean isWipePending() {
