@@ -1,6 +1,5 @@
 package io.parley.gossip;
 
-import io.parley.crdt.InvalidInputException;
 import io.parley.crdt.Origin;
 import io.parley.gossip.DigestMessage.Answer;
 import io.parley.gossip.DigestMessage.Want;
@@ -20,11 +19,9 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Gossip {
   private final Replica replica;
-  private final Transport transport;
   private final Random random;
   private final Group group;
   private final Peers peers;
@@ -55,9 +51,11 @@ public final class Gossip {
   private final Acknowledgements acks;
   private final SendPause sendPause = new SendPause();
   private final PeerVersions compatibility;
+  private final Roster roster;
+  private final Rounds rounds;
+  private final RestampingPlanner planner;
   private GossipSettings settings;
   private ClockReading now = ClockReading.NONE;
-  private long round;
   private boolean duplicate;
   private boolean incarnationDue;
   private @Nullable CounterBaselines baselines;
@@ -67,7 +65,6 @@ public final class Gossip {
    */
   public Gossip(Replica replica, Transport transport, Random random, GossipSettings settings) {
     this.replica = replica;
-    this.transport = transport;
     this.random = random;
     this.settings = settings;
     this.incarnations = new Incarnations(random);
@@ -82,6 +79,9 @@ public final class Gossip {
         new Outgoing(replica, transport, random, group, sendPause, settings.maxMessageBytes());
     this.incoming = new Incoming(replica, group, joining, incarnations, sendPause, outgoing, turn);
     this.acks = incoming.acks;
+    this.roster = new Roster(replica, transport, group, outgoing, acks);
+    this.rounds = new Rounds(replica, random, group, roster, joining, outgoing, incoming);
+    this.planner = new RestampingPlanner(replica, random, group, sendPause, outgoing);
   }
 
   /** Whether this node may take writes: it has joined (I7). */
@@ -141,7 +141,7 @@ public final class Gossip {
   /** What retention must know of the peers. Use the result within a turn. */
   public RetentionPeers retention() {
     return new RetentionPeers(
-        state(), group, compatibility, incoming.bodies, peers.all(settings, round));
+        state(), group, compatibility, incoming.bodies, peers.all(settings, rounds.number()));
   }
 
   /** Sets what handles the messages of {@link Repairs}; otherwise they are ignored. */
@@ -167,27 +167,17 @@ public final class Gossip {
    * the node appears in {@link #peers} only once one is free.
    */
   public void peerUp(String node, String address) {
-    if (!isSelf(node)) {
-      faults.restarted(node);
-      group.digests.forget(node);
-      forgetReports(node);
-      peers.up(Origin.requireNodeId(node), address, transport.versions(node).highest(), round);
-      if (version(node).isEmpty()) {
-        peers.unheard(node);
-      }
-    }
+    roster.up(node, address, rounds.number());
   }
 
   /** A node has left the transport. */
   public void peerDown(String node) {
-    peers.down(node, round);
-    forgetReports(node);
+    roster.down(node, rounds.number());
   }
 
   /** Restores an unregistered peer that was a member before this node started. */
   public void remember(String node) {
-    checkPeer(node);
-    peers.remember(node);
+    roster.remember(node);
   }
 
   /** The highest version of the protocol that a peer has said it speaks; 0: none yet. */
@@ -202,26 +192,19 @@ public final class Gossip {
 
   /** Registers a peer for an administrator, even if it was removed before. */
   public void register(String node) {
-    checkPeer(node);
-    peers.register(node, round);
-    forgetReports(node);
+    roster.register(node, rounds.number());
   }
 
   /** Removes a peer for an administrator. Its messages are then refused. */
   public void remove(String node) {
-    checkPeer(node);
-    peers.remove(node, round);
-    forgetReports(node);
+    roster.remove(node, rounds.number());
   }
 
   /**
    * Refuses an invalid peer id, or this node's own id, with an {@link IllegalArgumentException}.
    */
   public void checkPeer(String node) {
-    if (isSelf(Origin.requireNodeId(node))) {
-      throw new InvalidInputException(
-          "peer: got this node's own id " + node + ", want another node's");
-    }
+    roster.checkPeer(node);
   }
 
   /** Whether there is room to register the given node. */
@@ -229,41 +212,21 @@ public final class Gossip {
     return peers.hasRoom(node);
   }
 
-  private void forgetReports(String node) {
-    acks.reset(node);
-    group.changed(node);
-    outgoing.forget(node);
-  }
-
-  private boolean isSelf(String node) {
-    return node.equals(replica.state().current().node());
-  }
-
   /** All peers, by node id. */
   public List<Peer> peers() {
-    return peers.all(settings, round).stream()
-        .map(peer -> peer.with(clocks.of(peer.node(), faults.ahead(peer.node()))))
-        .toList();
+    return roster.all(settings, rounds.number());
   }
 
   /** Members that share no protocol version with this node, or are too old for its data. */
   public List<Incompatible> incompatible() {
-    return peers.members().stream()
-        .filter(node -> version(node).isEmpty() || outgoing.needed(node) > 0)
-        .map(
-            node ->
-                new Incompatible(
-                    node, transport.versions(node), transport.versions(), outgoing.needed(node)))
-        .toList();
+    return roster.incompatible();
   }
 
   /**
    * The protocol version used with a member; empty if there is none or the node is not a member.
    */
   public OptionalInt version(String node) {
-    return peers.isMember(node)
-        ? transport.versions().common(transport.versions(node))
-        : OptionalInt.empty();
+    return roster.version(node);
   }
 
   // ---- one turn of the writer ----
@@ -290,7 +253,7 @@ public final class Gossip {
   void begun(ClockReading reading, WriteBatch batch) {
     now = reading;
     sendPause.expire(reading.elapsed());
-    turn.begin(reading, round);
+    turn.begin(reading, rounds.number());
     group.heads.observe(state());
     group.timestamps.advance(reading);
     batch.acceptUpTo(group.timestamps.get());
@@ -322,22 +285,7 @@ public final class Gossip {
    */
   public Restamping beginRestamping(ClockReading reading, Consumer<Set<String>> answered) {
     now = reading;
-    // Skip cells that become acceptable during the wait, or that an agreeing clock accepts.
-    long latest =
-        clocks.time(reading) + replica.maxAhead() + clocks.bound() + SendPause.ANSWER_MICROS;
-    latest = Math.max(latest, group.timestamps.get());
-    Restamping restamping = replica.restamping(clocks.time(), latest);
-    if (restamping.count() > 0) {
-      long exchange = random.nextLong();
-      Set<String> asked =
-          peers().stream()
-              .filter(peer -> peer.state() != Peer.State.REMOVED)
-              .map(Peer::node)
-              .collect(Collectors.toSet());
-      asked.forEach(node -> outgoing.digest(node, exchange, reading, Want.NOTHING, Answer.ALWAYS));
-      sendPause.begin(asked, exchange, latest, reading.elapsed(), answered);
-    }
-    return restamping;
+    return planner.begin(reading, peers.all(settings, rounds.number()), answered);
   }
 
   /** Whether sending is paused for restamping. */
@@ -353,7 +301,7 @@ public final class Gossip {
   /** Plans the running restamping again, including the cells written since it began. */
   public Restamping restamping(ClockReading reading) {
     now = reading;
-    return replica.restamping(clocks.time(reading), sendPause.latest());
+    return planner.planAgain(reading);
   }
 
   /** Resumes sending. */
@@ -398,58 +346,15 @@ public final class Gossip {
 
   /** Asks the members what they have, and sends what they lack, even when paused. */
   public void pollPeers(ClockReading reading) {
-    for (String node : peers.members()) {
-      // A polled peer forgets its forks with this node, and would stop reporting them.
-      if (writable() && faults.apart(node).isEmpty()) {
-        // A new exchange would make the peer drop the pages that it holds.
-        outgoing.digest(node, joining.exchange(), reading, Want.NOTHING, Answer.ALWAYS);
-      }
-    }
+    rounds.poll(reading);
   }
 
   private void round(ClockReading reading, boolean quiet, UnaryOperator<Want> wish) {
     now = reading;
     sendPause.expire(reading.elapsed());
-    round++;
-    outgoing.round(reading.elapsed());
-
-    group.round(round, reading, settings.staleRounds());
-    incoming.round(reading.elapsed());
-    group.timestamps.update(state(), group.live(round));
-    if (duplicate) {
-      return;
-    }
-    List<String> members = joining.done() ? List.of() : peers.members();
-    joining.round(members, reading.elapsed());
-    if (!joining.done()) {
-      Want want = recovery.isFed(reading.elapsed()) ? Want.NOTHING : Want.ALL;
-      members.forEach(
-          node -> outgoing.digest(node, joining.exchange(), reading, want, Answer.ALWAYS));
-      return;
-    }
-    // A new member may hold writes before its first message arrives.
-    Set<String> holders = new TreeSet<>(peers.expected());
-    peers.members().stream().filter(node -> version(node).isPresent()).forEach(holders::add);
-    group.stability.round(holders, state().version());
-    if (!quiet) {
-      exchange(wish);
-      group.missing.round(
-          holders,
-          state().version(),
-          random,
-          (node, exchange) ->
-              outgoing.digest(node, exchange, reading, Want.NOTHING, Answer.ALWAYS));
-    }
-  }
-
-  private void exchange(UnaryOperator<Want> wish) {
-    for (String node : peers.targets(settings, round, random)) {
-      outgoing.digest(
-          node,
-          random.nextLong(),
-          now,
-          wish.apply(recovery.want(node, now.elapsed())),
-          Answer.IF_BEHIND);
+    rounds.begin(reading, settings);
+    if (!duplicate) {
+      rounds.send(reading, settings, quiet, wish);
     }
   }
 
@@ -506,7 +411,9 @@ public final class Gossip {
    */
   public Set<Origin> contradicted() {
     return faults.contradicted(
-        replica.state().current().node(), peers.live(settings, round), settings.staleRounds());
+        replica.state().current().node(),
+        peers.live(settings, rounds.number()),
+        settings.staleRounds());
   }
 
   /** The time that this node uses, as of the last turn or round; microseconds. */
@@ -544,7 +451,7 @@ public final class Gossip {
   /** The statistics so far. */
   public GossipStatistics statistics() {
     return new GossipStatistics(
-        round,
+        rounds.number(),
         outgoing.sent(),
         incoming.received(),
         incoming.syncs(),

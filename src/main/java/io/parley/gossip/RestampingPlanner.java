@@ -1,0 +1,58 @@
+package io.parley.gossip;
+
+import io.parley.gossip.DigestMessage.Answer;
+import io.parley.gossip.DigestMessage.Want;
+import io.parley.replica.Replica;
+import io.parley.replica.Restamping;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Chooses the cells that need new timestamps, and pauses sending until the peers have responded.
+ */
+final class RestampingPlanner {
+  private final Replica replica;
+  private final Random random;
+  private final Group group;
+  private final Clocks clocks;
+  private final SendPause sendPause;
+  private final Outgoing outgoing;
+
+  RestampingPlanner(
+      Replica replica, Random random, Group group, SendPause sendPause, Outgoing outgoing) {
+    this.replica = replica;
+    this.random = random;
+    this.group = group;
+    this.clocks = group.clocks;
+    this.sendPause = sendPause;
+    this.outgoing = outgoing;
+  }
+
+  /** As {@link Gossip#beginRestamping}. */
+  Restamping begin(ClockReading reading, List<Peer> peers, Consumer<Set<String>> answered) {
+    // Skip cells that become acceptable during the wait, or that an agreeing clock accepts.
+    long latest =
+        clocks.time(reading) + replica.maxAhead() + clocks.bound() + SendPause.ANSWER_MICROS;
+    latest = Math.max(latest, group.timestamps.get());
+    Restamping restamping = replica.restamping(clocks.time(), latest);
+    if (restamping.count() > 0) {
+      long exchange = random.nextLong();
+      Set<String> asked =
+          peers.stream()
+              .filter(peer -> peer.state() != Peer.State.REMOVED)
+              .map(Peer::node)
+              .collect(Collectors.toSet());
+      asked.forEach(node -> outgoing.digest(node, exchange, reading, Want.NOTHING, Answer.ALWAYS));
+      sendPause.begin(asked, exchange, latest, reading.elapsed(), answered);
+    }
+    return restamping;
+  }
+
+  /** Includes the cells that were written since {@link #begin}. */
+  Restamping planAgain(ClockReading reading) {
+    return replica.restamping(clocks.time(reading), sendPause.latest());
+  }
+}

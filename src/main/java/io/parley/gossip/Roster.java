@@ -1,0 +1,104 @@
+package io.parley.gossip;
+
+import io.parley.crdt.InvalidInputException;
+import io.parley.crdt.Origin;
+import io.parley.replica.Replica;
+import java.util.List;
+import java.util.OptionalInt;
+
+/**
+ * Applies changes of membership to {@link Peers} and to all that depends on a peer's reports, and
+ * describes the peers.
+ */
+final class Roster {
+  private final Replica replica;
+  private final Transport transport;
+  private final Group group;
+  private final Peers peers;
+  private final Outgoing outgoing;
+  private final Acknowledgements acks;
+
+  Roster(
+      Replica replica, Transport transport, Group group, Outgoing outgoing, Acknowledgements acks) {
+    this.replica = replica;
+    this.transport = transport;
+    this.group = group;
+    this.peers = group.peers;
+    this.outgoing = outgoing;
+    this.acks = acks;
+  }
+
+  void up(String node, String address, long round) {
+    if (!isSelf(node)) {
+      group.faults.restarted(node);
+      group.digests.forget(node);
+      forgetReports(node);
+      peers.up(Origin.requireNodeId(node), address, transport.versions(node).highest(), round);
+      if (version(node).isEmpty()) {
+        peers.unheard(node);
+      }
+    }
+  }
+
+  void down(String node, long round) {
+    peers.down(node, round);
+    forgetReports(node);
+  }
+
+  void remember(String node) {
+    checkPeer(node);
+    peers.remember(node);
+  }
+
+  void register(String node, long round) {
+    checkPeer(node);
+    peers.register(node, round);
+    forgetReports(node);
+  }
+
+  void remove(String node, long round) {
+    checkPeer(node);
+    peers.remove(node, round);
+    forgetReports(node);
+  }
+
+  void checkPeer(String node) {
+    if (isSelf(Origin.requireNodeId(node))) {
+      throw new InvalidInputException(
+          "peer: got this node's own id " + node + ", want another node's");
+    }
+  }
+
+  private void forgetReports(String node) {
+    acks.reset(node);
+    group.changed(node);
+    outgoing.forget(node);
+  }
+
+  private boolean isSelf(String node) {
+    return node.equals(replica.state().current().node());
+  }
+
+  /** All peers by node id, with their clocks. */
+  List<Peer> all(GossipSettings settings, long round) {
+    return peers.all(settings, round).stream()
+        .map(peer -> peer.with(group.clocks.of(peer.node(), group.faults.ahead(peer.node()))))
+        .toList();
+  }
+
+  List<Incompatible> incompatible() {
+    return peers.members().stream()
+        .filter(node -> version(node).isEmpty() || outgoing.needed(node) > 0)
+        .map(
+            node ->
+                new Incompatible(
+                    node, transport.versions(node), transport.versions(), outgoing.needed(node)))
+        .toList();
+  }
+
+  OptionalInt version(String node) {
+    return peers.isMember(node)
+        ? transport.versions().common(transport.versions(node))
+        : OptionalInt.empty();
+  }
+}

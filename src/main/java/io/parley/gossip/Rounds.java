@@ -1,0 +1,108 @@
+package io.parley.gossip;
+
+import io.parley.gossip.DigestMessage.Answer;
+import io.parley.gossip.DigestMessage.Want;
+import io.parley.replica.Replica;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+
+/** The periodic part of the protocol: what expires in a round, and which peers get a digest. */
+final class Rounds {
+  private final Replica replica;
+  private final Random random;
+  private final Group group;
+  private final Peers peers;
+  private final Roster roster;
+  private final Joining joining;
+  private final Outgoing outgoing;
+  private final Incoming incoming;
+  private long round;
+
+  Rounds(
+      Replica replica,
+      Random random,
+      Group group,
+      Roster roster,
+      Joining joining,
+      Outgoing outgoing,
+      Incoming incoming) {
+    this.replica = replica;
+    this.random = random;
+    this.group = group;
+    this.peers = group.peers;
+    this.roster = roster;
+    this.joining = joining;
+    this.outgoing = outgoing;
+    this.incoming = incoming;
+  }
+
+  /** How many rounds have begun. */
+  long number() {
+    return round;
+  }
+
+  /** Begins the next round, in which each part forgets what is outdated. */
+  void begin(ClockReading reading, GossipSettings settings) {
+    round++;
+    outgoing.round(reading.elapsed());
+    group.round(round, reading, settings.staleRounds());
+    incoming.round(reading.elapsed());
+    group.timestamps.update(replica.state(), group.live(round));
+  }
+
+  /**
+   * Sends this round's digests: to all members until this node has joined, and then to a few peers.
+   *
+   * @param quiet whether to send none once this node has joined
+   * @param wish changes what a digest asks for
+   */
+  void send(
+      ClockReading reading, GossipSettings settings, boolean quiet, UnaryOperator<Want> wish) {
+    List<String> members = joining.done() ? List.of() : peers.members();
+    joining.round(members, reading.elapsed());
+    if (!joining.done()) {
+      Want want = group.recovery.isFed(reading.elapsed()) ? Want.NOTHING : Want.ALL;
+      members.forEach(
+          node -> outgoing.digest(node, joining.exchange(), reading, want, Answer.ALWAYS));
+      return;
+    }
+    // A new member may hold writes before its first message arrives.
+    Set<String> holders = new TreeSet<>(peers.expected());
+    peers.members().stream().filter(node -> roster.version(node).isPresent()).forEach(holders::add);
+    group.stability.round(holders, replica.state().version());
+    if (!quiet) {
+      exchange(reading, settings, wish);
+      group.missing.round(
+          holders,
+          replica.state().version(),
+          random,
+          (node, exchange) ->
+              outgoing.digest(node, exchange, reading, Want.NOTHING, Answer.ALWAYS));
+    }
+  }
+
+  private void exchange(ClockReading reading, GossipSettings settings, UnaryOperator<Want> wish) {
+    for (String node : peers.targets(settings, round, random)) {
+      outgoing.digest(
+          node,
+          random.nextLong(),
+          reading,
+          wish.apply(group.recovery.want(node, reading.elapsed())),
+          Answer.IF_BEHIND);
+    }
+  }
+
+  /** Asks all members for their digests, outside a round. */
+  void poll(ClockReading reading) {
+    for (String node : peers.members()) {
+      // A polled peer forgets its forks with this node, and would stop reporting them.
+      if (joining.done() && group.faults.apart(node).isEmpty()) {
+        // A new exchange would make the peer drop the pages that it holds.
+        outgoing.digest(node, joining.exchange(), reading, Want.NOTHING, Answer.ALWAYS);
+      }
+    }
+  }
+}
