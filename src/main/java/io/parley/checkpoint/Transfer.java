@@ -49,16 +49,13 @@ public final class Transfer {
   /** How many missing chunks a request chooses from. */
   private static final int WINDOW = 64;
 
-  /** How many damaged chunks are tracked by name. Any others are still healed. */
-  private static final int MAX_DAMAGED = 4096;
-
   private final ChunkStore store;
   private final TransferTransport transport;
   private final Random random;
   private final TransferCounters counters = new TransferCounters();
   private final ChunkResponder answering;
+  private final ChunkReceiver receiving;
   private final StateHolders holders;
-  private final Set<Hash> damaged = new HashSet<>();
   private Map<StateHead, Fetch> fetches = new LinkedHashMap<>();
 
   /** The unfinished fetches, in order. A message must not cost a pass over all states. */
@@ -81,6 +78,7 @@ public final class Transfer {
     this.random = random;
     this.holders = new StateHolders(transport, random);
     this.answering = new ChunkResponder(store, transport, counters, this::heal);
+    this.receiving = new ChunkReceiver(store, counters, this::look);
   }
 
   /** Sets the states that this node should hold, the most urgent first. */
@@ -159,9 +157,7 @@ public final class Transfer {
    * it come first now.
    */
   public void heal(Hash name) {
-    if (damaged.size() < MAX_DAMAGED) {
-      damaged.add(name);
-    }
+    receiving.damaged(name);
     fetches.values().forEach(fetch -> fetch.doubt(tick));
     index();
     if (!busy) {
@@ -257,7 +253,7 @@ public final class Transfer {
       }
     }
     if (open.stream().allMatch(Fetch::whole)) {
-      damaged.clear();
+      receiving.forgetDamaged();
     }
   }
 
@@ -312,124 +308,13 @@ public final class Transfer {
     } else if (message instanceof ChunkRequest request) {
       answering.answer(from, request);
     } else if (message instanceof ListAnswer answer) {
-      takeList(from, answer);
+      receiving.take(from, answer, open, tick);
     } else if (message instanceof ChunkAnswer answer) {
-      takeChunks(from, answer);
+      receiving.take(from, answer, open, tick);
     } else if (message instanceof TransferMessage.StatesRequest request) {
       holders.onRequest(from, request);
     } else if (message instanceof TransferMessage.StatesHeld response) {
       holders.onResponse(from, response);
     }
-  }
-
-  private void takeList(String from, ListAnswer answer) {
-    for (Fetch fetch : open) {
-      if (fetch.head().root().equals(answer.root())
-          && fetch.answered(answer.request(), from, true) != null) {
-        if (answer.size() == 0) {
-          counters.retries++;
-          fetch.lacks(from, tick, true);
-        } else {
-          takeList(fetch, from, answer);
-        }
-        return;
-      }
-    }
-    counters.refused(TransferRefusal.UNASKED);
-  }
-
-  private void takeList(Fetch fetch, String from, ListAnswer answer) {
-    StateHead head = fetch.head();
-    Optional<Manifest> manifest = Manifest.of(head, answer.chunks());
-    if (answer.size() != head.size() || manifest.isEmpty()) {
-      lied(fetch, from, TransferRefusal.WRONG_LIST);
-      return;
-    }
-    Hash name = manifest.get().last();
-    byte[] last = answer.last();
-    if (last.length == 0) {
-      if (fetch.withLast()) {
-        lied(fetch, from, TransferRefusal.WRONG_LIST);
-        return;
-      }
-      last = store.chunk(name).orElse(last);
-    }
-    boolean right =
-        last.length == head.chunkBytes(head.chunks() - 1) && ChunkResponder.isIntact(name, last);
-    if (right) {
-      List<Chunk> sent = answer.last().length > 0 ? List.of(new Chunk(name, last)) : List.of();
-      store.store(manifest.get(), sent);
-      fetch.found(true);
-      counters.bytesReceived += (long) answer.chunks().size() * Hash.SIZE;
-      received(sent);
-      if (head.chunks() == 1) {
-        look(fetch);
-      }
-    } else if (fetch.withLast()) {
-      lied(fetch, from, TransferRefusal.WRONG_LIST);
-    } else {
-      fetch.needsLast();
-    }
-  }
-
-  private void takeChunks(String from, ChunkAnswer answer) {
-    for (Fetch fetch : open) {
-      Fetch.Question question = fetch.answered(answer.request(), from, false);
-      if (question != null) {
-        takeChunks(fetch, question, answer);
-        return;
-      }
-    }
-    counters.refused(TransferRefusal.UNASKED);
-  }
-
-  private void takeChunks(Fetch fetch, Fetch.Question question, ChunkAnswer answer) {
-    List<Hash> names = new ArrayList<>(question.names());
-    names.removeAll(answer.absent());
-    boolean right =
-        names.size() == answer.chunks().size()
-            && names.size() + answer.absent().size() == question.names().size();
-    List<Chunk> chunks = new ArrayList<>();
-    for (int i = 0; right && i < names.size(); i++) {
-      Chunk chunk = new Chunk(names.get(i), answer.chunks().get(i));
-      right = chunk.intact() && hasItsLength(fetch.head(), chunk);
-      chunks.add(chunk);
-    }
-    if (!right) {
-      lied(fetch, question.peer(), TransferRefusal.WRONG_CHUNK);
-      return;
-    }
-    if (!answer.absent().isEmpty()) {
-      counters.retries++;
-      fetch.lacks(question.peer(), tick, chunks.isEmpty());
-    }
-    put(chunks);
-  }
-
-  /** Every chunk of a state except the last must have the full size. */
-  private boolean hasItsLength(StateHead head, Chunk chunk) {
-    return chunk.bytes().length == Chunk.SIZE
-        || store.chunks(head.root(), head.chunks() - 1, 1).contains(chunk.name());
-  }
-
-  private void put(List<Chunk> chunks) {
-    if (!chunks.isEmpty()) {
-      store.put(chunks);
-      received(chunks);
-    }
-  }
-
-  private void received(List<Chunk> chunks) {
-    for (Chunk chunk : chunks) {
-      counters.chunksReceived++;
-      counters.bytesReceived += chunk.bytes().length;
-      counters.healed += damaged.remove(chunk.name()) ? 1 : 0;
-    }
-  }
-
-  private void lied(Fetch fetch, String peer, TransferRefusal how) {
-    counters.refused(how);
-    counters.retries++;
-    fetch.lied(peer, tick);
   }
 }

@@ -1,0 +1,155 @@
+package io.parley.checkpoint;
+
+import io.parley.checkpoint.TransferMessage.ChunkAnswer;
+import io.parley.checkpoint.TransferMessage.ListAnswer;
+import io.parley.merkle.Hash;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Verifies the lists and chunks that peers send, and stores those that are right. */
+final class ChunkReceiver {
+  /** How many damaged chunks are tracked by name. Any others are still healed. */
+  private static final int MAX_DAMAGED = 4096;
+
+  private final ChunkStore store;
+  private final TransferCounters counters;
+  private final Consumer<Fetch> look;
+  private final Set<Hash> damaged = new HashSet<>();
+
+  /**
+   * @param look called with a fetch that its list alone may have made whole
+   */
+  ChunkReceiver(ChunkStore store, TransferCounters counters, Consumer<Fetch> look) {
+    this.store = store;
+    this.counters = counters;
+    this.look = look;
+  }
+
+  /** Counts this chunk as healed when it arrives. */
+  void damaged(Hash name) {
+    if (damaged.size() < MAX_DAMAGED) {
+      damaged.add(name);
+    }
+  }
+
+  void forgetDamaged() {
+    damaged.clear();
+  }
+
+  /** Takes a list for the open fetch that asked for it. */
+  void take(String from, ListAnswer answer, List<Fetch> open, long tick) {
+    for (Fetch fetch : open) {
+      if (fetch.head().root().equals(answer.root())
+          && fetch.answered(answer.request(), from, true) != null) {
+        if (answer.size() == 0) {
+          counters.retries++;
+          fetch.lacks(from, tick, true);
+        } else {
+          takeList(fetch, from, answer, tick);
+        }
+        return;
+      }
+    }
+    counters.refused(TransferRefusal.UNASKED);
+  }
+
+  private void takeList(Fetch fetch, String from, ListAnswer answer, long tick) {
+    StateHead head = fetch.head();
+    Optional<Manifest> manifest = Manifest.of(head, answer.chunks());
+    if (answer.size() != head.size() || manifest.isEmpty()) {
+      lied(fetch, from, TransferRefusal.WRONG_LIST, tick);
+      return;
+    }
+    Hash name = manifest.get().last();
+    byte[] last = answer.last();
+    if (last.length == 0) {
+      if (fetch.withLast()) {
+        lied(fetch, from, TransferRefusal.WRONG_LIST, tick);
+        return;
+      }
+      last = store.chunk(name).orElse(last);
+    }
+    boolean right =
+        last.length == head.chunkBytes(head.chunks() - 1) && ChunkResponder.isIntact(name, last);
+    if (right) {
+      List<Chunk> sent = answer.last().length > 0 ? List.of(new Chunk(name, last)) : List.of();
+      store.store(manifest.get(), sent);
+      fetch.found(true);
+      counters.bytesReceived += (long) answer.chunks().size() * Hash.SIZE;
+      received(sent);
+      if (head.chunks() == 1) {
+        look.accept(fetch);
+      }
+    } else if (fetch.withLast()) {
+      lied(fetch, from, TransferRefusal.WRONG_LIST, tick);
+    } else {
+      fetch.needsLast();
+    }
+  }
+
+  /** Takes chunks for the open fetch that asked for them. */
+  void take(String from, ChunkAnswer answer, List<Fetch> open, long tick) {
+    for (Fetch fetch : open) {
+      Fetch.Question question = fetch.answered(answer.request(), from, false);
+      if (question != null) {
+        takeChunks(fetch, question, answer, tick);
+        return;
+      }
+    }
+    counters.refused(TransferRefusal.UNASKED);
+  }
+
+  private void takeChunks(Fetch fetch, Fetch.Question question, ChunkAnswer answer, long tick) {
+    List<Hash> names = new ArrayList<>(question.names());
+    names.removeAll(answer.absent());
+    boolean right =
+        names.size() == answer.chunks().size()
+            && names.size() + answer.absent().size() == question.names().size();
+    List<Chunk> chunks = new ArrayList<>();
+    for (int i = 0; right && i < names.size(); i++) {
+      Chunk chunk = new Chunk(names.get(i), answer.chunks().get(i));
+      right = chunk.intact() && hasItsLength(fetch.head(), chunk);
+      chunks.add(chunk);
+    }
+    if (!right) {
+      lied(fetch, question.peer(), TransferRefusal.WRONG_CHUNK, tick);
+      return;
+    }
+    if (!answer.absent().isEmpty()) {
+      counters.retries++;
+      fetch.lacks(question.peer(), tick, chunks.isEmpty());
+    }
+    put(chunks);
+  }
+
+  /** Every chunk of a state except the last must have the full size. */
+  private boolean hasItsLength(StateHead head, Chunk chunk) {
+    return chunk.bytes().length == Chunk.SIZE
+        || store.chunks(head.root(), head.chunks() - 1, 1).contains(chunk.name());
+  }
+
+  private void put(List<Chunk> chunks) {
+    if (!chunks.isEmpty()) {
+      store.put(chunks);
+      received(chunks);
+    }
+  }
+
+  private void received(List<Chunk> chunks) {
+    for (Chunk chunk : chunks) {
+      counters.chunksReceived++;
+      counters.bytesReceived += chunk.bytes().length;
+      counters.healed += damaged.remove(chunk.name()) ? 1 : 0;
+    }
+  }
+
+  private void lied(Fetch fetch, String peer, TransferRefusal how, long tick) {
+    counters.refused(how);
+    counters.retries++;
+    fetch.lied(peer, tick);
+  }
+}
