@@ -42,6 +42,7 @@ public record Recording(Instant time, JsonObject responses, JsonObject keyed) {
               "|",
               "/stats .*\\.(accepted|duplicates|conflicts)",
               "/(streams|retention) .*\\.heldBy",
+              "/retention .*\\.(wipePending|pendingErasures|missingBodies|reconciling)",
               "/groups.*\\.(seconds|members|owner|target)"));
 
   /** Lists that grow when a node starts. */
