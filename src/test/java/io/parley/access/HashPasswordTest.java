@@ -9,11 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.parley.it.Tier;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.security.SecureRandom;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HashPasswordTest {
@@ -31,6 +33,7 @@ class HashPasswordTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aPasswordSavedOnWindowsMatchesAsTypedAndAsReadFromItsFile() {
     assertTrue(run((BOM + PASSWORD + " \r\n").getBytes(UTF_8)));
     PasswordHash hash = PasswordHash.parse(out.toString(UTF_8).strip());
@@ -57,6 +60,7 @@ class HashPasswordTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void printsAUsersLineOnlyIfItIsValid() {
     byte[] input = PASSWORD.getBytes(UTF_8);
     assertFalse(run(input, "--user", "ann"));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.it.Tier;
 import io.parley.it.support.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -24,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PasswordLoginTest {
@@ -169,6 +171,7 @@ class PasswordLoginTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void whoGuessesFromOneAddressDoesNotKeepOthersFromBeingChecked() throws Exception {
     user("ann", Role.READER);
     AtomicLong guesses = new AtomicLong();
@@ -202,6 +205,7 @@ class PasswordLoginTest {
 
   /** Without their own slots, most callers from elsewhere would be refused. */
   @Test
+  @Tag(Tier.FULL)
   void whoGuessFromManyAddressesLeavePlacesForThoseFromElsewhere() throws Exception {
     int addresses = 8;
     // The hashes of these users take a sixth of the time of an unknown name's.

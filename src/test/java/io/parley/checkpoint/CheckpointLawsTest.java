@@ -6,6 +6,7 @@ import static io.parley.checkpoint.Facts.header;
 import static io.parley.checkpoint.Facts.opened;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.parley.Trials;
 import io.parley.checkpoint.Checkpoint.Status;
 import io.parley.replica.BarrierCell;
 import io.parley.replica.CheckpointCell;
@@ -80,6 +81,7 @@ class CheckpointLawsTest {
 
   @Property(tries = 5_000)
   @StatisticsReport(StatisticsReport.StatisticsReportMode.OFF)
+  @Trials.All
   void whatACheckpointSaysDoesNotDependOnTheOrderOfItsCells(
       @ForAll("cells") List<CheckpointCell> cells, @ForAll long seed) {
     List<CheckpointCell> shuffled = new ArrayList<>(cells);

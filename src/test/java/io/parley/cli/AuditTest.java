@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
 import io.parley.Program;
+import io.parley.it.Tier;
 import io.parley.tlog.SignedNote;
 import io.parley.tlog.VerifierKey;
 import java.io.File;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -245,6 +247,7 @@ class AuditTest extends AuditFixture {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aLogWhoseHashesExceedTheHeapIsAudited() throws Exception {
     log.growTo(400_000, "a");
     String classPath =

@@ -3,6 +3,7 @@ package io.parley.crdt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.Trials;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.domains.Domain;
@@ -19,6 +20,7 @@ class LwwRegisterLawsTest implements SemilatticeLaws<LwwRegister> {
 
   @Property(tries = 1000)
   @StatisticsReport(StatisticsReport.StatisticsReportMode.OFF)
+  @Trials.All
   void oneOfTwoDifferentWritesWinsOnBothSides(@ForAll LwwRegister a, @ForAll LwwRegister b) {
     boolean tie = a.timestamp() == b.timestamp() && a.origin().equals(b.origin());
     Statistics.label("stamps")

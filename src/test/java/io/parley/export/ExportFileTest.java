@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.checkpoint.Chunk;
 import io.parley.crdt.VersionVector;
+import io.parley.it.Tier;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an import makes of files that are old, damaged or altered. */
@@ -62,6 +64,7 @@ class ExportFileTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void truncationAndDamageAreFoundWhereTheyAre() {
     for (int at = 16; at < file.length; at += 23) {
       assertEquals(at, checked(Arrays.copyOf(file, at)).position());

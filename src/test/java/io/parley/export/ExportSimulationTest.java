@@ -3,6 +3,7 @@ package io.parley.export;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.Trials;
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
@@ -37,7 +38,7 @@ class ExportSimulationTest {
   private long counted;
 
   static LongStream seeds() {
-    return LongStream.range(0, Integer.getInteger("parley.export.seeds", 6));
+    return LongStream.range(0, Integer.getInteger("parley.export.seeds", Trials.of(6)));
   }
 
   @ParameterizedTest

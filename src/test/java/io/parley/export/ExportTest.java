@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.VersionVector;
+import io.parley.it.Tier;
 import io.parley.local.MemoryStore;
 import io.parley.persistence.Address;
 import io.parley.persistence.Database;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -284,6 +286,7 @@ class ExportTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void h2ToPostgresAndBackUnderOneNodeId(@TempDir Path folder) throws SQLException {
     try (Database first = Database.h2(folder.resolve("1"));
         Database second = Database.at(Address.postgres());

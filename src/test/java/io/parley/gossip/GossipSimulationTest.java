@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.parley.Trials;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,7 +108,7 @@ class GossipSimulationTest {
 
   @Test
   void i11TheSameSeedGivesTheSameRun() {
-    for (long seed = 0; seed < 5; seed++) {
+    for (long seed = 0; seed < Trials.of(5); seed++) {
       SimulatedWorld.Outcome once = new SimulatedWorld(seed).run();
       assertEquals(once, new SimulatedWorld(seed).run());
       assertEquals(new StreamWorld(seed).run(), new StreamWorld(seed).run());

@@ -6,6 +6,7 @@ import io.parley.checkpoint.Checkpoint;
 import io.parley.checkpoint.Checkpoints;
 import io.parley.checkpoint.NodeHeader;
 import io.parley.group.Progress;
+import io.parley.it.Tier;
 import io.parley.replica.BriefDigest;
 import io.parley.replica.CheckpointCells;
 import io.parley.replica.Delta;
@@ -13,9 +14,13 @@ import io.parley.replica.HeaderCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.Replica;
 import io.parley.replica.Store;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Breaks the core in known ways. The simulator must detect and name each fault. */
+/**
+ * Breaks the core in known ways. The simulator must detect and name each fault. The default tier
+ * has at least one fault for each kind of world.
+ */
 class SimulatorCanFailTest {
   private static final int SEEDS = 500;
 
@@ -34,12 +39,14 @@ class SimulatorCanFailTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aVersionThatIsIssuedAgainAfterACrashIsNoticed() throws Exception {
     core.replace(Store.Contents.class, "states", Breakages.OwnOriginForgotten.class);
     assertNoticed("I1");
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aVersionThatIsIssuedAgainAfterAnAmbiguousCommitIsNoticed() throws Exception {
     core.replace(Committer.class, "abandon", Breakages.DoubtForgotten.class);
     assertNoticed("I1", 9);
@@ -52,72 +59,84 @@ class SimulatorCanFailTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aDigestInBriefThatIsTakenForWhatItIsNotIsNoticed() throws Exception {
     core.replace(BriefDigest.class, "inFull", Breakages.OthersTakenForEqual.class);
     assertNoticed("to have|I14", 13);
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aHeaderThatCountsAfterItsDeadlineIsNoticed() throws Exception {
     core.replace(Checkpoint.class, "counts", Breakages.DeadlineIgnored.class);
-    assertNoticed("without");
+    assertNoticed("without", 10);
   }
 
   @Test
+  @Tag(Tier.FULL)
   void anOpeningThatIsTheFirstBecauseItArrivedFirstIsNoticed() throws Exception {
     core.replace(Checkpoint.class, "sorted", Breakages.OrderOfArrival.class);
     assertNoticed("ms: (checkpoint|opening of) ", 6);
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aSecondHeaderThatDiffersAndIsPassedOverIsNoticed() throws Exception {
     core.returns(HeaderCell.class, "agrees", true);
-    assertNoticed("CONFLICTED");
+    assertNoticed("CONFLICTED", 7);
   }
 
   @Test
+  @Tag(Tier.FULL)
   void anAbortThatEndsWhatWasCompleteIsNoticed() throws Exception {
     core.replace(Checkpoint.class, "status", Breakages.AbortAfterCompletion.class);
-    assertNoticed("is ABORTED without \\[\\], want COMPLETE", 138);
+    assertNoticed("is ABORTED without \\[\\], want COMPLETE", 190);
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aCombinedRootThatDoesNotBindTheNodesNamesIsNoticed() throws Exception {
     core.replace(NodeHeader.class, "canonical", Breakages.NamelessHeaders.class);
     assertNoticed("combined root");
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aRemovalThatLetsInWhatComesLateIsNoticed() throws Exception {
     core.returns(CheckpointCells.class, "covered", false);
-    assertNoticed("I2/I3 checkpoints", 24);
+    assertNoticed("I2/I3 checkpoints", 26);
   }
 
   @Test
+  @Tag(Tier.FULL)
   void checkpointsThatARestartForgetsAreNoticed() throws Exception {
     core.replace(Replica.class, "restored", Breakages.CheckpointsForgotten.class);
     assertNoticed("I1", 8);
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aSubmissionBehindTheLastCompleteOneThatIsGrantedIsNoticed() throws Exception {
     core.returns(Checkpoints.class, "floor", 0L);
-    assertNoticed("want STALE", 65);
+    assertNoticed("want STALE", 88);
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aLevelThatCountsANodeWithoutTheWriteIsNoticed() throws Exception {
     core.returns(Confirmed.class, "holds", true);
     assertNoticed("I14");
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aPageThatShowsPartOfACommitIsNoticed() throws Exception {
     core.returns(PageRun.class, "awaitsPage", false);
-    assertNoticed("I13");
+    assertNoticed("I13", 40);
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aFeedInWhichTheCopyThatSortsFirstWinsIsNoticed() throws Exception {
     core.replace(
         Class.forName("io.parley.replica.FeedDuplicates"),
@@ -133,12 +152,14 @@ class SimulatorCanFailTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aFeedThatWaitsForLostWritesIsNoticed() throws Exception {
     core.returns(MissingWrites.class, "isLost", false);
-    assertNoticed(StreamWorld.class, "stays behind", 0);
+    assertNoticed(StreamWorld.class, "stays behind", 1);
   }
 
   @Test
+  @Tag(Tier.FULL)
   void anIdThatExpiresBeforeItsCopiesArriveIsNoticed() throws Exception {
     core.replace(Stability.class, "reported", Breakages.StableTooSoon.class);
     assertNoticed(StreamWorld.class, "I15 (delivered twice|conflict)", 104);
@@ -151,12 +172,14 @@ class SimulatorCanFailTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aCursorThatMergesApartFromItsStateIsNoticed() throws Exception {
     core.replace(Progress.class, "cursorToStore", Breakages.CursorMergedApart.class);
     assertNoticed(ProcessorWorld.class, "I16 the state does not reflect", 0);
   }
 
   @Test
+  @Tag(Tier.FULL)
   void membersThatKeepEachOtherBusyAreNoticed() throws Exception {
     core.returns(Progress.class, "passesEntries", true);
     assertNoticed(ProcessorWorld.class, "idle group keeps writing", 0);
@@ -175,18 +198,21 @@ class SimulatorCanFailTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aDeletedValueThatSurvivesAtAReturningNodeIsNoticed() throws Exception {
     core.replace(Reconciliation.class, "reconcile", Breakages.NothingReconciled.class);
-    assertNoticed(RetentionWorld.class, "not equal|equal false|I20", 0);
+    assertNoticed(RetentionWorld.class, "not equal|equal false|I20", 3);
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aWithheldBodyThatIsAcceptedIsNoticed() throws Exception {
     core.returns(MissingBodies.class, "settle", true);
-    assertNoticed(RetentionWorld.class, "I19 .* without a record", 0);
+    assertNoticed(RetentionWorld.class, "I19 .* without a record", 9);
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aBodyThatIsDroppedWithoutAnUploadIsNoticed() throws Exception {
     core.omits(Class.forName("io.parley.archive.BodyUpload"), "ensure");
     assertNoticed(ArchiveWorld.class, "I22 a node has dropped", 9);
@@ -199,12 +225,14 @@ class SimulatorCanFailTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aFeedThatSkipsTheArchiveIsNoticed() throws Exception {
     core.returns(Class.forName("io.parley.archive.ArchiveIndex"), "unindexed", 0L);
     assertNoticed(ArchiveWorld.class, "I22 skipped", 9);
   }
 
   @Test
+  @Tag(Tier.FULL)
   void anErasureThatMissesTheArchiveIsNoticed() throws Exception {
     core.omits(Class.forName("io.parley.archive.ErasureSweep"), "erase");
     assertNoticed(ArchiveWorld.class, "keeps the erased", 9);

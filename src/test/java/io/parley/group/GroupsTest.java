@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.VersionVector;
 import io.parley.group.GroupRefusedException.Reason;
+import io.parley.it.Tier;
 import io.parley.local.LocalNetwork;
 import io.parley.local.LocalNode;
 import io.parley.local.MemoryStore;
@@ -27,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -163,6 +165,7 @@ class GroupsTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void formerMembersDisappear() {
     a.create(1);
     for (int i = 0; i < MemberCell.WINDOW; i++) {

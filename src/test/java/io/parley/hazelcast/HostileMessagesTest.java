@@ -11,6 +11,7 @@ import io.parley.gossip.Message;
 import io.parley.gossip.PageMessage;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.Transport;
+import io.parley.it.Tier;
 import io.parley.merkle.Hash;
 import io.parley.replica.AbortCell;
 import io.parley.replica.BarrierCell;
@@ -34,6 +35,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Feeds damaged messages that still decode into the real core. */
@@ -143,6 +145,7 @@ class HostileMessagesTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void noDamagedMessageThrowsOrHarms() {
     List<byte[]> genuine =
         Stream.concat(genuine().stream(), checkpoints().stream()).map(codec::encode).toList();

@@ -269,6 +269,7 @@ class ProvedMembersTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aMemberThatHasEndedByItselfIsStartedAgain() {
     try (TransportFixture cluster = new TransportFixture("tls", 2)) {
       Seen first = new Seen();

@@ -38,6 +38,7 @@ public final class Database implements AutoCloseable {
 
   /** A durable H2 database in a folder. */
   public static Database h2(Path folder) {
+    EmptyH2.provide(folder);
     return at(Address.h2(folder));
   }
 

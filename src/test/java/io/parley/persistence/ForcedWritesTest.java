@@ -2,6 +2,7 @@ package io.parley.persistence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.parley.it.Tier;
 import io.parley.replica.Replica;
 import io.parley.replica.Replicas;
 import io.parley.replica.WriteBatch;
@@ -17,6 +18,7 @@ import java.util.SplittableRandom;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +39,7 @@ class ForcedWritesTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aForcedCommitDoesNotChangeTheSizeOfTheFile() throws IOException {
     try (Database database = Database.h2(folder)) {
       Replica replica =

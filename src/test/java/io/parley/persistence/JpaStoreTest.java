@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
+import io.parley.it.Tier;
 import io.parley.persistence.log.EntryRow;
 import io.parley.persistence.log.TileRow;
 import io.parley.replica.Replica;
@@ -20,6 +21,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +78,7 @@ class JpaStoreTest extends StoreContract {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void startUpReadsTheOriginsAndNotTheLog() throws SQLException {
     int batches = 50;
     int size = 2_000;

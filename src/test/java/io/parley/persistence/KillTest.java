@@ -140,6 +140,7 @@ class KillTest {
       value = Eventually.DEADLINE_MINUTES,
       unit = TimeUnit.MINUTES,
       threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Tag(Tier.FULL)
   void everythingAcknowledgedIsThereAfterAKill() throws Exception {
     Address address = address();
     long acknowledged = 0;

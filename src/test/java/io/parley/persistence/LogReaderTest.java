@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
+import io.parley.it.Tier;
 import io.parley.merkle.SetHash;
 import io.parley.persistence.query.LogPage;
 import io.parley.persistence.query.LogPosition;
@@ -28,6 +29,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -164,6 +166,7 @@ class LogReaderTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void pagingBackwardsVisitsEveryEntryOnce() {
     for (int max : new int[] {1, 7, visible.size(), 1_000}) {
       for (long bytes : new long[] {500, Long.MAX_VALUE}) {

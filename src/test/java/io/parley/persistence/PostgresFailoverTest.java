@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
+import io.parley.it.Tier;
 import io.parley.postgres.PostgresServer;
 import io.parley.postgres.SharedPostgres;
 import io.parley.replica.Replica;
@@ -16,11 +17,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A lagging standby takes over under a running store. A copy of the database stands for it. */
 @ExtendWith(SharedPostgres.class)
+@Tag(Tier.FULL)
 class PostgresFailoverTest {
   private final SplittableRandom random = new SplittableRandom(1);
   private PostgresServer server;

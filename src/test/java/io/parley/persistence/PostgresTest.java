@@ -29,6 +29,7 @@ class PostgresTest {
   }
 
   @Nested
+  @Tag(Tier.FULL)
   class Log extends LogReaderTest {
     @Override
     Database create() throws SQLException {
@@ -62,6 +63,7 @@ class PostgresTest {
   }
 
   @Nested
+  @Tag(Tier.FULL)
   class SuffixRemoval extends SuffixRemovalTest {
     @Override
     Database create(Path folder) throws SQLException {
@@ -87,6 +89,7 @@ class PostgresTest {
   }
 
   @Nested
+  @Tag(Tier.FULL)
   class Index extends LogIndexTest {
     @Override
     Address address() throws SQLException {

@@ -10,6 +10,7 @@ import io.parley.crdt.Origin;
 import io.parley.gossip.GossipStatus;
 import io.parley.group.Group;
 import io.parley.group.Groups;
+import io.parley.it.Tier;
 import io.parley.merkle.Hash;
 import io.parley.node.DataServices;
 import io.parley.node.config.Settings;
@@ -49,6 +50,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -306,6 +308,7 @@ class SuffixRemovalTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void restampingKeepsTheCutAndCopiesNoErasedEntry() {
     fillAndCut();
     OriginState before = node.replica.state().of(OLD);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.Trials;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The laws for every listed kind of cell. */
 class CellKindsLawsTest {
-  private static final int TRIES = 2_000;
+  private static final int TRIES = Trials.of(2_000);
   private static final long NOW = 1_000;
 
   private final Random random = new Random(1);

@@ -3,14 +3,17 @@ package io.parley.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.parley.it.Tier;
 import io.parley.postgres.PostgresServer;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag(Tier.FULL)
 class LocalPostgresTest {
   @Test
   void itSyncsStopsAndKeepsItsData(@TempDir Path folder) throws Exception {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.checkpoint.Chunk;
 import io.parley.checkpoint.ProofJson;
 import io.parley.checkpoint.Submissions;
+import io.parley.it.Tier;
 import io.parley.merkle.Hash;
 import io.parley.merkle.MerkleTree;
 import java.io.ByteArrayOutputStream;
@@ -21,6 +22,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +102,7 @@ class VerifyTest {
 
   @ParameterizedTest
   @CsvSource({"0,0", "196607,196607", "196609,196609", "1073741825,more than 1073741824"})
+  @Tag(Tier.FULL)
   void aStateOfAnotherSizeIsNotProved(int size, String got) throws IOException {
     Path file = directory.resolve("other");
     Files.write(file, new byte[0]);

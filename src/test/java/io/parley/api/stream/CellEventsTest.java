@@ -3,6 +3,7 @@ package io.parley.api.stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.Trials;
 import io.parley.crdt.VersionVector;
 import io.parley.node.checkpoint.CheckpointNodes;
 import io.parley.node.config.Settings;
@@ -168,7 +169,7 @@ class CellEventsTest {
   @Test
   void whoeverWatchesEndsWithWhatIsThere() {
     Random random = new Random(1);
-    for (int round = 0; round < 6; round++) {
+    for (int round = 0; round < Trials.of(6); round++) {
       Client client = new Client(random);
       for (int i = 0; i < 150; i++) {
         write(services.get("n" + (1 + random.nextInt(2))), random);

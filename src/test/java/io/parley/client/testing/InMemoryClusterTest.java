@@ -15,6 +15,7 @@ import io.parley.client.Parley;
 import io.parley.client.ReplicationLevel;
 import io.parley.client.Stored;
 import io.parley.client.UnavailableException;
+import io.parley.it.Tier;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The contract without any waiting, and what only the cluster in memory promises. */
@@ -125,6 +127,7 @@ class InMemoryClusterTest
   }
 
   @Test
+  @Tag(Tier.FULL)
   void healingCarriesMoreThanOneMessageHolds() {
     cluster.split();
     for (int i = 0; i < 40; i++) {

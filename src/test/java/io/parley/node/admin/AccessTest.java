@@ -12,6 +12,7 @@ import io.parley.access.RightsFormat;
 import io.parley.access.Role;
 import io.parley.access.User;
 import io.parley.crdt.InvalidInputException;
+import io.parley.it.Tier;
 import io.parley.node.config.Settings;
 import io.parley.node.error.LimitReachedException;
 import io.parley.node.error.MergeConflictException;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -110,6 +112,7 @@ class AccessTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void anAdminWhomAnotherHasRemovedOrDemotedStaysSo() throws Exception {
     Map<String, String> given = file("parley.admin-password-file", PASSWORD);
     try (Database database = Database.h2(folder)) {
@@ -141,6 +144,7 @@ class AccessTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aUserBeyondTheLimitIsRefusedUntilAnotherIsRemoved() throws Exception {
     try (Database database = Database.h2(folder)) {
       Map<String, String> given = file("parley.admin-password-file", PASSWORD);
@@ -159,6 +163,7 @@ class AccessTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aUserOfTheNodeOverridesTheClustersAndCanBecomeOne() throws Exception {
     try (Database database = Database.h2(folder)) {
       Map<String, String> given = file("parley.admin-password-file", PASSWORD);
@@ -195,6 +200,7 @@ class AccessTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aPasswordFileSavedOnWindowsLogsInWithAndWithoutItsMark() throws Exception {
     try (Database database = Database.h2(folder)) {
       Access access =
@@ -206,6 +212,7 @@ class AccessTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void rightsSurviveRestartsAndUpdatesThatOmitThem() throws Exception {
     Map<String, String> given = file("parley.admin-password-file", PASSWORD);
     Rights rights = RightsFormat.parse("appendStreams=orders.* readNames=köln%20");
@@ -231,6 +238,7 @@ class AccessTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void anImportedUserNeedsAPasswordAndIsNoAdministratorUntilThen() throws Exception {
     System.setProperty(SERVERS_FOLDER, folder.toString());
     String hash = PasswordHash.of(PASSWORD, new SecureRandom()).encoded();

@@ -12,6 +12,7 @@ import io.parley.gossip.Peer;
 import io.parley.gossip.ProtocolVersions;
 import io.parley.gossip.PushMessage;
 import io.parley.gossip.Transport;
+import io.parley.it.Tier;
 import io.parley.local.MemoryStore;
 import io.parley.persistence.Database;
 import io.parley.persistence.LocalTransactions;
@@ -27,6 +28,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -122,6 +124,7 @@ class PeerRegistryTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aRemovedPeerGivesItsPlaceBackAndIsStillRefusedAfterARestart() {
     fill(List.of());
     up("waits", "h:2");
@@ -146,6 +149,7 @@ class PeerRegistryTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void containersThatAreGoneMakeRoomTheLongestGoneFirstAlsoAfterARestart() {
     fill(List.of("pod-a", "pod-b", "pod-c"));
     up("pod-a", "h:1");

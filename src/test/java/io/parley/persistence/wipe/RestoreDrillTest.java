@@ -162,6 +162,7 @@ class RestoreDrillTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
   void aRestoreEndsTheIncarnationOnceAndReplaysNoLeftoverLog() throws Exception {
     try (WipingNode node = new WipingNode(Address.h2(data))) {
       node.append(null, WipingNode.kept());
