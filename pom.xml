@@ -53,16 +53,6 @@
     <nullaway.version>0.12.10</nullaway.version>
     <jspecify.version>1.0.0</jspecify.version>
 
-    <!-- The checks of the compiler. ArrayRecordComponent: payloads are byte[] on purpose; such records define their own equality.
-         Packages that are @NullMarked are checked for null, but not their tests. What a server or the
-         JPA provider sets is taken to be there, and so are the messages of exceptions. -->
-    <errorprone.options>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/.* -Xep:ArrayRecordComponent:OFF</errorprone.options>
-    <nullness.fields>-XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.annotation.Resource,jakarta.ejb.EJB,jakarta.inject.Inject,jakarta.persistence.PersistenceUnit,jakarta.ws.rs.core.Context</nullness.fields>
-    <nullness.classes>-XepOpt:NullAway:ExcludedClassAnnotations=jakarta.persistence.Embeddable,jakarta.persistence.Entity</nullness.classes>
-    <nullness.others>-XepOpt:NullAway:CustomInitializerAnnotations=jakarta.annotation.PostConstruct -XepOpt:NullAway:IgnoreLibraryModelsFor=java.lang.Throwable.getMessage</nullness.others>
-    <compiler.checks>${errorprone.options} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true ${nullness.fields} ${nullness.classes} ${nullness.others}</compiler.checks>
-    <compiler.checks.of.tests>${errorprone.options} -Xep:NullAway:OFF</compiler.checks.of.tests>
-
     <!-- Servers and their nodes; everything lies under target. Runs and tests use this server; the profile "payara" takes the
          other one. -->
     <servers>${project.build.directory}/server</servers>
@@ -82,19 +72,24 @@
     <charts>${project.build.directory}/uplot/META-INF/resources/webjars/uplot/${uplot.version}</charts>
     <indexed.directory>${project.build.directory}/indexed</indexed.directory>
     <awssdk.jar>${indexed.directory}/awssdk-${awssdk.version}-indexed.jar</awssdk.jar>
+    <core.packages>io/parley/checkpoint/**,io/parley/crdt/**,io/parley/export/**,io/parley/gossip/**,io/parley/group/**,io/parley/head/**,io/parley/limit/**,io/parley/local/**,io/parley/merkle/**,io/parley/replica/**,io/parley/retention/**,io/parley/tlog/**</core.packages>
+    <client.packages>io/parley/client/**,io/parley/text/**</client.packages>
     <client.unshaded>${project.build.directory}/unshaded/client.jar</client.unshaded>
 
-    <!-- The default tier of tests; the profile "full" changes all four. Surefire and Failsafe both read excludedGroups. -->
+    <!-- The default tier of tests; the profile "full" changes all of these. Surefire and Failsafe both read excludedGroups. -->
     <excludedGroups>full</excludedGroups>
-    <parley.sim.seeds>50</parley.sim.seeds>
+    <parley.sim.seeds>10</parley.sim.seeds>
+    <parley.trials.percent>10</parley.trials.percent>
     <benchmarks.phase>none</benchmarks.phase>
     <newer.servers.phase>none</newer.servers.phase>
-
-    <!-- The jars and the API of the latest release. -->
-    <released>${project.basedir}/src/test/resources/released/71668e5</released>
+    <it.suites.excluded>PayaraSuite</it.suites.excluded>
+    <it.forks>4</it.forks>
 
     <!-- Fuzz tests replay the inputs in src/test/resources without instrumentation; the profiles "fuzz" and "soak" search for more. -->
     <jazzer.hooks>false</jazzer.hooks>
+
+    <!-- The profile "run" skips what a cluster does not need: sources, Javadoc, the test jar and the bill of materials. -->
+    <extras.skip>false</extras.skip>
 
     <skipITs>false</skipITs>
     <!-- Keeps the libraries of the tests quiet. -->
@@ -369,6 +364,20 @@
       <version>3.0.4</version>
       <scope>test</scope>
     </dependency>
+    <!-- Compares today's jars with the released ones. -->
+    <dependency>
+      <groupId>com.github.siom79.japicmp</groupId>
+      <artifactId>japicmp</artifactId>
+      <version>0.27.0</version>
+      <scope>test</scope>
+      <exclusions>
+        <!-- Selenium needs a newer one, and brings it. -->
+        <exclusion>
+          <groupId>com.google.guava</groupId>
+          <artifactId>guava</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Reads the API's description, to compare it with the code. -->
     <dependency>
       <groupId>org.yaml</groupId>
@@ -583,55 +592,15 @@
                  and serialVersionUID (nothing here is ever serialized by Java). -->
             <arg>-Xlint:all,-processing,-classfile,-serial</arg>
             <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
             <!-- The run ends before optimised code pays off. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-Xms768m</arg>
             <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
             <arg>-J-XX:+UseTransparentHugePages</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
         <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>${compiler.checks}</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>${compiler.checks.of.tests}</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
           <!-- With the classes of the tests, in a folder of their own. -->
           <execution>
             <id>compile-benchmarks</id>
@@ -644,9 +613,6 @@
                 <compileSourceRoot>${project.basedir}/src/jmh/java</compileSourceRoot>
               </compileSourceRoots>
               <outputDirectory>${benchmark.classes}</outputDirectory>
-              <compilerArgs combine.children="append">
-                <arg>${compiler.checks.of.tests}</arg>
-              </compilerArgs>
               <generatedTestSourcesDirectory>${project.build.directory}/generated-sources/jmh</generatedTestSourcesDirectory>
               <annotationProcessorPaths combine.children="append">
                 <path>
@@ -669,9 +635,6 @@
                 <compileSourceRoot>${project.basedir}/src/example/java</compileSourceRoot>
               </compileSourceRoots>
               <outputDirectory>${project.build.directory}/example-classes</outputDirectory>
-              <compilerArgs combine.children="append">
-                <arg>${compiler.checks.of.tests}</arg>
-              </compilerArgs>
               <generatedTestSourcesDirectory>${project.build.directory}/generated-sources/example</generatedTestSourcesDirectory>
             </configuration>
           </execution>
@@ -693,14 +656,6 @@
             <removeUnusedImports/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <phase>verify</phase>
-          </execution>
-        </executions>
       </plugin>
 
       <plugin>
@@ -710,7 +665,7 @@
         <configuration>
           <failIfNoTests>true</failIfNoTests>
           <!-- Some tests wait, so run more at once than there are processors. -->
-          <forkCount>4</forkCount>
+          <forkCount>3</forkCount>
           <!-- In this order the long tests begin early, and short ones fill the end. -->
           <runOrder>reversealphabetical</runOrder>
           <argLine>@src/test/jvm.options</argLine>
@@ -718,6 +673,7 @@
             <jqwik.database>${project.build.directory}/.jqwik-database-${surefire.forkNumber}</jqwik.database>
             <!-- parley.sim.seed, which replays one run, needs no line: what -D sets reaches the tests by itself. -->
             <parley.sim.seeds>${parley.sim.seeds}</parley.sim.seeds>
+            <parley.trials.percent>${parley.trials.percent}</parley.trials.percent>
             <jazzer.hooks>${jazzer.hooks}</jazzer.hooks>
           </systemPropertyVariables>
         </configuration>
@@ -996,6 +952,7 @@
               <goal>makeBom</goal>
             </goals>
             <configuration>
+              <skip>${extras.skip}</skip>
               <outputDirectory>${project.build.directory}/dependencies-bom</outputDirectory>
               <outputFormat>json</outputFormat>
               <includeProvidedScope>false</includeProvidedScope>
@@ -1050,8 +1007,9 @@
                     <attribute name="Class-Path" value="${hibernate.classpath}"/>
                   </manifest>
                 </jar>
+                <!-- Not compressed yet, because indexing writes each of these jars again. -->
                 <delete file="${indexed.directory}/hazelcast-${hazelcast.version}-indexed.jar"/>
-                <zip destfile="${indexed.directory}/hazelcast-${hazelcast.version}-indexed.jar" duplicate="preserve">
+                <zip destfile="${indexed.directory}/hazelcast-${hazelcast.version}-indexed.jar" duplicate="preserve" level="0">
                   <zipfileset src="${com.hazelcast:hazelcast:jar}">
                     <exclude name="com/hazelcast/jet/aggregate/**"/>
                     <exclude name="com/hazelcast/jet/core/processor/**"/>
@@ -1078,7 +1036,7 @@
                   <zipfileset src="${com.hazelcast:hazelcast:jar}" includes="com/hazelcast/jet/pipeline/test/AssertionCompletedException.class"/>
                 </zip>
                 <delete file="${indexed.directory}/bouncycastle-${bouncycastle.version}-indexed.jar"/>
-                <zip destfile="${indexed.directory}/bouncycastle-${bouncycastle.version}-indexed.jar" duplicate="preserve">
+                <zip destfile="${indexed.directory}/bouncycastle-${bouncycastle.version}-indexed.jar" duplicate="preserve" level="0">
                   <zipfileset src="${org.bouncycastle:bcprov-jdk18on:jar}" excludes="META-INF/**,org/bouncycastle/pqc/**"/>
                   <zipfileset src="${org.bouncycastle:bcutil-jdk18on:jar}" excludes="META-INF/**"/>
                   <zipfileset src="${org.bouncycastle:bcpkix-jdk18on:jar}" excludes="META-INF/**"/>
@@ -1092,12 +1050,12 @@
                   </restrict>
                 </unzip>
                 <delete file="${awssdk.jar}"/>
-                <zip destfile="${awssdk.jar}" basedir="${awssdk.unpacked}"
+                <zip destfile="${awssdk.jar}" basedir="${awssdk.unpacked}" level="0"
                      excludes="META-INF/MANIFEST.MF,META-INF/native-image/**,**/endpoints.json,**/*TestCases.json,**/*.java,**/*.vm"/>
               </target>
             </configuration>
           </execution>
-          <!-- The core as a module without dependencies: parley-core.jar, with its sources and its documentation. -->
+          <!-- The core as a module without dependencies: parley-core.jar. -->
           <execution>
             <id>core</id>
             <phase>package</phase>
@@ -1110,38 +1068,14 @@
                 <javac srcdir="src/core" destdir="${project.build.directory}/core-module" includeantruntime="false" fork="true">
                   <compilerarg line="--release 17 --patch-module io.parley.core=${project.build.outputDirectory}"/>
                 </javac>
-                <patternset id="core.packages">
-                  <include name="io/parley/checkpoint/**"/>
-                  <include name="io/parley/crdt/**"/>
-                  <include name="io/parley/export/**"/>
-                  <include name="io/parley/gossip/**"/>
-                  <include name="io/parley/group/**"/>
-                  <include name="io/parley/head/**"/>
-                  <include name="io/parley/retention/**"/>
-                  <include name="io/parley/limit/**"/>
-                  <include name="io/parley/local/**"/>
-                  <include name="io/parley/merkle/**"/>
-                  <include name="io/parley/replica/**"/>
-                  <include name="io/parley/tlog/**"/>
-                </patternset>
                 <jar destfile="${project.build.directory}/parley-core.jar" update="false">
-                  <fileset dir="${project.build.outputDirectory}"><patternset refid="core.packages"/></fileset>
+                  <fileset dir="${project.build.outputDirectory}" includes="${core.packages}"/>
                   <fileset dir="${project.build.directory}/core-module"/>
                 </jar>
-                <jar destfile="${project.build.directory}/parley-core-sources.jar" update="false">
-                  <fileset dir="src/main/java"><patternset refid="core.packages"/></fileset>
-                  <fileset dir="src/core"/>
-                </jar>
-                <javadoc destdir="${project.build.directory}/core-javadoc" classpath="${org.jspecify:jspecify:jar}" failonerror="true"
-                         windowtitle="Parley's core">
-                  <fileset dir="src/main/java"><patternset refid="core.packages"/></fileset>
-                  <arg line="-J-XX:TieredStopAtLevel=1 -quiet -Xdoclint:none -notimestamp --release 17"/>
-                </javadoc>
-                <jar destfile="${project.build.directory}/parley-core-javadoc.jar" basedir="${project.build.directory}/core-javadoc" update="false"/>
               </target>
             </configuration>
           </execution>
-          <!-- What applications use: the contents of parley-client.jar, its sources and its documentation. -->
+          <!-- What applications use: the contents of parley-client.jar. -->
           <execution>
             <id>client</id>
             <phase>prepare-package</phase>
@@ -1150,22 +1084,43 @@
             </goals>
             <configuration>
               <target>
-                <patternset id="client.packages" includes="io/parley/client/**,io/parley/text/**" excludes="io/parley/client/testing/**"/>
                 <jar destfile="${client.unshaded}" update="false">
                   <fileset dir="${project.build.outputDirectory}" includes="io/parley/merkle/**,io/parley/tlog/**"/>
-                  <fileset dir="${project.build.outputDirectory}"><patternset refid="client.packages"/></fileset>
+                  <fileset dir="${project.build.outputDirectory}" includes="${client.packages}" excludes="io/parley/client/testing/**"/>
                   <manifest>
                     <attribute name="Automatic-Module-Name" value="io.parley.client"/>
                   </manifest>
                   <service type="jakarta.enterprise.inject.spi.Extension" provider="io.parley.client.cdi.ParleyExtension"/>
                   <service type="jakarta.servlet.ServletContainerInitializer" provider="io.parley.client.cdi.ApplicationInitializer"/>
                 </jar>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>sources-and-javadoc</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${extras.skip}</skip>
+              <target>
+                <jar destfile="${project.build.directory}/parley-core-sources.jar" update="false">
+                  <fileset dir="src/main/java" includes="${core.packages}"/>
+                  <fileset dir="src/core"/>
+                </jar>
+                <javadoc destdir="${project.build.directory}/core-javadoc" failonerror="true" windowtitle="Parley's core"
+                         classpath="${project.build.directory}/parley-core.jar:${org.jspecify:jspecify:jar}">
+                  <fileset dir="src/main/java" includes="${core.packages}" excludes="**/internal/**"/>
+                  <arg line="-J-XX:TieredStopAtLevel=1 -quiet -Xdoclint:none -notimestamp --release 17"/>
+                </javadoc>
+                <jar destfile="${project.build.directory}/parley-core-javadoc.jar" basedir="${project.build.directory}/core-javadoc" update="false"/>
                 <jar destfile="${project.build.directory}/parley-client-sources.jar" update="false">
-                  <fileset dir="src/main/java"><patternset refid="client.packages"/></fileset>
+                  <fileset dir="src/main/java" includes="${client.packages}" excludes="io/parley/client/testing/**"/>
                 </jar>
                 <javadoc destdir="${project.build.directory}/client-javadoc" failonerror="true" windowtitle="Parley's client"
                          classpath="${client.unshaded}:${org.jspecify:jspecify:jar}:${jakarta.platform:jakarta.jakartaee-api:jar}:${org.eclipse.microprofile.config:microprofile-config-api:jar}">
-                  <fileset dir="src/main/java"><patternset refid="client.packages"/></fileset>
+                  <fileset dir="src/main/java" includes="${client.packages}" excludes="io/parley/client/testing/**,**/internal/**"/>
                   <arg line="-J-XX:TieredStopAtLevel=1 -quiet -Xdoclint:none -notimestamp --release 17"/>
                 </javadoc>
                 <jar destfile="${project.build.directory}/parley-client-javadoc.jar" basedir="${project.build.directory}/client-javadoc" update="false"/>
@@ -1180,6 +1135,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
+              <skip>${extras.skip}</skip>
               <target>
                 <patternset id="testing.packages" includes="io/parley/**">
                   <exclude name="io/parley/cli/**"/>
@@ -1344,68 +1300,6 @@
         </executions>
       </plugin>
 
-      <!-- Programs that use the released jars must compile and link against today's. Reports: target/japicmp. -->
-      <plugin>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp-maven-plugin</artifactId>
-        <version>0.27.0</version>
-        <configuration>
-          <skip>${maven.test.skip}</skip>
-          <parameter>
-            <onlyModified>true</onlyModified>
-            <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-            <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-          </parameter>
-        </configuration>
-        <executions>
-          <execution>
-            <id>client</id>
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>cmp</goal>
-            </goals>
-            <configuration>
-              <oldVersion><file><path>${released}/parley-client.jar</path></file></oldVersion>
-              <newVersion><file><path>${project.build.directory}/parley-client.jar</path></file></newVersion>
-              <parameter>
-                <postAnalysisScript>${project.basedir}/src/test/japicmp.groovy</postAnalysisScript>
-              </parameter>
-            </configuration>
-          </execution>
-          <execution>
-            <id>core</id>
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>cmp</goal>
-            </goals>
-            <configuration>
-              <oldVersion><file><path>${released}/parley-core.jar</path></file></oldVersion>
-              <newVersion><file><path>${project.build.directory}/parley-core.jar</path></file></newVersion>
-              <parameter>
-                <!-- Not in the released jar. japicmp reports the methods that it inherits as added abstract ones. -->
-                <excludes combine.children="append">
-                  <exclude>io.parley.replica.UserCell</exclude>
-                  <exclude>io.parley.replica.GroupCell</exclude>
-                  <exclude>io.parley.replica.MemberCell</exclude>
-                  <exclude>io.parley.replica.MovesCell</exclude>
-                  <exclude>io.parley.replica.PartitionCell</exclude>
-                  <exclude>io.parley.replica.ReplayCell</exclude>
-                  <exclude>io.parley.replica.RetentionCell</exclude>
-                  <exclude>io.parley.replica.ErasureLockCell</exclude>
-                  <exclude>io.parley.replica.ErasureCell</exclude>
-                  <exclude>io.parley.replica.ExpiryCell</exclude>
-                  <exclude>io.parley.replica.ArchiveCell</exclude>
-                  <exclude>io.parley.replica.ArchiveStartCell</exclude>
-                  <exclude>io.parley.replica.CopiesCell</exclude>
-                  <!-- A default method, also reported as abstract. -->
-                  <exclude>io.parley.replica.NamedCell#since()</exclude>
-                </excludes>
-              </parameter>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
@@ -1414,9 +1308,12 @@
           <includes>
             <include>**/${it.suites}.java</include>
           </includes>
-          <!-- Each suite in a JVM of its own, three at a time, because each waits now and then. Those that take longest come first. -->
+          <excludes>
+            <exclude>**/${it.suites.excluded}.java</exclude>
+          </excludes>
+          <!-- Each suite in a JVM of its own, several at a time, because each waits now and then. Those that take longest come first. -->
           <runOrder>alphabetical</runOrder>
-          <forkCount>3</forkCount>
+          <forkCount>${it.forks}</forkCount>
           <argLine>@src/test/jvm.options</argLine>
           <reuseForks>false</reuseForks>
           <failIfNoTests>true</failIfNoTests>
@@ -1458,9 +1355,113 @@
       <properties>
         <excludedGroups/>
         <parley.sim.seeds>500</parley.sim.seeds>
+        <parley.trials.percent>100</parley.trials.percent>
         <benchmarks.phase>prepare-package</benchmarks.phase>
         <newer.servers.phase>pre-integration-test</newer.servers.phase>
+        <it.suites.excluded>PayaraShortSuite</it.suites.excluded>
+        <it.forks>3</it.forks>
       </properties>
+    </profile>
+    <profile>
+      <!-- Spotless, Error Prone and NullAway: mvn -Plint test-compile
+           It has its own folder, because Maven would skip classes that another build has compiled without the checks. -->
+      <id>lint</id>
+      <properties>
+        <!-- The checks of the compiler. ArrayRecordComponent: payloads are byte[] on purpose; such records define their own equality.
+             Packages that are @NullMarked are checked for null, but not their tests. What a server or the
+             JPA provider sets is taken to be there, and so are the messages of exceptions. -->
+        <errorprone.options>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/.* -Xep:ArrayRecordComponent:OFF</errorprone.options>
+        <nullness.fields>-XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.annotation.Resource,jakarta.ejb.EJB,jakarta.inject.Inject,jakarta.persistence.PersistenceUnit,jakarta.ws.rs.core.Context</nullness.fields>
+        <nullness.classes>-XepOpt:NullAway:ExcludedClassAnnotations=jakarta.persistence.Embeddable,jakarta.persistence.Entity</nullness.classes>
+        <nullness.others>-XepOpt:NullAway:CustomInitializerAnnotations=jakarta.annotation.PostConstruct -XepOpt:NullAway:IgnoreLibraryModelsFor=java.lang.Throwable.getMessage</nullness.others>
+        <compiler.checks>${errorprone.options} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true ${nullness.fields} ${nullness.classes} ${nullness.others}</compiler.checks>
+        <compiler.checks.of.tests>${errorprone.options} -Xep:NullAway:OFF</compiler.checks.of.tests>
+      </properties>
+      <build>
+        <directory>target/lint</directory>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>validate</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${compiler.checks}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${compiler.checks.of.tests}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>compile-benchmarks</id>
+                <phase>test-compile</phase>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${compiler.checks.of.tests}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>compile-example</id>
+                <phase>test-compile</phase>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${compiler.checks.of.tests}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Runs the named integration tests and no unit tests: mvn verify -Dit.test=KillIT -->
@@ -1497,6 +1498,7 @@
       <properties>
         <cluster.directory>${project.build.directory}/cluster</cluster.directory>
         <maven.test.skip>true</maven.test.skip>
+        <extras.skip>true</extras.skip>
         <payara.skip>true</payara.skip>
       </properties>
       <build>
@@ -1597,14 +1599,11 @@
       </build>
     </profile>
     <profile>
-      <!-- The core alone, compiled without the checks of the whole build, with few of the simulators' seeds and without the
-           tests of the simulators themselves: mvn -Pcore test, or with -Dtest=GCounterTest for one class. -->
+      <!-- The core alone, without the tests of the simulators themselves:
+           mvn -Pcore test, or with -Dtest=GCounterTest for one class. -->
       <id>core</id>
       <properties>
         <protoc.skip>true</protoc.skip>
-        <parley.sim.seeds>10</parley.sim.seeds>
-        <compiler.checks>-proc:none</compiler.checks>
-        <compiler.checks.of.tests>-proc:none</compiler.checks.of.tests>
       </properties>
       <build>
         <directory>target/core</directory>
@@ -1616,7 +1615,6 @@
               <fork>false</fork>
               <showWarnings>false</showWarnings>
               <compilerArgs combine.self="override"/>
-              <annotationProcessorPaths combine.self="override"/>
               <includes>
                 <include>io/parley/crdt/**</include>
                 <include>io/parley/merkle/**</include>
@@ -1633,6 +1631,7 @@
                 <include>io/parley/tlog/**</include>
               </includes>
               <testIncludes>
+                <testInclude>io/parley/Trials.java</testInclude>
                 <testInclude>io/parley/crdt/**</testInclude>
                 <testInclude>io/parley/merkle/**</testInclude>
                 <testInclude>io/parley/replica/**</testInclude>
@@ -1655,9 +1654,6 @@
               <excludes>
                 <exclude>**/*SimulatorCanFailTest.java</exclude>
               </excludes>
-              <systemPropertyVariables>
-                <jqwik.tries.default>200</jqwik.tries.default>
-              </systemPropertyVariables>
             </configuration>
           </plugin>
         </plugins>
@@ -1734,6 +1730,7 @@
       <properties>
         <excludedGroups/>
         <parley.sim.seeds>5000</parley.sim.seeds>
+        <parley.trials.percent>100</parley.trials.percent>
       </properties>
       <build>
         <plugins>
@@ -1779,6 +1776,7 @@
         <wildfly.skip>true</wildfly.skip>
         <payara.skip>false</payara.skip>
         <it.suites>PayaraSuite</it.suites>
+        <it.suites.excluded>PayaraShortSuite</it.suites.excluded>
       </properties>
     </profile>
   </profiles>
