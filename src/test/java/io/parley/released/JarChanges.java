@@ -51,7 +51,7 @@ public final class JarChanges {
     type.getConstructors().forEach(constructor -> check(name + " constructor", constructor));
     type.getFields().forEach(field -> check(name + "." + field.getName(), field));
     for (JApiMethod method : type.getMethods()) {
-      if (!isAddedWithDefault(method)) {
+      if (!isAddedWithDefault(method) && !usesInternalType(method)) {
         String member = name + "." + method.getName() + "()";
         check(member, method);
         check(member, method.getReturnType());
@@ -64,6 +64,10 @@ public final class JarChanges {
     changes.getCompatibilityChanges().stream()
         .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
         .forEach(change -> breaks.add(element + ": " + change.getType()));
+  }
+
+  private static boolean usesInternalType(JApiMethod method) {
+    return method.getOldMethod().filter(old -> old.getSignature().contains("/internal/")).isPresent();
   }
 
   /** japicmp reports some default methods, and annotation elements with a default, as abstract. */
