@@ -3,14 +3,13 @@ package io.parley.persistence;
 import io.parley.crdt.Origin;
 import io.parley.persistence.cell.CellBounds;
 import io.parley.persistence.cell.CellReader;
-import io.parley.persistence.cell.CellRow;
+import io.parley.persistence.cell.CellsByKind;
 import io.parley.persistence.cell.ExpiringCells;
 import io.parley.persistence.cell.RemovedNames;
 import io.parley.persistence.cell.TimestampWriter;
 import io.parley.persistence.h2.H2Transactions;
 import io.parley.persistence.index.IndexWriter;
 import io.parley.persistence.index.JpaLogIndex;
-import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.log.Origins;
 import io.parley.persistence.log.RecentSummaries;
 import io.parley.persistence.schema.Migration;
@@ -18,18 +17,15 @@ import io.parley.persistence.transaction.CommitCounter;
 import io.parley.persistence.transaction.DatabaseHealth;
 import io.parley.persistence.transaction.Reads;
 import io.parley.persistence.transaction.SettingRow;
-import io.parley.persistence.transaction.Statements;
 import io.parley.persistence.transaction.StoreFailure;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.Cell;
 import io.parley.replica.CellKind;
-import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
 import io.parley.replica.CheckpointCell;
 import io.parley.replica.Entry;
 import io.parley.replica.EntrySummary;
 import io.parley.replica.ErasureCell;
-import io.parley.replica.Limits;
 import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
 import io.parley.replica.OriginState;
@@ -44,7 +40,6 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -56,15 +51,6 @@ import org.jspecify.annotations.Nullable;
  * same database.
  */
 public final class JpaStore implements Store {
-  /** The size of a large value. */
-  private static final int PROBE_ROW_BYTES = 256 * 1024;
-
-  private static final List<Integer> CHECKPOINTS =
-      CellKinds.ALL.stream()
-          .filter(kind -> CheckpointCell.class.isAssignableFrom(kind.type()))
-          .map(CellKind::tag)
-          .toList();
-
   private final Reads reads;
   private final Origins origins = new Origins();
   private final IndexWriter indexWriter = new IndexWriter();
@@ -72,6 +58,7 @@ public final class JpaStore implements Store {
   private final JpaLogIndex index;
   private final Commits commits;
   private final Suspects suspects = new Suspects();
+  private final CellsByKind byKind = new CellsByKind(origins, suspects::add);
   private final IdempotentAnswers answers;
   private final CellBounds bounds = new CellBounds();
   private final RemovedNames removedNames = new RemovedNames();
@@ -188,80 +175,23 @@ public final class JpaStore implements Store {
     indexWriter.load(em);
     versions.committed(states);
     var current = Optional.ofNullable(em.find(SettingRow.class, SettingRow.CURRENT_ORIGIN));
-    List<CheckpointCell> checkpoints =
-        em
-            .createQuery("select c from CellRow c where c.kind in :kinds", CellRow.class)
-            .setParameter("kinds", CHECKPOINTS)
-            .getResultList()
-            .stream()
-            .flatMap(row -> intact(em, row).stream())
-            .map(CheckpointCell.class::cast)
-            .toList();
+    List<CheckpointCell> checkpoints = byKind.checkpoints(em);
     return new Contents(current.map(row -> Origin.parse(row.content)), states, checkpoints);
-  }
-
-  /** The node starts without a damaged cell, and loads it after its repair. */
-  private Optional<NamedCell> intact(EntityManager em, CellRow row) {
-    Origin origin = origins.origin(em, OriginKey.originNo(row.id));
-    Optional<NamedCell> cell = row.intact(origin);
-    if (cell.isEmpty()) {
-      suspects.add(row.damage(origin));
-    }
-    return cell;
   }
 
   @Override
   public <C extends NamedCell> List<C> all(CellKind<C> kind) {
-    return reads.read(
-        "cells of a kind",
-        em -> {
-          List<CellRow> rows =
-              Statements.query(
-                  em,
-                  "select " + CellRow.COLUMNS + " from parley_cell where kind = ?",
-                  CellRow::new,
-                  kind.tag());
-          return CellRow.cells(em, origins, rows).stream().map(kind.type()::cast).toList();
-        });
+    return reads.read("cells of a kind", em -> byKind.all(em, kind));
   }
 
   @Override
   public <C extends NamedCell> List<C> named(CellKind<C> kind, String name) {
-    return reads.read("cells of a name", em -> named(em, kind, name, 0, Long.MAX_VALUE));
+    return reads.read("cells of a name", em -> byKind.named(em, kind, name));
   }
 
   @Override
   public <C extends NamedCell> List<C> named(CellKind<C> kind, String name, Origin origin) {
-    return reads.read(
-        "an origin's cells of a name",
-        em ->
-            origins
-                .number(em, origin)
-                .map(
-                    number ->
-                        named(
-                            em,
-                            kind,
-                            name,
-                            OriginKey.of(number, 0),
-                            OriginKey.of(number, Limits.MAX_VERSION)))
-                .orElse(List.of()));
-  }
-
-  private <C extends NamedCell> List<C> named(
-      EntityManager em, CellKind<C> kind, String name, long from, long to) {
-    List<CellRow> rows =
-        Statements.query(
-            em,
-            "select "
-                + CellRow.COLUMNS
-                + " from parley_cell where kind = ? and name = ? and id >= ? and id <= ? order by id",
-            CellRow::new,
-            kind.tag(),
-            name,
-            from,
-            to);
-    return CellRow.cells(em, origins, rows).stream().map(kind.type()::cast).toList();
+    return reads.read("an origin's cells of a name", em -> byKind.named(em, kind, name, origin));
   }
 
   @Override
@@ -410,20 +340,7 @@ public final class JpaStore implements Store {
   /** {@inheritDoc} Writes to database pages that nothing else uses. */
   @Override
   public void probe(int bytes) {
-    commits.run(
-        em -> {
-          removeProbes(em);
-          for (int from = 0; from < bytes; from += PROBE_ROW_BYTES) {
-            byte[] content = new byte[Math.min(PROBE_ROW_BYTES, bytes - from)];
-            // Not zeros: databases compress large values.
-            new Random(from).nextBytes(content);
-            em.persist(new ProbeRow(from / PROBE_ROW_BYTES, content));
-          }
-        });
-    commits.run(JpaStore::removeProbes);
-  }
-
-  private static void removeProbes(EntityManager em) {
-    em.createQuery("delete from ProbeRow p").executeUpdate();
+    commits.run(em -> ProbeRow.fill(em, bytes));
+    commits.run(ProbeRow::removeAll);
   }
 }
