@@ -126,6 +126,9 @@ final class Incoming {
       digests.onBuckets(answer, batch);
     } else if (message instanceof ForkMessage fork) {
       forks.onFork(fork, batch);
+    } else {
+      // Java 17 does not check that every kind of a sealed type has a branch.
+      turn.refuse(Refusal.UNKNOWN_KIND);
     }
   }
 

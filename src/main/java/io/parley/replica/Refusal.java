@@ -28,5 +28,7 @@ public enum Refusal {
   /** More digests, claims, or pages that bring nothing, than a healthy node sends. */
   TOO_MANY_MESSAGES,
   /** A push was dropped because the holdback queue is full. */
-  HOLD_FULL
+  HOLD_FULL,
+  /** A kind of message for which this node has no handler. */
+  UNKNOWN_KIND
 }

@@ -9,6 +9,7 @@ import io.parley.gossip.GossipStatistics;
 import io.parley.gossip.GossipStatus;
 import io.parley.hazelcast.TransportStatistics;
 import io.parley.replica.Limits;
+import io.parley.replica.Refusal;
 import io.parley.replica.ReplicaState;
 import java.lang.ref.WeakReference;
 import java.util.List;
@@ -43,6 +44,15 @@ class MetricsTest {
     assertTrue(metrics.registry().scrape().contains("parley_gossip_incarnations_total 1.0"));
   }
 
+  @Test
+  void messagesOfAnUnknownKindHaveTheirOwnReason() {
+    Metrics metrics = new Metrics();
+    watch(metrics, 7);
+    String scraped = metrics.registry().scrape();
+    assertTrue(
+        scraped.contains("parley_gossip_refused_total{reason=\"unknown_kind\"} 7.0"), scraped);
+  }
+
   /** Registers suppliers that nothing else references, as a node does. */
   private static void watch(Metrics metrics, long seven) {
     metrics.watch(
@@ -50,7 +60,7 @@ class MetricsTest {
         () ->
             new GossipStatus(
                 seven == 0,
-                new GossipStatistics(seven, 0, 0, 0, 0, 0, 0, Map.of()),
+                new GossipStatistics(seven, 0, 0, 0, 0, 0, 0, Map.of(Refusal.UNKNOWN_KIND, seven)),
                 List.of(),
                 List.of(),
                 Map.of(),
