@@ -13,6 +13,7 @@ import org.yaml.snakeyaml.Yaml;
 /** An OpenAPI description as sets of statements, so that two can be compared by set difference. */
 final class ApiDescription {
   private final Map<?, ?> document;
+  private final Set<String> routes = new TreeSet<>();
   private final Set<String> offers = new TreeSet<>();
   private final Set<String> demands = new TreeSet<>();
 
@@ -27,6 +28,11 @@ final class ApiDescription {
                     .forEach((method, route) -> route(method + " " + path, resolved(route))));
   }
 
+  /** Each route's method and path, such as {@code get /api/v1/counters/{name}}. */
+  Set<String> routes() {
+    return new TreeSet<>(routes);
+  }
+
   /** Routes, parameters, statuses, headers and fields: what a caller may rely on. */
   Set<String> offers() {
     return new TreeSet<>(offers);
@@ -38,6 +44,7 @@ final class ApiDescription {
   }
 
   private void route(String route, Map<?, ?> description) {
+    routes.add(route);
     offers.add(route);
     for (Object one : list(description, "parameters")) {
       Map<?, ?> parameter = resolved(one);

@@ -16,10 +16,15 @@ public final class ReleasedClient implements AutoCloseable {
   private final URLClassLoader jar;
   private final Object parley;
 
+  /** The oldest client that must still work. */
   public ReleasedClient(URI node, String user, String password) throws Exception {
+    this(Released.withApi().get(0), node, user, password);
+  }
+
+  public ReleasedClient(Released release, URI node, String user, String password) throws Exception {
     jar =
         new URLClassLoader(
-            new URL[] {Released.LATEST.file("parley-client.jar").toUri().toURL()},
+            new URL[] {release.file("parley-client.jar").toUri().toURL()},
             ClassLoader.getPlatformClassLoader());
     Object connection = call(jar.loadClass("io.parley.client.Parley"), "at", node, new URI[0]);
     parley = call(call(connection, "login", user, password), "connect");

@@ -1,16 +1,14 @@
 package io.parley.released;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.client.cdi.ClientDefaults;
 import io.parley.node.config.ProtocolSettings;
 import io.parley.node.config.Settings;
+import io.parley.run.RunDefaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,14 +16,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ReleasedSettingsTest {
   @Test
-  void everySettingOfANodeKeepsItsNameAndDefault() throws IOException {
-    List<String> changed =
-        new ArrayList<>(Files.readAllLines(Released.LATEST.file("settings.properties")));
-    assertFalse(changed.isEmpty());
-    Settings.ALL.forEach(setting -> changed.remove(setting.name() + "=" + setting.defaultValue()));
-    // This default is the highest protocol version, which may rise.
-    changed.remove(ProtocolSettings.MAX_PROTOCOL.name() + "=7");
-    assertEquals(List.of(), changed, "removed or changed since " + Released.LATEST);
+  void everySettingKeepsItsNameAndDefault() throws Exception {
+    Observations seen = new Observations();
+    Settings.ALL.forEach(setting -> seen.add(setting.name() + "=" + setting.defaultValue()));
+    RunDefaults.read().forEach((name, value) -> seen.add(name + "=" + value));
+    ClientDefaults.read().forEach((name, value) -> seen.add(name + "=" + value));
+    seen.assertCover(
+        Released.withApi(), "settings.properties", ReleasedSettingsTest::isEarlierProtocol);
+  }
+
+  /** This default is the highest protocol version, which may rise. */
+  private static boolean isEarlierProtocol(String line) {
+    String[] setting = line.split("=", 2);
+    return setting[0].equals(ProtocolSettings.MAX_PROTOCOL.name())
+        && Integer.parseInt(setting[1])
+            < Integer.parseInt(ProtocolSettings.MAX_PROTOCOL.defaultValue());
   }
 
   /** These settings have no registry, so this searches the code that reads them. */

@@ -1,27 +1,41 @@
 package io.parley.it.upgrade;
 
 import static io.parley.it.support.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.api.stream.FeedCursor;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
 import io.parley.it.Tier;
+import io.parley.it.api.ApiClient.Answer;
 import io.parley.it.api.ApiTest;
+import io.parley.it.support.Admin;
 import io.parley.it.support.CheckpointClient;
 import io.parley.it.support.EventStream;
-import io.parley.it.support.NodeClient.Answer;
+import io.parley.released.Released;
+import io.parley.released.ReleasedClient;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
+import java.math.BigInteger;
+import java.net.URI;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Calls the released routes of one node. No response may have lost a header or a field. */
 @Tag(Tier.DEFAULT)
 class ReleasedApiIT extends ApiTest {
-  private static final String NAME = RUN + ".released";
+  private static final String NAME = RUN + ".released-node";
   private static final String TEXT = "text/plain";
 
   private ResponseShapes shapes;
 
   @Test
   void everyResponseHasWhatTheReleaseHad() throws Exception {
-    shapes = new ResponseShapes(server.client(), NAME);
+    shapes = new ResponseShapes(server, NAME);
     log();
     countersAndMaxima();
     registers();
@@ -29,11 +43,27 @@ class ReleasedApiIT extends ApiTest {
     checkpoints();
     users();
     operations();
-    shapes.assertCoverReleased("responses-of-a-node.txt");
+    shapes.assertCoverSince(Released.FORMAT_2, "responses-of-a-node.txt");
+  }
+
+  @ParameterizedTest
+  @MethodSource("io.parley.released.Released#withApi")
+  void theReleasedClientAppendsCountsAndWatches(Released release) throws Exception {
+    String name = RUN + ".client-" + release;
+    AtomicReference<BigInteger> watched = new AtomicReference<>();
+    try (ReleasedClient client =
+        new ReleasedClient(release, URI.create(server.url()), Admin.NAME, Admin.password())) {
+      client.append(name);
+      assertTrue(api.get("/log/latest?limit=1").text().contains(name));
+      client.watch(name, watched::set);
+      client.increment(name);
+      assertEquals(BigInteger.ONE, client.value(name));
+      eventually("the watch follows", watched::get, BigInteger.ONE::equals);
+    }
   }
 
   private void log() throws Exception {
-    String cursor = shapes.get("/log/latest?limit=1").json().getString("feed");
+    String cursor = shapes.getOwn("/log/latest?limit=1").json().getString("feed");
     JsonObject entry =
         shapes.json("POST", "/log/entries", "{\"n\":1}", "Idempotency-Key", NAME).json();
     shapes.json("POST", "/log/entries", "{\"n\":2}", "Idempotency-Key", NAME);
@@ -43,9 +73,7 @@ class ReleasedApiIT extends ApiTest {
     shapes.json("POST", "/log/entries", "{");
     String path = "/log/entries/" + entry.getString("origin") + "/" + entry.getInt("sequence");
     shapes.get(path, "If-None-Match", tag(shapes.get(path)));
-    // The first entries of the shared node may have any media type.
-    JsonObject page = server.client().call("GET", "/log/entries?limit=1", null, null).json();
-    shapes.fields("GET /log/entries 200 $.next", page.get("next"));
+    shapes.next("/log/entries");
     shapes.get("/log/latest?limit=5");
     shapes.get("/log/feed?after=" + cursor);
     shapes.call("POST", "/log/feed", TEXT, cursor);
@@ -66,6 +94,12 @@ class ReleasedApiIT extends ApiTest {
     shapes.json("POST", "/maxima/@.b", "{\"value\":\"4\"}");
     shapes.get("/maxima/@.a");
     shapes.get("/maxima?prefix=@&limit=1");
+    shapes.events("/watch?counter=@.a", 2);
+    shapes.events("/watch?maximum=@.a&synced=true", 2);
+    shapes.let("unknown", FeedCursor.encode(VersionVector.EMPTY.with(new Origin("other", 1), 1)));
+    shapes.events("/watch?counter=@.a&after={unknown}", 1);
+    shapes.call("DELETE", "/counters/@.b", null, null);
+    shapes.call("DELETE", "/maxima/@.b", null, null);
   }
 
   private void registers() throws Exception {
@@ -77,6 +111,12 @@ class ReleasedApiIT extends ApiTest {
     shapes.get("/registers?prefix=@&limit=1");
     firstEvent("register", "/watch?register=" + NAME + ".a");
     shapes.call("DELETE", "/registers/@.a", null, null, "If-Match", tag);
+    shapes.call("PUT", "/registers/@.expiring", TEXT, "a", "Parley-Expires", "30d");
+    shapes.get("/registers/@.expiring");
+    shapes.get("/registers?prefix=@.expiring");
+    shapes.events("/watch?register=@.expiring", 1);
+    shapes.call("DELETE", "/registers/@.expiring", null, null);
+    shapes.events("/watch?register=@.expiring#deleted", 1);
   }
 
   private void batches() {
@@ -91,6 +131,11 @@ class ReleasedApiIT extends ApiTest {
         """;
     shapes.call("POST", "/batch?atomic=true", LINES, writes);
     shapes.call("POST", "/batch", LINES, writes + "{\"op\":\"unknown\"}\n");
+    shapes.json("POST", "/batch#append", "[{'op':'append','stream':'@','id':'1','text':'a'}]");
+    shapes.json("POST", "/batch#counter", "[{'op':'resetCounter','name':'@.c'}]");
+    shapes.json("POST", "/batch#maximum", "[{'op':'resetMaximum','name':'@.c'}]");
+    shapes.json(
+        "POST", "/batch#refused", "[{'op':'put','name':'@.b','text':'b','ifNoneMatch':'*'}]");
   }
 
   private void checkpoints() {
@@ -132,7 +177,10 @@ class ReleasedApiIT extends ApiTest {
 
   private void operations() {
     shapes.get("");
-    shapes.get("/status");
+    for (JsonString feature :
+        shapes.get("/status").json().getJsonArray("features").getValuesAs(JsonString.class)) {
+      shapes.value("a feature", feature.getString());
+    }
     shapes.get("/replica");
     shapes.call("POST", "/replica/verification", null, null);
     shapes.get("/replica/verification");
@@ -151,7 +199,7 @@ class ReleasedApiIT extends ApiTest {
   }
 
   private static String tag(Answer response) {
-    return response.headers().firstValue("ETag").orElseThrow();
+    return response.header("ETag");
   }
 
   private void firstEvent(String name, String path) throws Exception {

@@ -1,132 +1,243 @@
 package io.parley.it.upgrade;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.parley.it.server.Nodes;
+import io.parley.it.api.ApiClient;
+import io.parley.it.api.ApiClient.Answer;
+import io.parley.it.server.Server;
+import io.parley.it.support.Eventually;
 import io.parley.it.support.NodeClient;
-import io.parley.it.support.NodeClient.Answer;
+import io.parley.released.Observations;
 import io.parley.released.Released;
+import jakarta.json.Json;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonReader;
 import jakarta.json.JsonValue;
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.StringReader;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
  * Calls a node and collects the shape of its responses, one line for each status, header, JSON
- * field and metric. Values are left out, because they differ from run to run.
+ * field, event and metric.
+ *
+ * <p>Each line begins with the request as the test wrote it, so the text of a released request must
+ * not change. What differs by run is a placeholder: {@code @} or a {@linkplain #let name in
+ * braces}. A {@code #label} after the path is not sent; it tells requests to one path apart.
  */
 final class ResponseShapes {
   /** Headers that the server chooses. */
   private static final Set<String> TRANSPORT =
       Set.of("connection", "content-length", "date", "keep-alive", "server", "transfer-encoding");
 
-  /** Objects whose keys depend on what happened before. */
-  private static final Set<String> VARYING = Set.of("refusedByReason");
-
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
 
-  private final NodeClient node;
-  private final String unique;
-  private final Set<String> lines = new TreeSet<>();
+  /** Labels whose values callers choose. */
+  private static final Set<String> CHOSEN = Set.of("group", "name", "partition", "stream");
 
-  /** {@code unique} replaces each {@code @} in paths and bodies, so that lines keep their text. */
-  ResponseShapes(NodeClient node, String unique) {
-    this.node = node;
-    this.unique = unique;
+  private final ApiClient node;
+  private final Map<String, String> placeholders = new HashMap<>();
+  private final Observations seen = new Observations();
+
+  /** {@code unique} replaces each {@code @} in paths, headers and bodies. */
+  ResponseShapes(Server server, String unique) {
+    this.node = new ApiClient(URI.create(server.url()).getPort());
+    placeholders.put("@", unique);
+  }
+
+  /** From now on, sends the value in place of the name in braces. */
+  void let(String name, Object value) {
+    placeholders.put("{" + name + "}", value.toString());
+  }
+
+  private String filled(String text) {
+    String filled = text;
+    for (Map.Entry<String, String> placeholder : placeholders.entrySet()) {
+      filled = filled.replace(placeholder.getKey(), placeholder.getValue());
+    }
+    return filled;
+  }
+
+  private String target(String path) {
+    return filled(path.replaceFirst("#.*", ""));
   }
 
   Answer get(String path, String... headers) {
     return call("GET", path, null, null, headers);
   }
 
-  Answer json(String method, String path, String body, String... headers) {
-    return call(method, path, NodeClient.JSON, body, headers);
+  /** Reads without recording, for a response whose shape is not settled yet. */
+  Answer peek(String path) {
+    return node.get(target(path));
   }
 
-  Answer call(String method, String path, String type, String body, String... headers) {
-    Answer response =
-        node.call(
-            method,
-            path.replace("@", unique),
-            type,
-            body == null ? null : body.replace("@", unique),
-            headers);
-    String request = method + " " + path.replaceAll("~\\w+/\\d+|(?<=after=)[^&]+", "_");
-    add(request + " " + response.status(), response);
+  /** Changes the stream {@code @} without recording, because the response races with the effect. */
+  void setPolicy(String policy) {
+    byte[] body = policy.replace('\'', '"').getBytes(UTF_8);
+    String[] headers = {"Content-Type", NodeClient.JSON, "Parley-Nodes", "all"};
+    node.call("PATCH", target("/streams/@?confirm=true"), body, headers).is(200);
+  }
+
+  /** Reads a list that other tests add to. Records only this test's items, and not the paging. */
+  Answer getOwn(String path) {
+    return getOwn(path, "@");
+  }
+
+  /** As above, with the items that contain this text. */
+  Answer getOwn(String path, String text) {
+    Answer response = peek(path);
+    add("GET", path, response, page -> only(filled(text), page.asJsonObject()));
     return response;
   }
 
-  private void add(String name, Answer response) {
-    for (String header : response.headers().map().keySet()) {
-      if (!TRANSPORT.contains(header.toLowerCase(Locale.ROOT))) {
-        lines.add(name + " header " + header.toLowerCase(Locale.ROOT));
-      }
+  /** Leaves out a page's paging fields, and the items that do not contain the text. */
+  static JsonObject only(String text, JsonObject page) {
+    JsonObjectBuilder own = Json.createObjectBuilder(page).remove("next").remove("more");
+    List<JsonValue> items =
+        page.getJsonArray("items").stream().filter(item -> item.toString().contains(text)).toList();
+    return own.add("items", Json.createArrayBuilder(items)).build();
+  }
+
+  /** Records only the link to the second page of a list, whose first item may be any test's. */
+  void next(String path) {
+    fields("GET " + path + " 200 $.next", peek(path + "?limit=1").is(200).json().get("next"));
+  }
+
+  /** Single quotes in the body stand for double quotes. */
+  Answer json(String method, String path, String body, String... headers) {
+    return call(method, path, NodeClient.JSON, body.replace('\'', '"'), headers);
+  }
+
+  Answer call(String method, String path, String type, String body, String... headers) {
+    return send(method, path, type, body == null ? null : filled(body).getBytes(UTF_8), headers);
+  }
+
+  Answer send(String method, String path, String type, byte[] body, String... headers) {
+    List<String> all = new ArrayList<>(List.of(headers));
+    if (type != null) {
+      all.addAll(List.of("Content-Type", type));
     }
-    String type = response.headers().firstValue("Content-Type").orElse("").replaceAll(";.*", "");
-    lines.add((name + " " + type).strip());
-    if (type.endsWith("json")) {
-      fields(name + " $", response.json());
+    Answer response =
+        node.call(
+            method, target(path), body, all.stream().map(this::filled).toArray(String[]::new));
+    add(method, path, response, UnaryOperator.identity());
+    return response;
+  }
+
+  private void add(String method, String path, Answer response, UnaryOperator<JsonValue> part) {
+    String name = head(method, path, response.status(), response.headers());
+    if (mediaType(response.headers()).endsWith("json")) {
+      fields(name + " $", part.apply(parse(response.text())));
     }
     if (response.status() >= 400) {
-      lines.add(name + " " + response.json().getString("type"));
+      seen.add(name + " " + response.json().getString("type"));
     }
   }
 
-  /** Adds the fields of a value that did not come from {@link #call}, such as an event. */
-  void fields(String name, JsonValue value) {
-    switch (value.getValueType()) {
-      case OBJECT -> {
-        lines.add(name + " object");
-        value
-            .asJsonObject()
-            .forEach(
-                (key, field) ->
-                    fields(
-                        name + "." + key,
-                        VARYING.contains(key) ? JsonValue.EMPTY_JSON_ARRAY : field));
-      }
-      case ARRAY -> {
-        lines.add(name + " array");
-        value.asJsonArray().stream()
-            .filter(item -> item.getValueType() == JsonValue.ValueType.OBJECT)
-            .forEach(item -> fields(name + "[]", item));
-      }
-      case STRING -> lines.add(name + " string");
-      case NUMBER -> lines.add(name + " number");
-      case TRUE, FALSE -> lines.add(name + " boolean");
-      case NULL -> {}
+  /** Adds a response's status, headers and media type. Returns the start of its lines. */
+  private String head(String method, String path, int status, Map<String, List<String>> headers) {
+    String name =
+        method + " " + path.replaceAll("~\\w+/\\d+|(?<=after=)[^&#]+", "_") + " " + status;
+    headers.keySet().stream()
+        .map(header -> header.toLowerCase(Locale.ROOT))
+        .filter(header -> !TRANSPORT.contains(header))
+        .forEach(header -> seen.add(name + " header " + header));
+    seen.add(name + " " + mediaType(headers));
+    return name;
+  }
+
+  private static String mediaType(Map<String, List<String>> headers) {
+    return headers.entrySet().stream()
+        .filter(header -> header.getKey().equalsIgnoreCase("Content-Type"))
+        .map(header -> header.getValue().get(0).replaceAll(";.*", ""))
+        .findFirst()
+        .orElse("");
+  }
+
+  private static JsonValue parse(String json) {
+    try (JsonReader reader = Json.createReader(new StringReader(json))) {
+      return reader.readValue();
     }
+  }
+
+  /** Adds the fields of a value that did not come from {@link #call}. */
+  void fields(String name, JsonValue value) {
+    seen.fields(name, value);
+  }
+
+  /** Adds a value that programs test for. */
+  void value(String name, String value) {
+    seen.add(name + " is " + value);
+  }
+
+  /** Adds the name, the parts and the data's fields of a stream's first events. */
+  void events(String path, int count) throws Exception {
+    HttpResponse<InputStream> response = node.stream(target(path), "Accept", "text/event-stream");
+    try (BufferedReader in = new BufferedReader(new InputStreamReader(response.body(), UTF_8))) {
+      assertEquals(200, response.statusCode(), path);
+      String name = head("GET", path, 200, response.headers().map());
+      for (int i = 0; i < count; i++) {
+        Map<String, String> event = nextEvent(in);
+        String line = name + " event " + event.getOrDefault("event", "message");
+        event.keySet().forEach(part -> seen.add(line + " has " + part));
+        if (event.containsKey("data")) {
+          fields(line + " $", parse(event.get("data")));
+        }
+      }
+    }
+  }
+
+  /** Unlike a browser, this also returns an event that has no data. */
+  private static Map<String, String> nextEvent(BufferedReader in) throws IOException {
+    long start = System.nanoTime();
+    Map<String, String> event = new HashMap<>();
+    for (String line = in.readLine(); line != null; line = in.readLine()) {
+      String[] field = line.split(": ?", 2);
+      if (line.isEmpty() && !event.isEmpty()) {
+        return event;
+      } else if (Set.of("event", "id", "data").contains(field[0])) {
+        event.merge(field[0], field.length > 1 ? field[1] : "", (a, b) -> a + "\n" + b);
+      }
+      // Keep-alive comments bring the loop here.
+      assertTrue(System.nanoTime() - start < Eventually.DEADLINE.toNanos(), "no event came");
+    }
+    throw new AssertionError("the stream ended before the next event");
   }
 
   /** Adds the type of each metric, and the name and labels of each series. */
   void metrics() {
-    for (String line : get("/metrics").expect(200).body().lines().toList()) {
+    for (String line : get("/metrics").is(200).text().lines().toList()) {
       if (line.startsWith("# TYPE ")) {
-        lines.add("metric " + line.substring("# TYPE ".length()));
+        seen.add("metric " + line.substring("# TYPE ".length()));
       } else if (!line.startsWith("#")) {
         String series = "series " + line.replaceAll("[{ ].*", "");
-        lines.add(series);
-        LABEL.matcher(line).results().forEach(label -> lines.add(series + " " + label.group()));
+        seen.add(series);
+        LABEL
+            .matcher(line)
+            .results()
+            .map(label -> CHOSEN.contains(label.group(1)) ? label.group(1) : label.group())
+            .forEach(label -> seen.add(series + " " + label));
       }
     }
   }
 
-  /**
-   * Fails unless every line of the released file was seen. Saves what was seen beside the nodes'
-   * folders: a run on a new release's WAR gives that release's file.
-   */
-  void assertCoverReleased(String file) throws IOException {
-    Files.write(Nodes.folder().resolve(file), lines);
-    List<String> released = Files.readAllLines(Released.LATEST.file(file));
-    assertFalse(released.isEmpty(), file);
-    assertEquals(
-        List.of(),
-        released.stream().filter(line -> !lines.contains(line)).toList(),
-        "removed or changed since " + Released.LATEST);
+  /** Fails unless every line of the file was seen, for the release that began it and later ones. */
+  void assertCoverSince(Released first, String file) throws IOException {
+    seen.assertCover(Observations.since(first), file);
   }
 }

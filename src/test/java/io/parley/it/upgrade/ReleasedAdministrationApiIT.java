@@ -1,0 +1,90 @@
+package io.parley.it.upgrade;
+
+import static io.parley.it.support.Eventually.eventually;
+
+import io.parley.it.Tier;
+import io.parley.it.api.ApiClient;
+import io.parley.it.api.ApiTest;
+import io.parley.it.support.Admin;
+import io.parley.it.support.Tokens;
+import io.parley.released.Released;
+import java.util.Arrays;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** As {@link ReleasedApiIT}, for rights, exports, backups and draining. */
+@NullMarked
+@Tag(Tier.DEFAULT)
+class ReleasedAdministrationApiIT extends ApiTest {
+  private static final String BYTES = "application/octet-stream";
+  private static final String RIGHTS = "readStreams=a appendStreams=a readNames=a writeNames=a";
+
+  @Test
+  void everyResponseHasWhatTheReleaseHad() throws Exception {
+    ResponseShapes shapes = new ResponseShapes(server, RUN + ".released-administration");
+    rights(shapes);
+    exports(shapes);
+    backups(shapes);
+    drain(shapes);
+    shapes.assertCoverSince(Released.FORMAT_3, "responses-of-administration.txt");
+  }
+
+  private static void rights(ResponseShapes shapes) {
+    String user =
+        """
+        {'password':'a password of the tests','roles':['parley-writer'],'rights':
+         {'readStreams':['a'],'appendStreams':['a'],'readNames':['a'],'writeNames':['a']}}
+        """;
+    shapes.json("PUT", "/users/@?scope=cluster", user);
+    shapes.get("/users/@");
+    shapes.getOwn("/users?limit=1000");
+    shapes.call("DELETE", "/users/@?scope=cluster", null, null);
+    shapes.get("#restricted", Admin.HEADER, Tokens.restricted(RIGHTS));
+    shapes.get("/counters/b#restricted", Admin.HEADER, Tokens.restricted(RIGHTS));
+    shapes.get("/status#anonymous", Admin.HEADER, "");
+    shapes.get("/status#elsewhere", "Parley-Target", "other");
+    shapes.get("/status#here", "Parley-Target", "n1");
+  }
+
+  private static void exports(ResponseShapes shapes) {
+    shapes.let("cursor", shapes.peek("/replica").json().getString("cursor"));
+    shapes.json("POST", "/streams/@/entries", "{}");
+    byte[] file = shapes.get("/replica/export?after={cursor}").body();
+    shapes.send("POST", "/replica/import", BYTES, file);
+    // A damaged header, so that the node does not wait for the rest of an import.
+    shapes.send("POST", "/replica/import", BYTES, Arrays.copyOf(file, 4));
+    shapes.get("/replica/forks");
+    shapes.let("origin", shapes.peek("/replica").json().getString("origin"));
+    shapes.json("POST", "/replica/forks/{origin}/resolution", "{}");
+  }
+
+  private void backups(ResponseShapes shapes) {
+    awaitBackups(api);
+    shapes.let("name", shapes.call("POST", "/backups", null, null).json().getString("name"));
+    awaitBackups(api);
+    shapes.get("/backups/{name}");
+    shapes.getOwn("/backups", "{name}");
+  }
+
+  /** A node refuses a backup while another runs. */
+  static void awaitBackups(ApiClient api) {
+    eventually(
+        "no backup is running",
+        () -> api.get("/backups").is(200).text(),
+        text -> !text.contains("\"running\""));
+  }
+
+  private void drain(ResponseShapes shapes) {
+    try {
+      shapes.call("PUT", "/drain", null, null);
+      shapes.get("/drain");
+      shapes.json("POST", "/streams/@/entries", "{}");
+      // Otherwise the node could turn unready after the wait below.
+      eventually("not ready", server.client()::health, health -> health.status() == 503);
+    } finally {
+      shapes.call("DELETE", "/drain", null, null);
+      server.awaitReady();
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package io.parley.it.upgrade;
+
+import static io.parley.it.support.Eventually.eventually;
+
+import io.parley.it.Tier;
+import io.parley.it.api.ApiTest;
+import io.parley.released.Released;
+import io.parley.tlog.Tile;
+import jakarta.json.JsonObject;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** As {@link ReleasedApiIT}, for streams, CloudEvents, signed logs, policies and erasure. */
+@NullMarked
+@Tag(Tier.DEFAULT)
+class ReleasedStreamsApiIT extends ApiTest {
+  private static final String EVENT =
+      "{\"specversion\":\"1.0\",\"source\":\"/shop\",\"id\":\"%s\",\"type\":\"sold\"}";
+  private static final String EVENTS = "application/cloudevents-batch+json";
+
+  @Test
+  void everyResponseHasWhatTheReleaseHad() throws Exception {
+    ResponseShapes shapes = new ResponseShapes(server, RUN + ".released-streams");
+    shapes.let("cursor", shapes.peek("/log/latest?limit=1").json().getString("feed"));
+    appends(shapes);
+    reads(shapes);
+    cloudEvents(shapes);
+    signedLogs(shapes);
+    policies(shapes);
+    erasures(shapes);
+    shapes.assertCoverSince(Released.FORMAT_3, "responses-of-streams.txt");
+  }
+
+  private static void appends(ResponseShapes shapes) {
+    String[] identity = {"Parley-Key", "@", "Parley-Id", "1"};
+    JsonObject entry = shapes.json("POST", "/streams/@.a/entries", "{}", identity).json();
+    shapes.let("origin", entry.getString("origin"));
+    shapes.let("sequence", entry.getInt("sequence"));
+    shapes.json("POST", "/streams/@.a/entries", "{}", identity);
+    shapes.json("POST", "/streams/@.a/entries", "{'other':1}", identity);
+    String[] source = {"Parley-Key", "@", "Parley-Source", "@", "Parley-Source-Sequence", "3"};
+    shapes.call("POST", "/streams/@.a/entries#lines", LINES, "{}\n{}\n", source);
+    shapes.call("POST", "/streams/@.a/entries#lines", LINES, "{}\n{}\n", source);
+    shapes.json("POST", "/streams/@.b/entries", "{}", "Parley-Nodes", "2", "Prefer", "wait=1");
+    shapes.get("/sources/@");
+  }
+
+  private static void reads(ResponseShapes shapes) throws Exception {
+    shapes.get("/streams/@.a");
+    shapes.get("/streams/@.unknown");
+    shapes.get("/streams?stream=@.*&limit=1");
+    shapes.get("/log/entries/{origin}/{sequence}");
+    shapes.get("/log/entries?stream=@.a&key=@&order=desc&limit=2");
+    shapes.get("/log/latest?stream=@.a&limit=2");
+    shapes.get("/log/feed?stream=@.a&after={cursor}");
+    shapes.get("/log/lag?stream=@.a&after={cursor}");
+    shapes.events("/log/events?stream=@.a&after={cursor}", 2);
+    shapes.call("POST", "/streams/@.b/entries#many", LINES, "{}\n".repeat(300));
+    shapes.events("/log/events?stream=@.unknown&after={cursor}", 1);
+  }
+
+  private static void cloudEvents(ResponseShapes shapes) {
+    String[] binary = {
+      "ce-specversion", "1.0", "ce-source", "/shop", "ce-id", "1", "ce-type", "sold"
+    };
+    shapes.json("POST", "/streams/@.c/events#binary", "{}", binary);
+    shapes.json("POST", "/streams/@.c/events#binary", "{}", binary);
+    shapes.json("POST", "/log/entries#event", "{}", binary);
+    shapes.call("POST", "/streams/@.c/events", "application/cloudevents+json", EVENT.formatted(2));
+    shapes.call("POST", "/streams/@.c/events#batch", EVENTS, "[" + EVENT.formatted(3) + "]");
+    shapes.get("/log/feed?stream=@.c&after={cursor}#events", "Accept", EVENTS);
+    shapes.get("/log/feed?stream=@.a&after={cursor}#events", "Accept", EVENTS);
+  }
+
+  private static void signedLogs(ResponseShapes shapes) {
+    String receipt = "/log/entries/{origin}/{sequence}/receipt";
+    eventually("the entry is signed", () -> shapes.peek(receipt).is(200));
+    shapes.value(
+        "a receipt's format", shapes.get(receipt).text().lines().findFirst().orElseThrow());
+    shapes.getOwn("/tlog?limit=100", "{origin}");
+    shapes.get("/tlog/keys");
+    shapes.get("/tlog/policy");
+    shapes.get("/tlog/evidence");
+    long last =
+        Long.parseLong(shapes.get("/tlog/{origin}/checkpoint").text().split("\n", -1)[1]) - 1;
+    Tile tile = new Tile(0, last / Tile.WIDTH, (int) (last % Tile.WIDTH) + 1);
+    shapes.let("index", tile.path().substring("tile/0/".length()));
+    shapes.get("/tlog/{origin}/tile/0/{index}");
+    shapes.get("/tlog/{origin}/tile/entries/{index}", "Accept-Encoding", "gzip");
+  }
+
+  /**
+   * No entry reaches these limits. {@link ReleasedArchiveApiIT} has the responses for one that
+   * does.
+   */
+  private static void policies(ResponseShapes shapes) {
+    String limits = "{'age':'3650d','entries':1000000,'bytes':1000000000}";
+    shapes.json(
+        "PATCH",
+        "/streams/@.b",
+        "{'retention':%1$s,'hardLimit':%1$s,'archive':%1$s}".formatted(limits));
+    shapes.get("/streams/@.b");
+    shapes.json("PATCH", "/streams/@.b", "{'hardLimit':{'entries':1}}");
+    shapes.json("PATCH", "/streams/@.b#none", "{'retention':null,'hardLimit':null,'archive':null}");
+    shapes.json("PATCH", "/streams/@.c", "{'erasable':false}");
+    shapes.json("POST", "/log/erasures", "{'key':'@','stream':'@.c','reason':'@'}");
+  }
+
+  private static void erasures(ResponseShapes shapes) {
+    shapes.call("DELETE", "/log/entries/{origin}/{sequence}/payload?reason=@", null, null);
+    shapes.json("POST", "/log/erasures", "{'key':'@','stream':'@.a','reason':'@'}");
+    shapes.get("/log/entries/{origin}/{sequence}");
+    shapes.get("/log/feed?stream=@.a&limit=1&after={cursor}#erased");
+    shapes.get("/log/feed?stream=@.a&limit=1&after={cursor}#erased-events", "Accept", EVENTS);
+    shapes.getOwn("/log/erasures?limit=1000");
+    shapes.next("/log/erasures");
+  }
+}
