@@ -67,7 +67,10 @@ public final class JarChanges {
   }
 
   private static boolean usesInternalType(JApiMethod method) {
-    return method.getOldMethod().filter(old -> old.getSignature().contains("/internal/")).isPresent();
+    return method
+        .getOldMethod()
+        .filter(old -> old.getSignature().contains("/internal/"))
+        .isPresent();
   }
 
   /** japicmp reports some default methods, and annotation elements with a default, as abstract. */

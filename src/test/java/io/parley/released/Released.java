@@ -14,9 +14,6 @@ public enum Released {
   FORMAT_2("71668e5", 7),
   FORMAT_3("1f7b2f73", 14);
 
-  /** The release whose API must still work, and whose nodes upgrade one by one. */
-  public static final Released LATEST = FORMAT_2;
-
   private final String commit;
   private final int protocol;
 
