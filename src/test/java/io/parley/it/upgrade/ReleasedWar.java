@@ -38,7 +38,16 @@ final class ReleasedWar {
     Path sources = folder.resolve("sources");
     Folders.unpack(archive, sources);
     String maven = Path.of(System.getProperty("it.maven.home"), "bin", "mvn").toString();
-    assertEquals(0, run(sources, log, maven, "-B", "-Dmaven.test.skip", "package"), "see " + log);
+    // The linters and the bill of materials change no class, and would take most of the time.
+    String[] build = {
+      maven,
+      "-B",
+      "-Dmaven.test.skip",
+      "-Dcompiler.checks=-proc:none",
+      "-Dcyclonedx.skip",
+      "package"
+    };
+    assertEquals(0, run(sources, log, build), "see " + log);
     return Files.move(sources.resolve("target/parley.war"), war);
   }
 
