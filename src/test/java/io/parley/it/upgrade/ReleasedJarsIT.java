@@ -42,7 +42,8 @@ class ReleasedJarsIT {
       assertEquals(
           List.of(),
           JarChanges.incompatible(jar, release.file(jar.fileName()), built(jar)),
-          jar.fileName() + " of " + release);
+          "Programs for %s of %s need these as they were. Add a new member instead"
+              .formatted(jar.fileName(), release));
     }
   }
 
@@ -77,6 +78,9 @@ class ReleasedJarsIT {
     List<String> exported = core.exports().stream().map(ModuleDescriptor.Exports::source).toList();
 
     assertFalse(exported.isEmpty());
-    assertEquals(List.of(), exported.stream().filter(LibraryJar::isInternal).toList());
+    assertEquals(
+        List.of(),
+        exported.stream().filter(LibraryJar::isInternal).toList(),
+        "Remove these exports from src/core/module-info.java");
   }
 }
