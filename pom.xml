@@ -1629,6 +1629,8 @@
                 <include>io/parley/archive/**</include>
                 <include>io/parley/export/**</include>
                 <include>io/parley/tlog/**</include>
+                <!-- ReplicationLevelsTest runs it on the core. -->
+                <include>io/parley/node/writer/ReplicationWaits.java</include>
               </includes>
               <testIncludes>
                 <testInclude>io/parley/Trials.java</testInclude>
