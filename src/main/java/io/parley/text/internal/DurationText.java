@@ -26,7 +26,7 @@ public record DurationText(int months, Duration rest) {
   /** The limit of a timeout that states none. Nobody waits for months. */
   public static final Duration TIMEOUT = Duration.ofDays(1);
 
-  private static final String CLEAR_UNIT = "min for minutes or mo for months; this is ambiguous";
+  private static final String CLEAR_UNIT = "min for minutes or mo for months (this is ambiguous)";
   private static final Duration LONGEST_MONTH = Duration.ofDays(31);
   private static final Duration MEAN_MONTH = Duration.ofDays(365).dividedBy(12);
 
