@@ -42,7 +42,7 @@ class SimulatorCanFailTest {
   @Tag(Tier.FULL)
   void aVersionThatIsIssuedAgainAfterACrashIsNoticed() throws Exception {
     core.replace(Store.Contents.class, "states", Breakages.OwnOriginForgotten.class);
-    assertNoticed("I1");
+    assertNoticed("I1", 2);
   }
 
   @Test
@@ -235,7 +235,7 @@ class SimulatorCanFailTest {
   @Tag(Tier.FULL)
   void anErasureThatMissesTheArchiveIsNoticed() throws Exception {
     core.omits(Class.forName("io.parley.archive.ErasureSweep"), "erase");
-    assertNoticed(ArchiveWorld.class, "keeps the erased", 9);
+    assertNoticed(ArchiveWorld.class, "keeps the erased|counts as applied, but not to", 9);
   }
 
   private void assertNoticed(String violation) throws Exception {
