@@ -17,6 +17,9 @@ import java.util.Optional;
  * to I21). It adds two faults: a node that all remove and that returns, and pages without bodies.
  */
 final class RetentionWorld extends StreamWorld {
+  /** The time in the absence of a body that the network has withheld. */
+  static final long INVENTED = 1;
+
 
   static final List<String> RETENTION_REACHED =
       List.of(
@@ -87,7 +90,7 @@ final class RetentionWorld extends StreamWorld {
         || random.nextInt(4) > 0) {
       return message;
     }
-    Absence invented = new Absence(any(List.of(Absence.Cause.values())), 1, null);
+    Absence invented = new Absence(any(List.of(Absence.Cause.values())), INVENTED, null);
     List<Delta> deltas =
         page.deltas().stream()
             .map(

@@ -51,9 +51,22 @@ final class SimulatedDamage {
             .toList();
     if (!cells.isEmpty()) {
       Cell cell = cells.get(random.nextInt(cells.size()));
+      if (nodes.stream().anyMatch(one -> !world.chaos().unreadable(one) && isWithheld(cell, one))) {
+        return;
+      }
       world.count(cell instanceof Entry ? "entries damaged" : "cells damaged");
       node.rows().damage(cell, random.nextInt(4) == 0);
     }
+  }
+
+  /** A node that got an entry without its body has no copy to repair another's with. */
+  private static boolean isWithheld(Cell cell, SimulatedNode node) {
+    return node
+        .store()
+        .entries(cell.origin(), cell.version() - 1, cell.version(), 1, Long.MAX_VALUE)
+        .stream()
+        .map(Entry::absence)
+        .anyMatch(absence -> absence != null && absence.time() == RetentionWorld.INVENTED);
   }
 
   private static boolean repairs(SimulatedNode node) {

@@ -44,6 +44,10 @@ public enum Released {
     return commit;
   }
 
+  public int protocol() {
+    return protocol;
+  }
+
   /** Whether its nodes have what came with this protocol version. */
   public boolean speaks(int version) {
     return protocol >= version;

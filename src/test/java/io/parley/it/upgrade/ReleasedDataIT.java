@@ -112,7 +112,11 @@ class ReleasedDataIT {
   void anEmptyNodeImportsAnExportWithEverythingInIt(Released release) throws Exception {
     SavedFiles saved = SavedFiles.unpack(release.file("h2.zip"), folder);
     Recording recording = Recording.read(saved.earlierRecording());
-    Server server = server(ServerSetup.of("wildfly"), saved);
+    ServerSetup setup = ServerSetup.of("wildfly");
+    Map<String, String> settings = new HashMap<>(setup.settings());
+    // Otherwise the node adds records of the sources' numbers, which change its digest and cursors.
+    settings.put("parley.gossip.max-protocol", Integer.toString(release.protocol()));
+    Server server = server(new ServerSetup(setup.product(), setup.installation(), settings), saved);
     server.wipe();
     boot(server, recording);
     try {
