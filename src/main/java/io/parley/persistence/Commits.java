@@ -9,11 +9,14 @@ import io.parley.persistence.log.OpenTiles;
 import io.parley.persistence.log.OriginRow;
 import io.parley.persistence.log.Origins;
 import io.parley.persistence.transaction.CommitCounter;
+import io.parley.persistence.transaction.Deferred;
 import io.parley.persistence.transaction.DirectCommits;
 import io.parley.persistence.transaction.Durability;
 import io.parley.persistence.transaction.StoreFailure;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.replica.BodyChange;
+import io.parley.replica.Changes;
+import io.parley.replica.Entry;
 import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
@@ -21,6 +24,7 @@ import io.parley.replica.Stamp;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -28,8 +32,9 @@ import java.util.function.Consumer;
  * Runs the single writer's transactions. A transaction is durable once it returns.
  *
  * <p>Remembers the origins' numbers and what was written last. After a failure all of that is
- * forgotten and read again. Only the writer may call it, except {@link #relieve} and {@link
- * #prunings}.
+ * forgotten and read again. Only the writer may call it, except {@link #relieve}, {@link #prunings}
+ * and {@link #deferred}. Another thread may flush deferred appends, so the writer flushes them
+ * before it changes what it remembers.
  */
 final class Commits {
   /** A rewrite has no limit on its size, and would time out again at each retry. */
@@ -59,7 +64,7 @@ final class Commits {
       this.force = h2::force;
       this.durability =
           h2.isLogged()
-              ? new RedoLog(h2, counter, this::redo)
+              ? new RedoLog(h2, counter, this::redo, this::writeDeferred)
               : new DirectCommits(factory, h2, settled, h2::prepare, counter);
     } else {
       this.settled = transactions;
@@ -70,6 +75,7 @@ final class Commits {
 
   /** Replays commits that were lost in a crash or when H2 closed itself. */
   void recover() {
+    durability.flushOrDrop();
     forget();
     durability.recover();
   }
@@ -79,7 +85,47 @@ final class Commits {
     settled.run(work);
   }
 
+  Deferred deferred() {
+    return durability.deferred();
+  }
+
   void write(Commit commit) {
+    if (!defer(commit)) {
+      writeAtOnce(commit);
+    }
+  }
+
+  private boolean defer(Commit commit) {
+    List<Entry> entries = commit.changes().entries();
+    try {
+      if (!commit.onlyAppendsTo(written)
+          || !index.knowsStreams(entries)
+          || !durability.defer(commit.changes(), () -> RedoRecord.of(commit, written))) {
+        return false;
+      }
+    } catch (RuntimeException e) {
+      throw StoreFailure.of("write", e);
+    }
+    index.count(entries);
+    return true;
+  }
+
+  private void writeDeferred(EntityManager em, Changes appends) {
+    new ChangeWriter(em, origins, written, tiles, index)
+        .write(new Commit(appends, List.of(), CheckpointChanges.NONE));
+    index.alreadyCounted();
+  }
+
+  private void flush() {
+    try {
+      deferred().flush();
+    } catch (RuntimeException e) {
+      throw StoreFailure.of("write", e);
+    }
+  }
+
+  private void writeAtOnce(Commit commit) {
+    flush();
     ChangeWriter[] writer = new ChangeWriter[1];
     Consumer<EntityManager> work =
         em -> {
@@ -107,6 +153,7 @@ final class Commits {
   }
 
   private void run(Duration timeout, Consumer<EntityManager> work) {
+    flush();
     tiles.clear();
     failing(() -> durability.commit(timeout, work));
     written = CommittedState.UNKNOWN;

@@ -53,6 +53,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JpaStore implements Store {
   private final Reads reads;
+  private final Reads cellReads;
   private final Origins origins = new Origins();
   private final IndexWriter indexWriter = new IndexWriter();
   private final RecentSummaries summaries = indexWriter.summaries();
@@ -89,8 +90,9 @@ public final class JpaStore implements Store {
     this.health = health;
     this.versions = new StoredVersions(counter);
     this.commits = new Commits(factory, transactions, origins, indexWriter, counter);
-    this.reads = new Reads(factory, counter, suspects::add, commits::prunings);
-    this.answers = new IdempotentAnswers(reads, this.commits);
+    this.reads = new Reads(factory, counter, suspects::add, commits::prunings, commits.deferred());
+    this.cellReads = reads.withoutEntries();
+    this.answers = new IdempotentAnswers(cellReads, this.commits);
     this.index =
         new JpaLogIndex(
             this, reads, origins, indexWriter, commits::run, versions::require, loads::get);
@@ -189,17 +191,18 @@ public final class JpaStore implements Store {
 
   @Override
   public <C extends NamedCell> List<C> all(CellKind<C> kind) {
-    return reads.read("cells of a kind", em -> byKind.all(em, kind));
+    return cellReads.read("cells of a kind", em -> byKind.all(em, kind));
   }
 
   @Override
   public <C extends NamedCell> List<C> named(CellKind<C> kind, String name) {
-    return reads.read("cells of a name", em -> byKind.named(em, kind, name));
+    return cellReads.read("cells of a name", em -> byKind.named(em, kind, name));
   }
 
   @Override
   public <C extends NamedCell> List<C> named(CellKind<C> kind, String name, Origin origin) {
-    return reads.read("an origin's cells of a name", em -> byKind.named(em, kind, name, origin));
+    return cellReads.read(
+        "an origin's cells of a name", em -> byKind.named(em, kind, name, origin));
   }
 
   @Override

@@ -114,6 +114,8 @@ class JpaStoreTest extends StoreContract {
       JpaStore store = database.store();
       store.write(
           changes(A, List.of(state(A, 1)), List.of(entry(A, 1, 0, 1)), List.of(), List.of()));
+      // The first commit after a load is never deferred.
+      store.load();
       var both = state(A, 2, List.of(entry(A, 1, 0, 1), entry(A, 2, 1, 1)));
       var next = changes(A, List.of(both), List.of(entry(A, 2, 1, 1)), List.of(), List.of());
       try (Connection other = database.connection();

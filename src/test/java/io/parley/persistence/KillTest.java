@@ -37,6 +37,9 @@ class KillTest {
 
   private static final int KILLS = Integer.getInteger("kills", 2);
 
+  /** The commits in between have only an entry, so H2 gets their rows later. */
+  private static final int COUNT_EVERY = 4;
+
   @TempDir Path folder;
 
   /** A new, empty database. */
@@ -58,7 +61,9 @@ class KillTest {
         while (true) {
           WriteBatch batch = replica.begin(0);
           batch.append("text/plain", new byte[200]);
-          batch.increment("c", 1);
+          if (replica.state().entries() % COUNT_EVERY == 0) {
+            batch.increment("c", 1);
+          }
           replica.store().write(batch.changes());
           replica.install(batch);
           System.out.println(replica.state().version(replica.state().current()));
@@ -153,12 +158,12 @@ class KillTest {
         assertEquals(origin, replica.state().current());
         long version = replica.state().version(origin);
         assertTrue(version >= acknowledged, version + " of " + acknowledged);
-        assertEquals(0, version % 2, "half of a commit");
         List<Entry> entries = store.entries(origin, 0, version, 1_000_000, Long.MAX_VALUE);
         assertEquals(replica.state().entries(), entries.size());
-        assertEquals(version / 2, entries.size());
+        long counted = (entries.size() + COUNT_EVERY - 1L) / COUNT_EVERY;
+        assertEquals(entries.size() + counted, version, "half of a commit");
         assertEquals(
-            version / 2,
+            counted,
             store.named(CounterCell.KIND, "c", origin).stream()
                 .findFirst()
                 .orElseThrow()

@@ -1,8 +1,10 @@
 package io.parley.persistence.h2;
 
+import io.parley.persistence.transaction.CommitCounter.Position;
 import io.parley.persistence.transaction.DatabaseHealth;
 import io.parley.persistence.transaction.SettingRow;
 import io.parley.persistence.transaction.Transactions;
+import io.parley.replica.Changes;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManager;
@@ -31,6 +33,8 @@ public final class H2Transactions implements Transactions {
    */
   static final long RESERVED_BYTES = 64 << 20;
 
+  private static final Duration FLUSH_POLL = Duration.ofMillis(5);
+
   private final Transactions transactions;
   private final EmbeddedDatabase database;
   private final boolean forced;
@@ -44,6 +48,8 @@ public final class H2Transactions implements Transactions {
   private final AtomicBoolean unforced = new AtomicBoolean(true);
 
   private volatile @Nullable RedoFiles redo;
+
+  private volatile @Nullable DeferredAppends deferred;
 
   private volatile Runnable emptyRedo = () -> store(em -> {}, true);
 
@@ -80,8 +86,10 @@ public final class H2Transactions implements Transactions {
 
   /**
    * @param empty does the work of {@link #storeAndEmptyRedo}
+   * @param appends are flushed before each other transaction
    */
-  RedoFiles redo(Runnable empty) {
+  RedoFiles redo(Runnable empty, DeferredAppends appends) {
+    deferred = appends;
     emptyRedo = empty;
     RedoFiles files = new RedoFiles(database.redo(), forced);
     redo = files;
@@ -270,20 +278,76 @@ public final class H2Transactions implements Transactions {
     }
   }
 
+  /**
+   * Runs work alone, after a flush of the deferred appends. None is added meanwhile, so no reader
+   * waits for a long transaction or a store.
+   */
   void exclusively(Runnable work) {
+    lock();
     try {
-      if (!writing.tryLock(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-        throw new StoreException(
-            "Another transaction has kept the database for " + TIMEOUT.toSeconds() + " s", null);
+      DeferredAppends appends = deferred;
+      if (appends != null) {
+        appends.flush(transactions);
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new StoreException("Interrupted while another transaction was written", e);
-    }
-    try {
       work.run();
     } finally {
       writing.unlock();
     }
+  }
+
+  /** As {@link DeferredAppends#add}. */
+  boolean defer(DeferredAppends appends, Position before, Changes commit) {
+    lock();
+    try {
+      return appends.add(before, commit, transactions);
+    } finally {
+      writing.unlock();
+    }
+  }
+
+  /** Returns when this thread or another has flushed the appends. */
+  void flush(DeferredAppends appends) {
+    // Poll, because the holder of the lock flushes first, and may then keep it for long.
+    for (long polls = 0; !appends.isEmpty(); polls++) {
+      if (tryLock(FLUSH_POLL)) {
+        try {
+          appends.flush(transactions);
+          return;
+        } finally {
+          writing.unlock();
+        }
+      } else if (polls > TIMEOUT.dividedBy(FLUSH_POLL)) {
+        throw timedOut();
+      }
+    }
+  }
+
+  void drop(DeferredAppends appends) {
+    lock();
+    try {
+      appends.drop();
+    } finally {
+      writing.unlock();
+    }
+  }
+
+  private void lock() {
+    if (!tryLock(TIMEOUT)) {
+      throw timedOut();
+    }
+  }
+
+  private boolean tryLock(Duration timeout) {
+    try {
+      return writing.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StoreException("Interrupted while another transaction was written", e);
+    }
+  }
+
+  private static StoreException timedOut() {
+    return new StoreException(
+        "Another transaction has kept the database for " + TIMEOUT.toSeconds() + " s", null);
   }
 }

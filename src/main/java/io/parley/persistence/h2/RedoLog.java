@@ -1,10 +1,13 @@
 package io.parley.persistence.h2;
 
+import io.parley.merkle.Hash;
 import io.parley.persistence.transaction.CommitCounter;
 import io.parley.persistence.transaction.CommitCounter.Position;
+import io.parley.persistence.transaction.Deferred;
 import io.parley.persistence.transaction.Durability;
 import io.parley.persistence.transaction.SettingRow;
 import io.parley.persistence.transaction.Statements;
+import io.parley.replica.Changes;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManager;
@@ -28,9 +31,11 @@ import org.jspecify.annotations.Nullable;
  * the number of its last commit. That number shows which commits it lacks after a crash, or after
  * it closed itself and was reopened.
  *
+ * <p>A commit of entries alone goes only to this log at first; see {@link DeferredAppends}.
+ *
  * <p>The database also notes that a log is open, so a missing log is not taken for a clean stop.
  */
-public final class RedoLog implements Durability {
+public final class RedoLog implements Durability, Deferred {
   /** The maximum age of the log's records. */
   private static final long SHORTEN_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -53,6 +58,7 @@ public final class RedoLog implements Durability {
   private final H2Transactions database;
   private final RedoFiles files;
   private final BiConsumer<EntityManager, byte[]> redo;
+  private final DeferredAppends appends;
 
   /** Null after a failure, when the position is unknown. */
   private @Nullable Position position;
@@ -67,12 +73,17 @@ public final class RedoLog implements Durability {
 
   /**
    * @param redo replays a commit from its record
+   * @param tables writes the rows of deferred appends, on any thread
    */
   public RedoLog(
-      H2Transactions database, CommitCounter counter, BiConsumer<EntityManager, byte[]> redo) {
+      H2Transactions database,
+      CommitCounter counter,
+      BiConsumer<EntityManager, byte[]> redo,
+      BiConsumer<EntityManager, Changes> tables) {
     this.counter = counter;
     this.database = database;
-    this.files = database.redo(this::empty);
+    this.appends = new DeferredAppends(counter, tables);
+    this.files = database.redo(this::empty, appends);
     this.redo = redo;
     this.shortened = database.nanoTime();
   }
@@ -86,6 +97,7 @@ public final class RedoLog implements Durability {
     database.prepare();
     position = counter.recover(this::replay);
     replayed = true;
+    appends.caughtUp();
     // On a full disk, the database at least stays readable.
     if (database.hasRoom()) {
       begin();
@@ -164,16 +176,65 @@ public final class RedoLog implements Durability {
           work.accept(em);
           CommitCounter.advance(em, before);
         });
+    log(after, record);
+    counter.acknowledge(after);
+    appends.caughtUp();
+  }
+
+  @Override
+  public boolean defer(Changes commit, Supplier<byte[]> described) {
+    // A recovery would change what the record builds on.
+    if (position == null || !DeferredAppends.suits(commit)) {
+      return false;
+    }
+    byte[] record = described.get();
+    Position before = begin();
+    // Before the record, so that a store after the log's turn has all that the older file has.
+    if (!database.defer(appends, before, commit)) {
+      return false;
+    }
+    position = null;
+    Position after = before.next();
+    log(after, record);
+    counter.acknowledgeDeferred(after);
+    return true;
+  }
+
+  private void log(Position commit, byte[] record) {
     try {
-      files.append(after.number(), record);
+      files.append(commit.number(), record);
       if (database.forced()) {
         files.force();
       }
     } catch (IOException e) {
       throw failure(e);
     }
-    position = after;
-    counter.acknowledge(after);
+    position = commit;
+  }
+
+  @Override
+  public Deferred deferred() {
+    return this;
+  }
+
+  @Override
+  public void flush() {
+    database.flush(appends);
+  }
+
+  @Override
+  public void flushOrDrop() {
+    try {
+      flush();
+    } catch (RuntimeException e) {
+      // The replay brings them, or fails with the same cause.
+      database.drop(appends);
+    }
+  }
+
+  @Override
+  public boolean has(Hash identity) {
+    return appends.has(identity);
   }
 
   /** Prepares the files for another commit. A failure here commits nothing. */

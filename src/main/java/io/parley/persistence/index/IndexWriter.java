@@ -97,6 +97,24 @@ public final class IndexWriter {
     SourceRanges.add(em, entries);
   }
 
+  /** Whether these entries begin no stream. */
+  public boolean knowsStreams(List<Entry> entries) {
+    StreamCatalog known = catalog;
+    return known != null && entries.stream().allMatch(one -> known.number(one.stream()) != null);
+  }
+
+  /** Adds committed entries of known streams to the totals in memory, before they have rows. */
+  public void count(List<Entry> entries) {
+    Objects.requireNonNull(catalog).addBodies(entries);
+  }
+
+  /**
+   * Call it after {@link #write}, in place of {@link #committed}, for entries that were counted.
+   */
+  public void alreadyCounted() {
+    added.clear();
+  }
+
   /** Indexes the cut identities and the sources' numbers that cells hold. */
   public void cells(EntityManager em, List<NamedCell> removed, List<NamedCell> put) {
     JpaIdentityIndex.write(em, removed, put);

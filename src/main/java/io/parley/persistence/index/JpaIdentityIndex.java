@@ -84,6 +84,7 @@ record JpaIdentityIndex(Store store, IdentityPolicy policy, Reads reads, Origins
       Long[] some =
           Arrays.copyOfRange(all, from, Math.min(all.length, from + Identities.HASHES_AT_ONCE));
       reads
+          .withoutEntries()
           .read(
               "cut identities",
               em ->

@@ -229,7 +229,9 @@ public final class JpaLogIndex implements LogIndex {
   public Map<Hash, List<Location>> locate(Set<Hash> identities) {
     return identities.isEmpty()
         ? Map.of()
-        : reads.read("identities", em -> new Identities(em, origins).locate(identities));
+        : reads
+            .ofIdentities(identities)
+            .read("identities", em -> new Identities(em, origins).locate(identities));
   }
 
   @Override

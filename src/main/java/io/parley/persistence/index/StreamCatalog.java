@@ -2,6 +2,7 @@ package io.parley.persistence.index;
 
 import io.parley.persistence.log.OriginKey;
 import io.parley.persistence.transaction.Statements;
+import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.LogIndex.StreamSummary;
 import io.parley.replica.StreamPattern;
@@ -10,7 +11,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentNavigableMap;
@@ -65,15 +68,27 @@ final class StreamCatalog {
   private void add(String name, int number, StreamSummary added) {
     numbers.putIfAbsent(name, number);
     lastNumber = Math.max(lastNumber, number);
-    totals.merge(
-        name,
-        added,
-        (a, b) ->
-            new StreamSummary(
-                a.entries() + b.entries(),
-                a.bytes() + b.bytes(),
-                first(a, b),
-                Math.max(a.last(), b.last())));
+    totals.merge(name, added, StreamCatalog::sum);
+  }
+
+  /** Counts entries with bodies, in streams that have numbers. */
+  void addBodies(List<Entry> entries) {
+    Map<String, StreamSummary> added = new HashMap<>();
+    for (Entry entry : entries) {
+      added.merge(
+          entry.stream(),
+          new StreamSummary(1, entry.header().size(), entry.timestamp(), entry.timestamp()),
+          StreamCatalog::sum);
+    }
+    added.forEach((name, summary) -> totals.merge(name, summary, StreamCatalog::sum));
+  }
+
+  private static StreamSummary sum(StreamSummary a, StreamSummary b) {
+    return new StreamSummary(
+        a.entries() + b.entries(),
+        a.bytes() + b.bytes(),
+        first(a, b),
+        Math.max(a.last(), b.last()));
   }
 
   /** A stream without a body begins where it ends. */

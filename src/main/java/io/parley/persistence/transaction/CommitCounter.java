@@ -61,6 +61,10 @@ public final class CommitCounter {
   private final AtomicInteger recoveries = new AtomicInteger();
 
   private volatile long acknowledged;
+
+  /** The number that the tables must have. It is lower while appends are {@link Deferred}. */
+  private volatile long expected;
+
   private volatile boolean wentBack;
 
   /** Reports lost commits to {@code health}. */
@@ -80,11 +84,16 @@ public final class CommitCounter {
 
   /** Counts a commit, which fails unless the database is where the writer left it. */
   public static void advance(EntityManager em, Position from) {
+    advance(em, from, from.next());
+  }
+
+  /** Counts several commits. */
+  public static void advance(EntityManager em, Position from, Position to) {
     int updated =
         Statements.update(
             em,
             "update parley_setting set content = ? where name = ? and content = ?",
-            from.next().text(),
+            to.text(),
             SettingRow.COMMIT,
             from.text());
     if (updated != 1) {
@@ -96,8 +105,20 @@ public final class CommitCounter {
     }
   }
 
+  /** A commit is durable, and in the tables. */
   public void acknowledge(Position position) {
+    acknowledgeDeferred(position);
+    expect(position);
+  }
+
+  /** A commit is durable, and the tables get it later. */
+  public void acknowledgeDeferred(Position position) {
     acknowledged = position.number();
+  }
+
+  /** From now on, tables without this commit have gone back. */
+  public void expect(Position position) {
+    expected = position.number();
   }
 
   /** Keeps readers out during a recovery, and continues from the position that it returns. */
@@ -147,10 +168,10 @@ public final class CommitCounter {
     return found;
   }
 
-  /** Throws a {@link StoreException} unless the database has all acknowledged commits. */
+  /** Throws a {@link StoreException} unless the database has all expected commits. */
   public void check(EntityManager em) {
     // Read this before the query, because more commits may arrive meanwhile.
-    long last = acknowledged;
+    long last = expected;
     long number =
         SettingRow.content(em, SettingRow.COMMIT)
             .map(Position::parse)

@@ -1,5 +1,6 @@
 package io.parley.persistence.transaction;
 
+import io.parley.replica.Changes;
 import jakarta.persistence.EntityManager;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -19,6 +20,23 @@ public interface Durability {
    * @param record describes the commit, so that it can be replayed
    */
   void commit(Consumer<EntityManager> work, Supplier<byte[]> record);
+
+  /**
+   * Commits new entries and nothing else, and may leave their rows for later.
+   *
+   * @return false if nothing was done, and they need {@link #commit}
+   */
+  default boolean defer(Changes appends, Supplier<byte[]> record) {
+    return false;
+  }
+
+  /** What {@link #defer} has left for later. */
+  default Deferred deferred() {
+    return Deferred.NONE;
+  }
+
+  /** Leaves nothing deferred. Call it before {@link #recover}. */
+  default void flushOrDrop() {}
 
   /** Commits work that cannot be replayed, which may be slower. */
   void commit(Duration timeout, Consumer<EntityManager> work);

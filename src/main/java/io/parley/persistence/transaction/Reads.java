@@ -1,10 +1,12 @@
 package io.parley.persistence.transaction;
 
+import io.parley.merkle.Hash;
 import io.parley.replica.DamagedException;
 import io.parley.replica.StoreException;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -18,18 +20,35 @@ import org.jspecify.annotations.Nullable;
  * @param damage is told of damaged rows
  * @param prunings how many commits that remove bodies or entries have begun and ended: odd during
  *     one
+ * @param deferred is flushed before each read
  */
 public record Reads(
     EntityManagerFactory factory,
     @Nullable CommitCounter counter,
     Consumer<DamagedException> damage,
-    LongSupplier prunings) {
+    LongSupplier prunings,
+    Deferred deferred) {
   /** A reader at the start of a log may lose against several cuts in a row. */
   private static final int ATTEMPTS = 32;
 
   /** Uses a database that always has what was committed. */
   public Reads(EntityManagerFactory factory) {
-    this(factory, null, e -> {}, () -> 0);
+    this(factory, null, e -> {}, () -> 0, Deferred.NONE);
+  }
+
+  /** For tables that appends do not change, so that the reads need no flush. */
+  public Reads withoutEntries() {
+    return new Reads(factory, counter, damage, prunings, Deferred.NONE);
+  }
+
+  /** For the entries with these identities. Most appends repeat none, and need no flush. */
+  public Reads ofIdentities(Set<Hash> identities) {
+    for (Hash identity : identities) {
+      if (deferred.has(identity)) {
+        return this;
+      }
+    }
+    return withoutEntries();
   }
 
   /**
@@ -37,8 +56,11 @@ public record Reads(
    * io.parley.replica.StoreException}. A read that fails while a log is pruned runs again.
    */
   public <T> T read(String what, Function<EntityManager, T> read) {
-    try (EntityManager em = factory.createEntityManager()) {
-      return retrying(em, read);
+    try {
+      deferred.flush();
+      try (EntityManager em = factory.createEntityManager()) {
+        return retrying(em, read);
+      }
     } catch (DamagedException e) {
       damage.accept(e);
       throw e;

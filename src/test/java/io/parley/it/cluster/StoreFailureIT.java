@@ -56,8 +56,9 @@ public class StoreFailureIT extends ClusterTest {
         server,
         way,
         () -> {
-          checkRefused(node.call("POST", "/log/entries", NodeClient.JSON, "{\"id\":\"never\"}"));
+          // First, because an append needs only H2's redo log until a failure is known.
           checkRefused(node.call("POST", "/counters/" + counter + "/increments", null, null));
+          checkRefused(node.call("POST", "/log/entries", NodeClient.JSON, "{\"id\":\"never\"}"));
           checkRefused(node.call("PUT", "/registers/" + counter, "text/plain", "never"));
           eventually("its health says so", node::health, health -> health.status() == 503);
           eventually("so does the metric", () -> failure(node), List.of("1.0")::equals);
@@ -120,13 +121,13 @@ public class StoreFailureIT extends ClusterTest {
     // Repeated, because the pool's own check or a read may find the dead connections first.
     for (int i = 0; i < 3; i++) {
       readAtOnce(node);
-      // An append, because it reads nothing before its transaction.
+      // An append reads nothing before its transaction, and a large one is not deferred.
       withoutStore(
           server,
           "exclusive",
           () ->
               checkRefused(
-                  node.call("POST", "/log/entries", NodeClient.JSON, "{\"id\":\"never\"}")));
+                  node.call("POST", "/log/entries", "application/x-ndjson", "{}\n".repeat(512))));
       eventually("it takes writes again", () -> node.append("{\"id\":\"again\"}"), a -> true);
     }
     eventually("it opens new connections", () -> readAtOnce(node), Set.of(200)::equals);

@@ -224,7 +224,7 @@ class PageIT extends ClusterTest {
         wrong,
         "lock",
         () -> {
-          wrong.client().call("POST", "/log/entries", NodeClient.JSON, "{}").expect(503);
+          wrong.client().call("PUT", "/registers/locked", NodeClient.JSON, "{}").expect(503);
           page.see(wrong.name() + " is not ready: the store: ");
           cluster.client(0).append("{\"for\":\"all but one\"}");
           eventually(

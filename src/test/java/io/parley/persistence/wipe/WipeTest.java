@@ -55,6 +55,7 @@ class WipeTest {
     try (WipingNode node = new WipingNode(Address.h2(folder))) {
       node.fill();
       assertFalse(node.pending());
+      node.transactions.run(em -> {});
       // As a migration and a failed statement would.
       node.database.execute("create table old_entries as select * from parley_entry; checkpoint");
       node.database.execute("drop table old_entries");

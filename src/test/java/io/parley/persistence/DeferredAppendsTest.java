@@ -1,0 +1,241 @@
+package io.parley.persistence;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.Trials;
+import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.Identity;
+import io.parley.replica.NewEntry;
+import io.parley.replica.Replica;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.StoreException;
+import io.parley.replica.WriteBatch;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Appends whose rows H2 gets later are as durable and as visible as any other commit. */
+class DeferredAppendsTest {
+  private static final Origin OWN = new Origin("a", 1);
+
+  @TempDir private Path folder;
+
+  private Database database;
+  private JpaStore store;
+  private Replica replica;
+
+  @BeforeEach
+  void open() {
+    database = Database.h2(folder);
+    store = database.store();
+    replica = Replica.open("a", store, 1, Duration.ofSeconds(60), new SplittableRandom(1));
+  }
+
+  @AfterEach
+  void close() {
+    database.close();
+  }
+
+  private Entry append(String id) {
+    WriteBatch batch = replica.begin(0);
+    Entry entry =
+        batch.append(
+            new NewEntry(
+                "orders", "a/b", new byte[200], new EntryAttributes("k", Identity.of(id), null)));
+    store.write(batch.changes());
+    replica.install(batch);
+    return entry;
+  }
+
+  private void append(int count) {
+    for (int i = 0; i < count; i++) {
+      append("id" + replica.state().entries());
+    }
+  }
+
+  /** Behind the store's back, so that nothing is flushed. */
+  private long rows() throws SQLException {
+    try (Connection connection = database.connection();
+        Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("select count(*) from parley_entry")) {
+      row.next();
+      return row.getLong(1);
+    }
+  }
+
+  private List<Entry> entries() {
+    return store.entries(OWN, 0, replica.state().version(OWN), 9999, Long.MAX_VALUE);
+  }
+
+  private void assertNothingIsLost() {
+    ReplicaState before = replica.state();
+    replica.reload();
+    assertEquals(before, replica.state());
+    assertEquals(before.entries(), entries().size());
+    assertEquals(before.entries(), store.index().streams().get("orders").entries());
+    assertEquals(0, store.health().losses());
+  }
+
+  @Test
+  void aReadSeesWhatOnlyTheRedoLogHad() throws SQLException {
+    append(10);
+    assertEquals(1, rows(), "the first one begins a log and a stream");
+    assertEquals(10, store.index().streams().get("orders").entries());
+    assertEquals(10, entries().size());
+    assertEquals(10, rows());
+    assertEquals(10, store.index().streams().get("orders").entries());
+  }
+
+  @Test
+  void onlyTheLookupOfADeferredIdFlushes() throws SQLException {
+    append(1);
+    Hash deferred = append("again").header().identity();
+    assertEquals(Map.of(), store.index().locate(Set.of(Identity.of("new").hash("orders"))));
+    assertEquals(1, rows());
+    assertEquals(1, store.index().locate(Set.of(deferred)).get(deferred).get(0).sequence());
+  }
+
+  @Test
+  void i8FewAreDeferredAndNoneForLong() throws SQLException {
+    append(1200);
+    assertTrue(rows() >= 1200 - 512, rows() + " rows");
+    store.relieve();
+    assertEquals(1200, rows());
+  }
+
+  @Test
+  void i1TheyComeBackAfterAKill() {
+    append(300);
+    ReplicaState before = replica.state();
+    database.crash();
+    database.close();
+    open();
+    assertEquals(before, replica.state());
+    assertNothingIsLost();
+  }
+
+  @Test
+  void i1TheyAreInTheFileBeforeTheRedoLogGoes() {
+    append(10);
+    ReplicaState before = replica.state();
+    store.end();
+    assertFalse(Files.exists(folder.resolve("parley.redo")));
+    database.crash();
+    database.close();
+    open();
+    assertEquals(before, replica.state());
+  }
+
+  @Test
+  void afterAFailedFlushNothingIsReadOrWrittenUntilTheyAreReplayed() {
+    append(10);
+    database.execute("alter table parley_entry add constraint refuse check (version < 5)");
+    assertThrows(StoreException.class, this::entries);
+    database.execute("alter table parley_entry drop constraint refuse");
+    assertThrows(StoreException.class, this::entries);
+    assertThrows(StoreException.class, () -> store.index().locate(Set.of(Hash.sha256())));
+    assertThrows(StoreException.class, store::relieve);
+    assertThrows(StoreException.class, () -> append(1));
+    assertNothingIsLost();
+    append(10);
+    assertNothingIsLost();
+  }
+
+  @Test
+  void aFlushThatCannotBeginFailsOnlyItsRead() throws SQLException {
+    append(10);
+    try (Connection other = database.connection();
+        Statement statement = other.createStatement()) {
+      other.setAutoCommit(false);
+      statement.execute("update parley_setting set content = content");
+      assertThrows(StoreException.class, this::entries);
+      other.rollback();
+    }
+    assertEquals(10, entries().size());
+  }
+
+  @Test
+  void i1AppendsToADatabaseThatHasClosedItselfAreKept() {
+    append(10);
+    database.crash();
+    append(10);
+    assertNothingIsLost();
+  }
+
+  @Test
+  void readersAndStoresBesideTheWriterMissNothing() {
+    append(1);
+    AtomicReference<ReplicaState> published = new AtomicReference<>(replica.state());
+    AtomicBoolean done = new AtomicBoolean();
+    Runnable reader =
+        () -> {
+          while (!done.get()) {
+            long version = published.get().version(OWN);
+            assertEquals(1, store.entries(OWN, version - 1, version, 9, 9999).size());
+          }
+        };
+    Runnable storer =
+        () -> {
+          while (!done.get()) {
+            database.settings().put(Map.of("fanout", "5"));
+          }
+        };
+    List<CompletableFuture<Void>> others =
+        List.of(reader, reader, storer).stream()
+            .map(work -> CompletableFuture.runAsync(work, task -> new Thread(task).start()))
+            .toList();
+    try {
+      for (int i = 0; i < Trials.of(2_000); i++) {
+        append(2);
+        published.set(replica.state());
+      }
+    } finally {
+      done.set(true);
+    }
+    others.forEach(CompletableFuture::join);
+    database.crash();
+    assertNothingIsLost();
+  }
+
+  @Test
+  void anyOrderOfAppendsReadsStoresAndCrashesGivesWhatTheModelHas() {
+    ModelledStore both = new ModelledStore();
+    both.store = store;
+    List<Origin> origins = List.of(OWN, new Origin("b", 1), new Origin("c", 1));
+    both.append(OWN, 1).commit();
+    for (int step = 0; step < Trials.of(3_000); step++) {
+      switch (both.random.nextInt(60)) {
+        case 0 -> both.check();
+        case 1 -> store.relieve();
+        case 2 -> database.settings().put(Map.of("fanout", "5"));
+        case 3 -> {
+          database.crash();
+          assertEquals(both.model.load().origins(), store.load().origins());
+        }
+        default -> both.append(both.any(origins), 1 + both.random.nextInt(3)).commit();
+      }
+    }
+    both.check();
+  }
+}
