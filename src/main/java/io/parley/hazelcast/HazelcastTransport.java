@@ -23,10 +23,11 @@ import org.jspecify.annotations.Nullable;
  * Carries messages over topics of an embedded Hazelcast member. Pushes use a shared topic. Other
  * messages use one topic per node.
  *
- * <p>Sending never blocks and never throws; one task at a time encodes and publishes what gossip
- * sends, and another what transfers send. Each received message is decoded, checked and put in the
- * inbox of its kind, for {@link #drain} and {@link #drainTransfers}. All queues are bounded; drops
- * are counted by {@link DropReason}. Thread-safe.
+ * <p>Sending never throws. One task at a time encodes and publishes what gossip sends, and another
+ * what transfers send. A message that a write waits for goes out on the caller's thread if the task
+ * is idle, which saves a hand-off. Each received message is decoded, checked and put in the inbox
+ * of its kind, for {@link #drain} and {@link #drainTransfers}. All queues are bounded; drops are
+ * counted by {@link DropReason}. Thread-safe.
  */
 public final class HazelcastTransport implements Transport, TransferTransport, AutoCloseable {
 
@@ -36,6 +37,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   private final SendWindow window = new SendWindow();
   private final Members members;
   private final Inbox<Message> inbox;
+  private final PushBatcher batcher;
   private final OutboundQueue<QueuedMessage> outbox;
   private final TransferLane transfers;
   private final Receiver receiver;
@@ -77,7 +79,7 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
     this.keeper = new MemberKeeper(member, executor, this::listen);
     MessageAuthenticator seals = member.seals();
     this.publisher = new Publisher(settings, codec, members, window, keeper, seals);
-    PushBatcher batcher =
+    this.batcher =
         new PushBatcher(
             one -> publisher.publish(one, counters), LockSupport::parkNanos, System::nanoTime);
     this.outbox = new OutboundQueue<>(settings.outbox(), executor, batcher);
@@ -176,12 +178,14 @@ public final class HazelcastTransport implements Transport, TransferTransport, A
   }
 
   private void offer(QueuedMessage outgoing) {
-    DropReason dropped =
-        !maySend()
-            ? DropReason.NOT_RUNNING
-            : outbox.offer(outgoing, Message.ENVELOPE_BYTES + outgoing.message().weight());
-    if (dropped != null) {
-      counters.dropped(dropped);
+    Message message = outgoing.message();
+    if (!maySend()) {
+      counters.dropped(DropReason.NOT_RUNNING);
+    } else if (!batcher.isUrgent(message) || !outbox.sendHere(() -> batcher.send(outgoing))) {
+      DropReason dropped = outbox.offer(outgoing, Message.ENVELOPE_BYTES + message.weight());
+      if (dropped != null) {
+        counters.dropped(dropped);
+      }
     }
   }
 

@@ -3,6 +3,7 @@ package io.parley.hazelcast;
 import io.parley.concurrent.BoundedQueue;
 import io.parley.concurrent.QueueBounds;
 import io.parley.concurrent.SerialTask;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -39,6 +40,11 @@ final class OutboundQueue<T> {
     return null;
   }
 
+  /** Sends on the caller's thread, unless something is waiting or being sent. */
+  boolean sendHere(Runnable send) {
+    return queue.size() == 0 && task.runHere(send);
+  }
+
   private void send() {
     for (List<T> next = next(); !next.isEmpty(); next = next()) {
       sender.accept(next);
@@ -56,5 +62,6 @@ final class OutboundQueue<T> {
   /** Drops all queued and future messages. */
   void close() {
     queue.close();
+    task.stop(Duration.ZERO);
   }
 }

@@ -3,6 +3,7 @@ package io.parley.hazelcast;
 import io.parley.gossip.Ack;
 import io.parley.gossip.AckRequest;
 import io.parley.gossip.Acknowledgements;
+import io.parley.gossip.Message;
 import io.parley.gossip.PushMessage;
 import io.parley.replica.Limits;
 import java.time.Duration;
@@ -17,8 +18,9 @@ import java.util.function.LongSupplier;
 
 /**
  * Joins the pushes of a busy node, because each push costs every peer a commit. A single write is
- * sent at once. After a push of several writes the sender pauses, so that the next ones gather. It
- * does not pause while writes here or at a peer wait for acknowledgements. Messages stay in order.
+ * sent at once. After a push of several writes, or many pushes in quick succession, the sender
+ * pauses, so that the next ones gather. It does not pause while writes here or at a peer wait for
+ * acknowledgements. Messages stay in order.
  *
  * <p>Source: RFC 896, "The small-packet problem", with a timer in place of the acknowledgement.
  */
@@ -29,10 +31,26 @@ final class PushBatcher implements Consumer<List<QueuedMessage>> {
   /** Larger pushes save nothing more. This fits every allowed message size. */
   static final long FULL_BYTES = Limits.MIN_MESSAGE_BYTES / 2;
 
+  /** So many quick pushes of one write each suggest a single caller that writes in a loop. */
+  static final int MIN_STREAK = 16;
+
+  private static final int MAX_STREAK = 1024;
+
+  /** Hazelcast can block a sender beside a frozen member or a full queue. No writer may follow. */
+  private static final Duration SLOW_SEND = Duration.ofMillis(100);
+
+  private static final Duration SLOW_FOR = Duration.ofSeconds(5);
+
   private final Consumer<QueuedMessage> publisher;
   private final LongConsumer pause;
   private final LongSupplier nanoTime;
-  private long urgentUntil;
+  private volatile long urgentUntil;
+  private volatile long slowUntil;
+  private long lastPush;
+  private int streak;
+
+  /** Doubles while pauses gather nothing, as when the caller waits for each write at a peer. */
+  private int streakToPause = MIN_STREAK;
 
   /**
    * @param pause waits for this many nanoseconds
@@ -40,8 +58,34 @@ final class PushBatcher implements Consumer<List<QueuedMessage>> {
   PushBatcher(Consumer<QueuedMessage> publisher, LongConsumer pause, LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.urgentUntil = nanoTime.getAsLong();
+    this.slowUntil = urgentUntil;
     this.publisher = publisher;
     this.pause = pause;
+  }
+
+  /** Whether a write may be waiting for this message, and it is quick to send. Thread-safe. */
+  boolean isUrgent(Message message) {
+    return isAcknowledging()
+        && nanoTime.getAsLong() - slowUntil >= 0
+        && (message instanceof Ack
+            || (message instanceof PushMessage && message.weight() < FULL_BYTES));
+  }
+
+  private boolean isAcknowledging() {
+    return nanoTime.getAsLong() - urgentUntil < 0;
+  }
+
+  /** Sends one message, and never pauses. */
+  void send(QueuedMessage one) {
+    long before = nanoTime.getAsLong();
+    publisher.accept(one);
+    long now = nanoTime.getAsLong();
+    if (now - before > SLOW_SEND.toNanos()) {
+      slowUntil = now + SLOW_FOR.toNanos();
+    }
+    if (one.message() instanceof AckRequest || one.message() instanceof Ack) {
+      urgentUntil = now + 2 * Acknowledgements.RENEWAL.toNanos();
+    }
   }
 
   @Override
@@ -49,21 +93,32 @@ final class PushBatcher implements Consumer<List<QueuedMessage>> {
     boolean busy = false;
     long bytes = 0;
     for (QueuedMessage one : joined(waiting)) {
-      publisher.accept(one);
-      if (one.message() instanceof AckRequest || one.message() instanceof Ack) {
-        urgentUntil = nanoTime.getAsLong() + 2 * Acknowledgements.RENEWAL.toNanos();
-      }
-      busy |=
-          one.message() instanceof PushMessage push && push.delta().to() - push.delta().from() > 1;
+      send(one);
+      busy |= one.message() instanceof PushMessage push && expectsMore(push);
       bytes += one.message().weight();
     }
     // A pause must not limit how much can be sent.
     if (busy
-        && nanoTime.getAsLong() - urgentUntil >= 0
+        && !isAcknowledging()
         && bytes < FULL_BYTES
         && waiting.size() < OutboundQueue.AT_ONCE) {
       pause.accept(LINGER.toNanos());
     }
+  }
+
+  private boolean expectsMore(PushMessage push) {
+    long now = nanoTime.getAsLong();
+    streak = now - lastPush < LINGER.toNanos() / 2 ? streak + 1 : 1;
+    lastPush = now;
+    if (push.delta().to() - push.delta().from() > 1) {
+      streakToPause = MIN_STREAK;
+    } else if (streak >= streakToPause) {
+      streakToPause = Math.min(MAX_STREAK, 2 * streakToPause);
+    } else {
+      return false;
+    }
+    streak = 0;
+    return true;
   }
 
   private static Deque<QueuedMessage> joined(List<QueuedMessage> waiting) {

@@ -20,7 +20,6 @@ final class RetentionWorld extends StreamWorld {
   /** The time in the absence of a body that the network has withheld. */
   static final long INVENTED = 1;
 
-
   static final List<String> RETENTION_REACHED =
       List.of(
           "body ERASED",

@@ -1,7 +1,9 @@
 package io.parley.hazelcast;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.concurrent.QueueBounds;
 import java.util.ArrayDeque;
@@ -66,12 +68,22 @@ class OutboundQueueTest {
   }
 
   @Test
+  void aCallerSendsItselfOnlyIfThatOvertakesNothing() {
+    assertTrue(outbox.sendHere(() -> sent.add("a")));
+    outbox.offer("b", 1);
+    assertFalse(outbox.sendHere(() -> sent.add("too early")));
+    tasks.remove().run();
+    assertEquals(List.of("a", "b"), sent);
+  }
+
+  @Test
   void aClosedOneSendsNothingMore() {
     outbox.offer("a", 1);
     outbox.close();
 
     tasks.remove().run();
     assertEquals(DropReason.OUTBOX_FULL, outbox.offer("b", 1));
+    assertFalse(outbox.sendHere(() -> sent.add("c")));
     assertEquals(List.of(), sent);
   }
 }

@@ -1,9 +1,12 @@
 package io.parley.hazelcast;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
+import io.parley.gossip.Ack;
 import io.parley.gossip.AckRequest;
 import io.parley.gossip.PageMessage;
 import io.parley.gossip.PushMessage;
@@ -79,5 +82,47 @@ class PushBatcherTest {
     now += Duration.ofSeconds(5).toNanos();
     batcher.accept(List.of(push(2, 4, 10)));
     assertEquals(1, pauses.size());
+  }
+
+  private void pushOneByOne(int count, Duration gap) {
+    for (int i = 0; i < count; i++) {
+      now += gap.toNanos();
+      batcher.accept(List.of(push(sent.size(), sent.size() + 1, 10)));
+    }
+  }
+
+  @Test
+  void aCallerThatWritesInALoopGetsAPauseAndASlowOneNone() {
+    pushOneByOne(100, Duration.ofMillis(20));
+    assertEquals(List.of(), pauses);
+    pushOneByOne(PushBatcher.MIN_STREAK, Duration.ofMillis(1));
+    assertEquals(1, pauses.size());
+  }
+
+  @Test
+  void pausesThatGatherNothingBecomeRare() {
+    pushOneByOne(4_000, Duration.ofMillis(1));
+    assertEquals(8, pauses.size());
+
+    batcher.accept(List.of(push(4_000, 4_002, 10)));
+    pushOneByOne(PushBatcher.MIN_STREAK, Duration.ofMillis(1));
+    assertEquals(10, pauses.size(), "a pause that gathered writes starts the count again");
+  }
+
+  @Test
+  void afterASendThatBlockedNothingIsUrgentForAWhile() {
+    PushBatcher blocked = new PushBatcher(one -> now += 250_000_000, pauses::add, () -> now);
+    blocked.send(new QueuedMessage("n2", new AckRequest(OWN, VersionVector.EMPTY)));
+    assertFalse(blocked.isUrgent(push(0, 1, 10).message()));
+  }
+
+  @Test
+  void onlySmallMessagesThatWritesWaitForAreUrgent() {
+    assertFalse(batcher.isUrgent(push(0, 1, 10).message()));
+    batcher.send(new QueuedMessage("n2", new AckRequest(OWN, VersionVector.EMPTY)));
+    assertTrue(batcher.isUrgent(push(0, 1, 10).message()));
+    assertTrue(batcher.isUrgent(new Ack(OWN, VersionVector.EMPTY)));
+    assertFalse(batcher.isUrgent(push(0, 1, (int) PushBatcher.FULL_BYTES).message()));
+    assertFalse(batcher.isUrgent(new PageMessage(OWN, VersionVector.EMPTY, List.of(), false)));
   }
 }
