@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Appends of 200 bytes by the callers of one client to three nodes, beside plain HTTP and a stream of NATS JetStream with three replicas.
+# Appends of 200 bytes by the callers of one client to three nodes, beside plain HTTP and a stream of NATS JetStream with three replicas
+# and ids.
 #
 #   bash src/jmh/client.sh [seconds of warming, 90] [seconds of each measurement, 6]
 #

@@ -28,23 +28,36 @@ say_stolen() {
 }
 trap 'stop_all; rm -rf "$scratch"; say_stolen' EXIT
 
-start_nodes() { # more options for the run command
-  : > "$scratch/run.log"
-  mvn -B -Prun "$goal" -Dcluster.directory="$cluster" -Dparley.run.http.port=18080 -Dparley.run.management.port=19990 -Dparley.run.port.step=1 \
-    -Dparley.run.hazelcast.port=15701 "$@" > "$scratch/run.log" 2>&1 < /dev/null &
-  local command=$! i
+# Runs the run command of a checkout until the script ends, on ports that are higher by an offset.
+start_cluster() { # checkout goal folder log offset options…
+  local folder=$3 log=$4 offset=$5 command i
+  : > "$log"
+  mvn -B -f "$1/pom.xml" -Prun "$2" -Dcluster.directory="$folder" -Dparley.run.http.port=$((18080 + offset)) \
+    -Dparley.run.management.port=$((19990 + offset)) -Dparley.run.port.step=1 -Dparley.run.hazelcast.port=$((15701 + offset)) "${@:6}" \
+    > "$log" 2>&1 < /dev/null &
+  command=$!
   started+=("$command")
-  goal=exec:java@run-cluster
   for ((i = 0; ; i++)); do
-    if grep -q '^Stop:' "$scratch/run.log"; then return; fi
+    if grep -q '^Stop:' "$log"; then return; fi
     if ((i > 900)) || ! kill -0 "$command"; then
-      cat "$scratch/run.log" >&2
+      cat "$log" >&2
       exit 1
     fi
     sleep 1
   done
 }
 
-process_of() { # node
-  sed -n "s/^ *$1 .*(process \([0-9]*\).*/\1/p" "$scratch/run.log" | tail -n 1
+start_nodes() { # more options for the run command
+  start_cluster "$PWD" "$goal" "$cluster" "$scratch/run.log" 0 "$@"
+  goal=exec:java@run-cluster
+}
+
+process_of() { # node [log]
+  sed -n "s/^ *$1 .*(process \([0-9]*\).*/\1/p" "${2:-$scratch/run.log}" | tail -n 1
+}
+
+# Microseconds of processor time that three nodes have used. Needs Linux.
+used() { # [log]
+  for name in n1 n2 n3; do cat "/proc/$(process_of $name "$@")/stat"; done |
+    sed 's/.*) //' | awk -v ticks="$(getconf CLK_TCK)" '{ sum += $12 + $13 } END { printf "%.0f", sum * 1e6 / ticks }'
 }

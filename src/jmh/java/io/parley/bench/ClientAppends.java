@@ -10,11 +10,14 @@ import java.io.InputStreamReader;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -54,8 +57,8 @@ public final class ClientAppends {
       long warming = Long.parseLong(args[0]);
       long seconds = Long.parseLong(args[1]);
       // Many callers share so few requests that the code for a request would stay cold.
-      run(append, most, warming / 3);
-      run(append, 1, warming - warming / 3);
+      inFlight(log, most, warming / 2);
+      run(append, 1, warming - warming / 2);
       System.out.println("| Through | Callers | Appends/s | Median | 99th percentile |");
       System.out.println("| --- | ---: | ---: | ---: | ---: |");
       try (Socket socket = new Socket(nodes.get(0).getHost(), nodes.get(0).getPort())) {
@@ -66,6 +69,7 @@ public final class ClientAppends {
       for (int callers : CALLERS) {
         print("Client", append, callers, seconds);
       }
+      print("Client, asynchronous", most, seconds, inFlight(log, most, seconds));
       for (int callers : new int[] {1, most}) {
         print("Client, majority", () -> safe.append(PAYLOAD, Codec.text()), callers, seconds);
       }
@@ -74,7 +78,10 @@ public final class ClientAppends {
 
   private static void print(String name, Callable<?> append, int callers, long seconds)
       throws InterruptedException, ExecutionException {
-    long[] times = run(append, callers, seconds);
+    print(name, callers, seconds, run(append, callers, seconds));
+  }
+
+  private static void print(String name, int callers, long seconds, long[] times) {
     System.out.printf(
         "| %s | %d | %,d | %.1f ms | %.1f ms |%n",
         name,
@@ -117,6 +124,25 @@ public final class ClientAppends {
       }
       return in.skip(length);
     };
+  }
+
+  /** As {@link #run}, with one thread that keeps this many appends in flight. */
+  private static long[] inFlight(EventLog log, int count, long seconds)
+      throws InterruptedException, ExecutionException {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+    Queue<CompletableFuture<Long>> open = new ArrayDeque<>();
+    LongStream.Builder times = LongStream.builder();
+    while (System.nanoTime() - end < 0) {
+      long begun = System.nanoTime();
+      open.add(log.appendAsync(PAYLOAD, Codec.text()).thenApply(done -> System.nanoTime() - begun));
+      if (open.size() == count) {
+        times.add(open.remove().get());
+      }
+    }
+    for (CompletableFuture<Long> last : open) {
+      last.get();
+    }
+    return times.build().sorted().toArray();
   }
 
   /** Returns the latencies in nanoseconds, in ascending order. */

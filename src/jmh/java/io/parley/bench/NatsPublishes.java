@@ -9,23 +9,26 @@ import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures how many publishes NATS JetStream acknowledges, with three replicas in files and 256 in
- * flight. {@code src/jmh/client.sh} runs it from its source.
+ * Measures how many publishes NATS JetStream acknowledges, with three replicas in files, an id for
+ * each and 256 in flight. {@code src/jmh/client.sh} runs it from its source.
  *
  * <p>Source: NATS documentation, "Client Protocol" and "JetStream wire API Reference".
  */
 public final class NatsPublishes {
   private static final int IN_FLIGHT = 256;
   private static final int ATTEMPTS = 60;
-  private static final String PUBLISH = request("bench", "x".repeat(200));
+  private static final String PAYLOAD = "x".repeat(200);
   private static final String STREAM =
       "{\"name\":\"bench\",\"subjects\":[\"bench\"],\"storage\":\"file\",\"num_replicas\":3}";
 
   private final BufferedReader in;
   private final BufferedWriter out;
+  private final String client = UUID.randomUUID().toString();
+  private long published;
 
   private NatsPublishes(Socket socket) throws IOException {
     socket.setTcpNoDelay(true);
@@ -33,7 +36,7 @@ public final class NatsPublishes {
     in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
     out = new BufferedWriter(new OutputStreamWriter(socket.getOutputStream(), UTF_8));
     out.write(
-        "CONNECT {\"verbose\":false}\r\nSUB answers 1\r\n"
+        "CONNECT {\"verbose\":false,\"headers\":true}\r\nSUB answers 1\r\n"
             + request("$JS.API.STREAM.CREATE.bench", STREAM));
     awaitAnswer();
   }
@@ -48,7 +51,9 @@ public final class NatsPublishes {
       try (Socket socket =
           new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(args[0]))) {
         NatsPublishes nats = new NatsPublishes(socket);
-        nats.out.write(PUBLISH.repeat(IN_FLIGHT));
+        for (int i = 0; i < IN_FLIGHT; i++) {
+          nats.publish();
+        }
         nats.rate(Long.parseLong(args[1]));
         System.out.printf(
             "%nNATS JetStream, %d in flight: %,d/s%n",
@@ -68,12 +73,19 @@ public final class NatsPublishes {
     return "PUB " + subject + " answers " + body.length() + "\r\n" + body + "\r\n";
   }
 
+  private void publish() throws IOException {
+    String headers = "NATS/1.0\r\nNats-Msg-Id: " + client + "." + published++ + "\r\n\r\n";
+    int length = headers.length() + PAYLOAD.length();
+    out.write("HPUB bench answers " + headers.length() + " " + length + "\r\n");
+    out.write(headers + PAYLOAD + "\r\n");
+  }
+
   private long rate(long seconds) throws IOException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     long acknowledged = 0;
     for (; System.nanoTime() - end < 0; acknowledged++) {
       awaitAnswer();
-      out.write(PUBLISH);
+      publish();
     }
     return acknowledged / seconds;
   }
