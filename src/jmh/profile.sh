@@ -43,7 +43,7 @@ write_scripts
 for name in n1 n2; do
   # A JVM's first recording discards compiled code, so it begins before the warming.
   record $name warming
-  manage $name ':write-attribute(name=statistics-enabled,value=true)' > /dev/null
+  manage $name '/statistics=jdbc:write-attribute(name=statistics-enabled,value=true)' > /dev/null
 done
 warm "${1:-90}" "$scratch/append.lua" "$append" > /dev/null
 
