@@ -1,8 +1,8 @@
 package io.parley.gossip;
 
 /**
- * Port: carries messages, best effort. Never blocks and never throws; what cannot be sent is
- * dropped and counted.
+ * Port: carries messages, best effort. Never throws, and blocks only rarely and briefly; what
+ * cannot be sent is dropped and counted.
  */
 public interface Transport {
   /** Sends a message to one node. */
