@@ -30,6 +30,7 @@ final class CommitObserver implements WriterObserver {
     // First, because the sweep must not miss a commit.
     node.checkpoints.committed(changes);
     clusterUsers.committed(changes);
+    node.views.committed(changes);
     node.erasures.committed(changes);
     node.data.log().counts().committed(changes);
     node.data.retention().dropped().committed(changes);

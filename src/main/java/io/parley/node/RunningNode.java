@@ -28,6 +28,9 @@ import io.parley.node.group.PartitionStates;
 import io.parley.node.head.NodeHeads;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.retention.CleanerTask;
+import io.parley.node.view.DefinitionService;
+import io.parley.node.view.ViewTask;
+import io.parley.node.view.Views;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.ReplicationWaits;
 import io.parley.node.writer.Writer;
@@ -45,6 +48,7 @@ import io.parley.persistence.query.LogReader;
 import io.parley.persistence.query.NamedCellReader;
 import io.parley.persistence.transaction.Transactions;
 import io.parley.persistence.transaction.WipeMark;
+import io.parley.persistence.view.StoredViewRows;
 import io.parley.persistence.wipe.StoredMarks;
 import io.parley.replica.Replica;
 import io.parley.replica.Stamp;
@@ -97,6 +101,8 @@ final class RunningNode implements AutoCloseable {
   final NodeErasures erasures;
   final Verifier verifier;
   final NodeExports exports;
+  final Views views;
+  private final ViewTask viewTask;
   private final Integrity integrity;
   private final Components components;
 
@@ -227,6 +233,14 @@ final class RunningNode implements AutoCloseable {
     this.data =
         DataServices.of(
             settings, writer, store, store.index(), store.answers(), clock::time, archive.reader());
+    this.views =
+        new Views(
+            new DefinitionService(data.cells(), store, store.index()::generation),
+            writer,
+            store,
+            data.wholeLog(),
+            new StoredViewRows(store.reads()));
+    this.viewTask = new ViewTask(views, executor);
     this.checkpoints =
         new NodeCheckpoints(
             settings,
@@ -245,6 +259,7 @@ final class RunningNode implements AutoCloseable {
                 writer,
                 store,
                 data.wholeLog(),
+                views::hasApplied,
                 checkpoints.storage(),
                 database.wipe(),
                 new StoredMarks(store.reads(), database.notes()),
@@ -346,7 +361,8 @@ final class RunningNode implements AutoCloseable {
             .tick(backups::tick)
             .warnings(backups::warnings)
             .stop(backups::stop),
-        // It stops after the archive, which ends the reads that it may wait for.
+        // These two stop after the archive, which ends the reads that they may wait for.
+        new Component("views").tick(viewTask::tick).warnings(views::warnings).stop(viewTask::stop),
         new Component("erasures")
             .metrics(all -> NodeGauges.registerErasures(all, erasures::status, clock::time))
             .start(erasures::tick)

@@ -20,6 +20,7 @@ import io.parley.persistence.transaction.Reads;
 import io.parley.persistence.transaction.SettingRow;
 import io.parley.persistence.transaction.StoreFailure;
 import io.parley.persistence.transaction.Transactions;
+import io.parley.persistence.view.StoredViewRows;
 import io.parley.replica.Cell;
 import io.parley.replica.CellKind;
 import io.parley.replica.Changes;
@@ -339,13 +340,20 @@ public final class JpaStore implements Store {
   @Override
   public void reissue(Reissue reissue) {
     bounds.forgetTimestamps(reissue.restamping().state().origin());
-    commits.rewrite(em -> new SuffixWriter(em, origins, indexWriter).reissue(reissue));
-    summaries.clear();
+    rewrite(suffix -> suffix.reissue(reissue));
   }
 
   @Override
   public void truncate(Truncation truncation) {
-    commits.rewrite(em -> new SuffixWriter(em, origins, indexWriter).truncate(truncation));
+    rewrite(suffix -> suffix.truncate(truncation));
+  }
+
+  private void rewrite(Consumer<SuffixWriter> change) {
+    commits.rewrite(
+        em -> {
+          StoredViewRows.rewritten(em);
+          change.accept(new SuffixWriter(em, origins, indexWriter));
+        });
     summaries.clear();
   }
 

@@ -21,6 +21,9 @@ import io.parley.replica.OriginState;
 import io.parley.replica.Pruning;
 import io.parley.replica.Stamp;
 import io.parley.replica.Usage;
+import io.parley.view.index.Key;
+import io.parley.view.index.RowChanges;
+import io.parley.view.index.SortedRows;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -38,7 +41,10 @@ final class RedoRecord {
   /**
    * The first byte. A release must read all earlier formats, because a killed node leaves records.
    */
-  private static final int FORM = 4;
+  private static final int FORM = 5;
+
+  /** Ends before the rows of views. Commits without those still have it. */
+  private static final int FORM_WITHOUT_VIEWS = 4;
 
   /** Has no prunings, absences, body changes or cuts. */
   private static final int FORM_WITHOUT_PRUNING = 3;
@@ -97,7 +103,8 @@ final class RedoRecord {
   private record Output(DataOutputStream out) {
     void commit(Commit commit, CommittedState before) throws IOException {
       Changes changes = commit.changes();
-      out.write(FORM);
+      List<RowChanges> views = changes.attached(RowChanges.class);
+      out.write(views.isEmpty() ? FORM_WITHOUT_VIEWS : FORM);
       out.writeUTF(changes.current().toString());
       all(
           changes.origins(),
@@ -146,6 +153,21 @@ final class RedoRecord {
       all(changes.attached(LocalRecord.class), this::record);
       all(changes.attached(BodyChange.class), change -> entry(change.entry()));
       all(changes.attached(LogStart.class), start -> bytes(start.encode()));
+      if (!views.isEmpty()) {
+        all(views, this::viewRows);
+      }
+    }
+
+    private void viewRows(RowChanges rows) throws IOException {
+      for (List<SortedRows.Row> some : List.of(rows.inserted(), rows.updated())) {
+        all(
+            some,
+            row -> {
+              bytes(row.key().bytes());
+              bytes(row.content());
+            });
+      }
+      all(rows.deleted(), key -> bytes(key.bytes()));
     }
 
     private void entry(Entry entry) throws IOException {
@@ -226,7 +248,19 @@ final class RedoRecord {
         attachments.addAll(all(() -> new BodyChange(entry(form))));
         attachments.addAll(all(() -> LogStart.decode(bytes())));
       }
+      if (form > FORM_WITHOUT_VIEWS) {
+        attachments.addAll(
+            all(() -> new RowChanges(all(this::viewRow), all(this::viewRow), all(this::viewKey))));
+      }
       return attachments;
+    }
+
+    private SortedRows.Row viewRow() throws IOException {
+      return new SortedRows.Row(viewKey(), bytes());
+    }
+
+    private Key viewKey() throws IOException {
+      return new Key(bytes());
     }
 
     private LocalRecord record() throws IOException {

@@ -1,5 +1,6 @@
 package io.parley.replica;
 
+import io.parley.replica.internal.DefinitionKind;
 import io.parley.replica.internal.KindTraits;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,8 @@ public final class CellKinds {
           OwnerCell.BEHAVIOR,
           MovedCell.BEHAVIOR,
           StartCell.BEHAVIOR,
-          SourceCell.BEHAVIOR);
+          SourceCell.BEHAVIOR,
+          DefinitionCell.BEHAVIOR);
 
   public static final List<CellKind<?>> ALL =
       BEHAVIORS.stream().<CellKind<?>>map(KindBehavior::kind).toList();
@@ -53,6 +55,13 @@ public final class CellKinds {
   /** What a kind declares for Parley's other packages. Programs cannot use the result's type. */
   public static KindTraits<NamedCell> traits(CellKind<?> kind) {
     return behavior(kind);
+  }
+
+  /**
+   * The cells of definitions, for Parley's other packages. Programs cannot use the result's type.
+   */
+  public static DefinitionKind<CellKind<?>, NamedCell, Stamp> definitions() {
+    return DefinitionCell.ACCESS;
   }
 
   /** The behavior of a cell's kind. Pass it only cells of that kind. */

@@ -25,6 +25,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -36,6 +37,7 @@ public final class NodeErasures {
   /**
    * What it needs from the rest of the node.
    *
+   * @param views whether no view has a row that an erasure covers
    * @param postgres whether the database's files need {@code wipe.sql}
    * @param minNodes the number of nodes to assume while no peer is known
    */
@@ -43,6 +45,7 @@ public final class NodeErasures {
       Writer writer,
       JpaStore store,
       WholeLog log,
+      Predicate<ErasureCell> views,
       StateStorage states,
       Wipe wipe,
       Marks marks,
@@ -100,6 +103,7 @@ public final class NodeErasures {
                 "The node is dropping the bodies.",
                 one -> parts.store().erasable(one, 1).isEmpty()),
             errors,
+            ErasureStep.until("views", "The node is removing the rows of views.", parts.views()),
             ErasureStep.pass(
                 "states", "The node is deleting discarded states.", parts.states()::sweepAll),
             ErasureStep.pass(

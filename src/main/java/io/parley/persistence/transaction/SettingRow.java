@@ -27,6 +27,9 @@ public class SettingRow {
   /** Present from the start of a {@code RedoLog} to its clean end. */
   public static final String REDO_OPEN = "redo.open";
 
+  /** How often the end of a log was removed or moved. */
+  public static final String REWRITES = "log.rewrites";
+
   /** The {@link PostgresLease}. */
   static final String LEASE = "node.lease";
 
@@ -43,6 +46,7 @@ public class SettingRow {
           COMMIT,
           STORED,
           REDO_OPEN,
+          REWRITES,
           LEASE,
           WIPE_REQUESTS,
           WIPE_FILES);

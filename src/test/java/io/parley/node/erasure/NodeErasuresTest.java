@@ -79,6 +79,7 @@ class NodeErasuresTest {
                   member.writer,
                   store,
                   data.wholeLog(),
+                  erasure -> true,
                   storage,
                   wipe,
                   new StoredMarks(store.reads(), transactions),

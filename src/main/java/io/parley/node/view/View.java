@@ -1,0 +1,214 @@
+package io.parley.node.view;
+
+import io.parley.crdt.InvalidInputException;
+import io.parley.crdt.VersionVector;
+import io.parley.node.error.ReplicationException;
+import io.parley.replica.internal.Definition;
+import io.parley.view.ViewDefinition;
+import io.parley.view.index.Counts;
+import io.parley.view.index.Indexer;
+import io.parley.view.index.RemovalSet;
+import io.parley.view.index.ViewReader;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One definition of a view at this node. A reader brings the view up to date itself, so it sees
+ * every write that the node had when it asked. Thread-safe.
+ */
+public final class View {
+  private static final System.Logger LOG = System.getLogger(View.class.getName());
+
+  /** How long a reader works on the view, or waits for another thread that does. */
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  /**
+   * A query's result.
+   *
+   * @param partial whether the view had not reached the end of the log
+   */
+  public record Result<T>(T value, boolean partial) {}
+
+  private record Served(ViewDefinition definition, Indexer indexer) {}
+
+  private final Definition stored;
+  private final Indexer.Source source;
+  private final @Nullable Served served;
+  private final Lock stepping = new ReentrantLock(true);
+  private volatile boolean filled;
+  private volatile @Nullable String problem;
+
+  /** Where the background work is going. A moving target would let one busy log starve others. */
+  private @Nullable VersionVector goal;
+
+  View(Definition stored, Indexer.Source source) {
+    this.stored = stored;
+    this.source = source;
+    Served readable = null;
+    try {
+      ViewDefinition definition = ViewDefinition.parse(stored.json());
+      readable = new Served(definition, new Indexer(name(), stored.time(), definition, source));
+    } catch (InvalidInputException e) {
+      problem = "This node cannot read the definition, and may need an upgrade: " + e.getMessage();
+    }
+    this.served = readable;
+  }
+
+  public String name() {
+    return stored.name();
+  }
+
+  /** The definition as it is replicated. */
+  public Definition stored() {
+    return stored;
+  }
+
+  /** Whether this release can read the definition. */
+  public boolean isServed() {
+    return served != null;
+  }
+
+  /** Throws a {@link ReplicationException} unless it {@link #isServed}. */
+  public ViewDefinition definition() {
+    return served().definition();
+  }
+
+  private Served served() {
+    if (served == null) {
+      throw new ReplicationException(about(problem));
+    }
+    return served;
+  }
+
+  private String about(@Nullable String what) {
+    return "view \"" + name() + "\": " + what;
+  }
+
+  /**
+   * Runs a query. It may block for seconds, so the writer must not call it.
+   *
+   * @param partial whether to answer from what is read so far, instead of failing
+   * @throws ViewBehindException if the view does not reach the end of the log in time
+   */
+  public <T> Result<T> read(boolean partial, Function<ViewReader, T> query) {
+    Indexer indexer = served().indexer();
+    VersionVector target = source.state().get().version();
+    RemovalSet.Erasures erasures = source.removals().get().erasures();
+    boolean complete = catchUp(target, partial && !filled ? Duration.ofSeconds(1) : CATCH_UP);
+    // A partial result may lack entries, but must not show erased ones.
+    if (complete || (partial && indexer.hasApplied(erasures))) {
+      ViewReader reader = indexer.reader().orElseThrow(this::behind);
+      T value = query.apply(reader);
+      if (reader.isCurrent()) {
+        return new Result<>(value, !complete);
+      }
+    }
+    throw behind();
+  }
+
+  private ViewBehindException behind() {
+    ViewStatus now = status(stream -> false);
+    return new ViewBehindException(
+        about(
+            now.problem() != null
+                ? "it cannot follow the log. " + now.problem()
+                : "it has read %d %% of the log; try again in a moment"
+                    .formatted((int) (100 * now.progress()))));
+  }
+
+  private boolean catchUp(VersionVector target, Duration timeout) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    Indexer.Step step = Indexer.Step.MORE;
+    for (long left = timeout.toNanos();
+        step == Indexer.Step.MORE && left > 0;
+        left = deadline - System.nanoTime()) {
+      step = step(target, left);
+    }
+    return step == Indexer.Step.DONE;
+  }
+
+  /** Takes one step of the background work, and returns whether more is due at once. */
+  boolean advance() {
+    VersionVector target = goal == null ? source.state().get().version() : goal;
+    Indexer.Step step = step(target, CATCH_UP.toNanos());
+    goal = step == Indexer.Step.MORE ? target : null;
+    return step == Indexer.Step.MORE;
+  }
+
+  private Indexer.Step step(VersionVector target, long waitNanos) {
+    try {
+      if (served == null || !stepping.tryLock(waitNanos, TimeUnit.NANOSECONDS)) {
+        return Indexer.Step.WAITING;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Indexer.Step.WAITING;
+    }
+    try {
+      Indexer.Step step = served.indexer().step(target);
+      filled |= step == Indexer.Step.DONE;
+      problem = null;
+      return step;
+    } catch (RuntimeException e) {
+      failed(e);
+      return Indexer.Step.WAITING;
+    } finally {
+      stepping.unlock();
+    }
+  }
+
+  private void failed(RuntimeException e) {
+    String cause = e.getMessage() == null ? e.toString() : e.getMessage();
+    if (problem == null) {
+      // A node that is joining or stopping takes no commit, which is no fault.
+      LOG.log(
+          e instanceof ReplicationException
+              ? System.Logger.Level.DEBUG
+              : System.Logger.Level.WARNING,
+          about("a step has failed, and will be tried again: " + cause),
+          e);
+    }
+    problem = cause;
+  }
+
+  /** Ends its work, because its definition was replaced or deleted. */
+  void retire() {
+    if (served != null) {
+      served.indexer().retire();
+    }
+  }
+
+  /** Whether the view has no row that these erasures cover. */
+  boolean hasApplied(RemovalSet.Erasures erasures) {
+    return served == null || served.indexer().hasApplied(erasures);
+  }
+
+  Optional<String> warning() {
+    return Optional.ofNullable(problem).map(this::about);
+  }
+
+  /**
+   * Costs no query.
+   *
+   * @param streams those whose entries are counted
+   */
+  public ViewStatus status(Predicate<String> streams) {
+    VersionVector log = source.state().get().version();
+    long all = VersionVector.EMPTY.lacks(log);
+    long lag = served == null ? all : served.indexer().cursor().lacks(log);
+    String failure = problem;
+    ViewStatus.State working = filled ? ViewStatus.State.READY : ViewStatus.State.FILLING;
+    return new ViewStatus(
+        failure == null ? working : ViewStatus.State.FAILING,
+        lag,
+        all == 0 ? 1 : 1 - (double) lag / all,
+        served == null ? Counts.NONE : served.indexer().counts(streams),
+        failure);
+  }
+}

@@ -1,0 +1,38 @@
+package io.parley.node.view;
+
+import io.parley.concurrent.SerialTask;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+
+/** Advances the views in the background. Thread-safe. */
+public final class ViewTask {
+  private static final System.Logger LOG = System.getLogger(ViewTask.class.getName());
+
+  private final Views views;
+  private final SerialTask task;
+
+  public ViewTask(Views views, Executor executor) {
+    this.views = views;
+    // Readiness reports an unavailable store, and a view reports its own failures.
+    this.task =
+        new SerialTask(
+            executor,
+            this::run,
+            e -> LOG.log(System.Logger.Level.DEBUG, "The views will be advanced again", e));
+  }
+
+  private void run() {
+    if (views.advance()) {
+      task.ask();
+    }
+  }
+
+  /** Call it once a second; never waits. A second's entries share their commits and sums. */
+  public void tick() {
+    task.ask();
+  }
+
+  public void stop(Duration deadline) {
+    task.stop(deadline);
+  }
+}

@@ -1,0 +1,207 @@
+package io.parley.node.view;
+
+import io.parley.concurrent.CachedCells;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.state.WholeLog;
+import io.parley.node.writer.Write;
+import io.parley.node.writer.Writes;
+import io.parley.replica.Changes;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.Store;
+import io.parley.replica.internal.Definition;
+import io.parley.view.ViewDefinition;
+import io.parley.view.ViewLimits;
+import io.parley.view.index.Directory;
+import io.parley.view.index.Indexer;
+import io.parley.view.index.RemovalSet;
+import io.parley.view.index.RowChanges;
+import io.parley.view.index.SortedRows;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The views of one node. It has no thread of its own. Thread-safe. */
+public final class Views {
+  /** The kind of a view's {@link Definition}. */
+  public static final String KIND = "view";
+
+  /** What a pass found: no rows at all under these definitions, or none of these erasures. */
+  private record Cleared(@Nullable List<Definition> withoutViews, RemovalSet.Erasures erasures) {}
+
+  private final DefinitionService definitions;
+  private final Writes writer;
+  private final LongSupplier generation;
+  private final CachedCells<ErasureCell, RemovalSet.Erasures> erasures;
+  private final CachedCells<ExpiryCell, RemovalSet.Expiries> expiries;
+  private final Indexer.Source source;
+
+  /** The list from which {@link #views} were made. */
+  private volatile @Nullable List<Definition> known;
+
+  private volatile Map<String, View> views = Map.of();
+  private volatile Cleared cleared = new Cleared(null, RemovalSet.Erasures.NONE);
+
+  /** The definitions for which the directory was last put in order. For {@link #advance} alone. */
+  private @Nullable List<Definition> retained;
+
+  /** Reads nothing before its first use. Pass it every commit. */
+  public Views(
+      DefinitionService definitions, Writes writer, Store store, WholeLog log, SortedRows rows) {
+    this.definitions = definitions;
+    this.writer = writer;
+    this.generation = log.local()::generation;
+    this.erasures =
+        new CachedCells<>(store, generation, ErasureCell.KIND, RemovalSet.Erasures::new);
+    this.expiries = new CachedCells<>(store, generation, ExpiryCell.KIND, RemovalSet.Expiries::new);
+    this.source =
+        new Indexer.Source(
+            rows,
+            new Directory(rows, generation, this::commit),
+            log.index(),
+            writer::state,
+            () -> new RemovalSet(erasures.get(), expiries.get()));
+  }
+
+  /** Takes note of a commit, without blocking. */
+  public void committed(Changes changes) {
+    definitions.committed(changes);
+    erasures.committed(changes);
+    expiries.committed(changes);
+  }
+
+  private void commit(RowChanges changes, long readIn) {
+    try {
+      writer
+          .submit(
+              batch -> {
+                if (generation.getAsLong() != readIn) {
+                  throw new ReplicationException("The store was reloaded during a step of a view");
+                }
+                batch.attach(changes);
+                return true;
+              },
+              changes.weight())
+          .join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
+  /** Creates or replaces a view. A changed one is built again. */
+  public Write<DefinitionService.Stored> defining(String name, ViewDefinition definition) {
+    return definitions.putting(KIND, name, definition.json().toString(), ViewLimits.VIEWS);
+  }
+
+  public Write<Definition> deleting(String name) {
+    return definitions.deleting(KIND, name);
+  }
+
+  /** By name. It may read the store. */
+  public List<View> all() {
+    refresh();
+    return known();
+  }
+
+  /** As of the last pass or request, without reading the store. */
+  public List<View> known() {
+    return List.copyOf(views.values());
+  }
+
+  /** Throws an {@link io.parley.node.error.UnknownNameException} if there is none. */
+  public View get(String name) {
+    refresh();
+    View view = views.get(name);
+    if (view == null) {
+      throw DefinitionService.unknown(KIND, name);
+    }
+    return view;
+  }
+
+  private synchronized List<Definition> refresh() {
+    List<Definition> now = definitions.all();
+    if (!isSame(now, known)) {
+      Map<String, View> next = new LinkedHashMap<>();
+      for (Definition one : now) {
+        if (one.kind().equals(KIND)) {
+          View present = views.get(one.name());
+          next.put(
+              one.name(),
+              present != null && present.stored().equals(one) ? present : new View(one, source));
+        }
+      }
+      views.values().stream().filter(view -> !next.containsValue(view)).forEach(View::retire);
+      views = next;
+      known = now;
+    }
+    return now;
+  }
+
+  /** The list is read anew when the store is reloaded, whose rows may then be other ones too. */
+  @SuppressWarnings("ReferenceEquality")
+  private static boolean isSame(List<Definition> one, @Nullable List<Definition> other) {
+    return one == other;
+  }
+
+  /**
+   * Takes one step for each view, and deletes some rows of former ones. Only one thread at a time
+   * may call it. Without views it costs no query.
+   *
+   * @return whether more is due at once
+   */
+  public boolean advance() {
+    List<Definition> now = refresh();
+    if (isSame(now, cleared.withoutViews())) {
+      return false;
+    }
+    List<View> all = known();
+    RemovalSet.Erasures due = all.isEmpty() ? RemovalSet.Erasures.NONE : erasures.get();
+    if (!isSame(now, retained)) {
+      source.directory().retain(this::servedNames);
+      retained = now;
+    }
+    boolean more = false;
+    for (View view : all) {
+      more |= view.advance();
+    }
+    // In this order, because a view that is built again leaves its rows to the sweep.
+    boolean applied = all.stream().allMatch(view -> view.hasApplied(due));
+    if (source.directory().sweep()) {
+      return true;
+    }
+    if (applied) {
+      cleared = new Cleared(all.isEmpty() ? now : null, due);
+    }
+    return more;
+  }
+
+  private Set<String> servedNames() {
+    return known().stream().filter(View::isServed).map(View::name).collect(Collectors.toSet());
+  }
+
+  /** Whether no row that the erasure covers is stored any more, nor can be. */
+  public boolean hasApplied(ErasureCell erasure) {
+    Cleared last = cleared;
+    return last.erasures().has(erasure) || isSame(definitions.all(), last.withoutViews());
+  }
+
+  /** The definitions that this node cannot serve. It does not read the store. */
+  public List<String> warnings() {
+    Stream<String> unknown =
+        Stream.ofNullable(known)
+            .flatMap(List::stream)
+            .filter(one -> !one.kind().equals(KIND))
+            .map(
+                one ->
+                    "%s \"%s\": this node does not know such definitions, and needs an upgrade"
+                        .formatted(one.kind(), one.name()));
+    return Stream.concat(known().stream().flatMap(view -> view.warning().stream()), unknown)
+        .toList();
+  }
+}

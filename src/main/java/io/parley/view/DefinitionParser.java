@@ -1,0 +1,193 @@
+package io.parley.view;
+
+import io.parley.crdt.InvalidInputException;
+import io.parley.replica.StreamPattern;
+import io.parley.view.ViewDefinition.Condition;
+import io.parley.view.ViewDefinition.Field;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a {@link ViewDefinition}. Each error names the field. */
+final class DefinitionParser {
+  private static final List<String> KNOWN =
+      List.of("streams", "where", "time", "zone", "key", "fields", "values");
+
+  /** Queries and the columns of CSV use these beside the names of fields and values. */
+  private static final List<String> RESERVED =
+      List.of("key", "stream", "site", "start", "end", "time", "origin", "sequence", "payload");
+
+  private static final List<String> KINDS =
+      Arrays.stream(Measure.Kind.values()).map(Measure.Kind::label).toList();
+  private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,62}");
+  private static final String OPTIONAL = "optional";
+
+  private DefinitionParser() {}
+
+  static ViewDefinition parse(String json) {
+    Map<String, @Nullable Object> all;
+    try {
+      all = members("definition", JsonTree.parse(json), Integer.MAX_VALUE);
+    } catch (UnreadableException e) {
+      throw new InvalidInputException("definition: " + e.getMessage(), e);
+    }
+    for (String name : all.keySet()) {
+      if (!KNOWN.contains(name)) {
+        throw new InvalidInputException(
+            "field %s: unknown, want only %s".formatted(JsonTree.shown(name), KNOWN));
+      }
+    }
+    List<Field> fields = fields(all.get("fields"));
+    return new ViewDefinition(
+        streams(all.get("streams")),
+        conditions(all.get("where")),
+        all.get("time") == null ? null : pointer("time", all.get("time")),
+        zone(all.get("zone")),
+        all.get("key") == null ? null : pointer("key", all.get("key")),
+        fields,
+        measures(all.get("values"), fields));
+  }
+
+  private static List<StreamPattern> streams(@Nullable Object value) {
+    List<StreamPattern> patterns = new ArrayList<>();
+    for (String text : texts("streams", value, ViewLimits.STREAMS, "names or patterns")) {
+      try {
+        patterns.add(new StreamPattern(text));
+      } catch (InvalidInputException e) {
+        throw new InvalidInputException("streams: " + e.getMessage().replace("stream: ", ""), e);
+      }
+    }
+    return List.copyOf(patterns);
+  }
+
+  private static List<Condition> conditions(@Nullable Object value) {
+    List<Condition> conditions = new ArrayList<>();
+    members("where", value, ViewLimits.CONDITIONS)
+        .forEach(
+            (path, anyOf) ->
+                conditions.add(
+                    new Condition(
+                        pointer("where", path),
+                        texts("where." + path, anyOf, ViewLimits.ELEMENTS, "values"))));
+    return List.copyOf(conditions);
+  }
+
+  private static ZoneId zone(@Nullable Object value) {
+    try {
+      return ZoneId.of(value == null ? "UTC" : value.toString());
+    } catch (DateTimeException e) {
+      throw wrong("zone", value, "a time zone such as Europe/Berlin or UTC");
+    }
+  }
+
+  private static List<Field> fields(@Nullable Object value) {
+    List<Field> fields = new ArrayList<>();
+    members("fields", value, ViewLimits.FIELDS)
+        .forEach(
+            (name, path) ->
+                fields.add(new Field(name("fields", name), pointer("fields." + name, path))));
+    return List.copyOf(fields);
+  }
+
+  private static List<Measure> measures(@Nullable Object value, List<Field> fields) {
+    Map<String, @Nullable Object> all = members("values", value, ViewLimits.VALUES);
+    if (all.isEmpty()) {
+      all.put("count", Map.of("count", true));
+    }
+    List<Measure> measures = new ArrayList<>();
+    all.forEach(
+        (name, how) -> {
+          if (fields.stream().anyMatch(field -> field.name().equals(name))) {
+            throw wrong("values", name, "a name that no field has");
+          }
+          measures.add(measure(name("values", name), how));
+        });
+    return List.copyOf(measures);
+  }
+
+  private static Measure measure(String name, @Nullable Object value) {
+    String field = "values." + name;
+    if (!(value instanceof Map)) {
+      throw wrong(field, value, "an object such as {\"sum\":\"/amount\"} or {\"count\":true}");
+    }
+    Map<String, @Nullable Object> how = members(field, value, Integer.MAX_VALUE);
+    Object optional = how.remove(OPTIONAL);
+    if (optional != null && !(optional instanceof Boolean)) {
+      throw wrong(field + "." + OPTIONAL, optional, "true or false");
+    }
+    if (how.size() != 1 || !KINDS.containsAll(how.keySet())) {
+      throw new InvalidInputException(
+          "%s: got %s, want exactly one of %s"
+              .formatted(field, how.keySet().stream().map(JsonTree::shown).toList(), KINDS));
+    }
+    String label = how.keySet().iterator().next();
+    Measure.Kind kind = Measure.Kind.values()[KINDS.indexOf(label)];
+    if (kind != Measure.Kind.COUNT) {
+      return new Measure(
+          name, kind, pointer(field + "." + label, how.get(label)), Boolean.TRUE.equals(optional));
+    }
+    if (!Boolean.TRUE.equals(how.get(label))) {
+      throw wrong(field + "." + label, how.get(label), "true");
+    }
+    return new Measure(name, kind, null, false);
+  }
+
+  private static String name(String field, String name) {
+    if (!NAME.matcher(name).matches()) {
+      throw wrong(field, name, "a name of up to 63 of A-Z a-z 0-9 _ -, beginning with a letter");
+    }
+    if (RESERVED.contains(name)) {
+      throw wrong(field, name, "a name other than " + RESERVED);
+    }
+    return name;
+  }
+
+  private static Pointer pointer(String field, @Nullable Object value) {
+    return (value instanceof String text ? Pointer.parse(text) : Optional.<Pointer>empty())
+        .orElseThrow(() -> wrong(field, value, "a JSON Pointer such as /data/amount"));
+  }
+
+  /** An absent object counts as an empty one. */
+  private static Map<String, @Nullable Object> members(
+      String field, @Nullable Object value, int max) {
+    Map<String, @Nullable Object> members = new LinkedHashMap<>();
+    if (value instanceof Map<?, ?> object) {
+      object.forEach((name, member) -> members.put(String.valueOf(name), member));
+    } else if (value != null) {
+      throw wrong(field, value, "an object");
+    }
+    if (members.size() > max) {
+      throw new InvalidInputException(
+          "%s: got %d, want at most %d".formatted(field, members.size(), max));
+    }
+    return members;
+  }
+
+  /** A single value counts as an array of one. */
+  private static List<String> texts(String field, @Nullable Object value, int max, String what) {
+    List<?> items = value instanceof List<?> array ? array : Collections.singletonList(value);
+    if (items.isEmpty() || items.size() > max) {
+      throw new InvalidInputException(
+          "%s: got %d %s, want 1 to %d".formatted(field, items.size(), what, max));
+    }
+    for (Object item : items) {
+      if (!JsonTree.isScalar(item)) {
+        throw wrong(field, item, "an array of " + what);
+      }
+    }
+    return items.stream().map(String::valueOf).distinct().toList();
+  }
+
+  private static InvalidInputException wrong(String field, @Nullable Object got, String want) {
+    return new InvalidInputException(
+        "%s: got %s, want %s".formatted(field, JsonTree.shown(got), want));
+  }
+}

@@ -1,0 +1,20 @@
+package io.parley.view;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a view makes of one entry.
+ *
+ * @param time of the event, in microseconds since the epoch
+ * @param fields for each of the view's fields: no text, one, or an array's distinct ones in order
+ * @param values the same for each of its values. Numbers have no exponent
+ * @param rejection why the entry cannot be counted. The lists are then empty, and the time is the
+ *     entry's
+ */
+public record Reading(
+    long time,
+    @Nullable String key,
+    List<List<String>> fields,
+    List<List<String>> values,
+    @Nullable String rejection) {}

@@ -1,0 +1,33 @@
+package io.parley.view;
+
+/** The limits of views. All nodes must share them, or their totals would differ. */
+public final class ViewLimits {
+  public static final int VIEWS = 64;
+  public static final int STREAMS = 32;
+  public static final int FIELDS = 16;
+  public static final int VALUES = 16;
+  public static final int CONDITIONS = 16;
+
+  /** Of a key, a field's value and a latest or unique value. */
+  public static final int TEXT_CHARS = 512;
+
+  /** Of all texts that a view takes from one entry. */
+  public static final int ROW_CHARS = 8192;
+
+  /** The elements of an array. */
+  public static final int ELEMENTS = 256;
+
+  /** The groups that one entry can be in, when several of its fields are arrays. */
+  public static final int COMBINATIONS = 4096;
+
+  /** Before the decimal point, and also after it. */
+  public static final int DIGITS = 38;
+
+  /** The groups in one page of totals. */
+  public static final int GROUPS = 10_000;
+
+  /** The distinct values that one page of totals can count in one window. */
+  public static final int DISTINCT = 250_000;
+
+  private ViewLimits() {}
+}

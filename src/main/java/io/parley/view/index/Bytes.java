@@ -1,0 +1,165 @@
+package io.parley.view.index;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.crdt.Origin;
+import io.parley.merkle.Hash;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The encoding of keys and contents. Change {@link Keys#FORMAT} with it. */
+final class Bytes {
+  private Bytes() {}
+
+  static final class Writer {
+    private byte[] bytes = new byte[128];
+    private int size;
+
+    private void reserve(int more) {
+      if (size + more > bytes.length) {
+        bytes = Arrays.copyOf(bytes, 2 * (size + more));
+      }
+    }
+
+    Writer raw(byte[] some, int length) {
+      reserve(length);
+      System.arraycopy(some, 0, bytes, size, length);
+      size += length;
+      return this;
+    }
+
+    /** Eight bytes, which sort as the numbers do. */
+    Writer fixed(long number) {
+      reserve(Long.BYTES);
+      ByteBuffer.wrap(bytes).putLong(size, number ^ Long.MIN_VALUE);
+      size += Long.BYTES;
+      return this;
+    }
+
+    /** As few bytes as a number from 0 needs; one below 128. */
+    Writer natural(long number) {
+      reserve(10);
+      long rest = number;
+      for (; rest >>> 7 != 0; rest >>>= 7) {
+        bytes[size++] = (byte) (rest | 0x80);
+      }
+      bytes[size++] = (byte) rest;
+      return this;
+    }
+
+    Writer bytes(byte @Nullable [] some) {
+      return some == null ? natural(0) : natural(some.length + 1L).raw(some, some.length);
+    }
+
+    Writer text(@Nullable String text) {
+      return bytes(text == null ? null : text.getBytes(UTF_8));
+    }
+
+    Writer lists(List<List<String>> lists) {
+      natural(lists.size());
+      for (List<String> texts : lists) {
+        natural(texts.size());
+        texts.forEach(this::text);
+      }
+      return this;
+    }
+
+    /** Sorts as origins do. */
+    Writer origin(Origin origin) {
+      byte[] node = origin.node().getBytes(UTF_8);
+      return raw(node, node.length).natural(0).fixed(origin.incarnation() ^ Long.MIN_VALUE);
+    }
+
+    byte[] toBytes() {
+      return Arrays.copyOf(bytes, size);
+    }
+
+    Key toKey() {
+      return new Key(toBytes());
+    }
+
+    /** The first bytes of its SHA-256. */
+    Key toHash(int length) {
+      return new Key(Arrays.copyOf(Hash.sha256(toBytes()).bytes(), length));
+    }
+  }
+
+  static final class Reader {
+    private final ByteBuffer in;
+
+    Reader(byte[] bytes) {
+      in = ByteBuffer.wrap(bytes);
+    }
+
+    boolean hasMore() {
+      return in.hasRemaining();
+    }
+
+    long fixed() {
+      return in.getLong() ^ Long.MIN_VALUE;
+    }
+
+    long natural() {
+      long number = 0;
+      for (int shift = 0; ; shift += 7) {
+        byte next = in.get();
+        number |= (long) (next & 0x7f) << shift;
+        if (next >= 0) {
+          return number;
+        }
+      }
+    }
+
+    int count() {
+      return Math.toIntExact(natural());
+    }
+
+    byte @Nullable [] bytes() {
+      int length = count() - 1;
+      if (length < 0) {
+        return null;
+      }
+      int from = in.position();
+      in.position(from + length);
+      return Arrays.copyOfRange(in.array(), from, from + length);
+    }
+
+    Key key() {
+      return new Key(Objects.requireNonNull(bytes()));
+    }
+
+    @Nullable String text() {
+      byte[] bytes = bytes();
+      return bytes == null ? null : new String(bytes, UTF_8);
+    }
+
+    String name() {
+      return Objects.requireNonNull(text());
+    }
+
+    List<List<String>> lists() {
+      List<List<String>> lists = new ArrayList<>();
+      for (int left = count(); left > 0; left--) {
+        List<String> texts = new ArrayList<>(1);
+        for (int items = count(); items > 0; items--) {
+          texts.add(name());
+        }
+        lists.add(texts);
+      }
+      return lists;
+    }
+
+    Origin origin() {
+      int from = in.position();
+      int length = 0;
+      while (in.get() != 0) {
+        length++;
+      }
+      return new Origin(new String(in.array(), from, length, UTF_8), in.getLong());
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.parley.view.index;
+
+/** How many of a view's entries have each {@link ViewRow.Status}. */
+public record Counts(long entries, long duplicates, long conflicts, long rejected) {
+  public static final Counts NONE = new Counts(0, 0, 0, 0);
+
+  static Counts of(ViewRow.Status status, int count) {
+    return switch (status) {
+      case COUNTED -> new Counts(count, 0, 0, 0);
+      case DUPLICATE -> new Counts(0, count, 0, 0);
+      case CONFLICT -> new Counts(0, 0, count, 0);
+      case REJECTED -> new Counts(0, 0, 0, count);
+    };
+  }
+
+  static Counts decode(byte[] bytes) {
+    Bytes.Reader in = new Bytes.Reader(bytes);
+    return new Counts(in.natural(), in.natural(), in.natural(), in.natural());
+  }
+
+  byte[] encode() {
+    return new Bytes.Writer()
+        .natural(entries)
+        .natural(duplicates)
+        .natural(conflicts)
+        .natural(rejected)
+        .toBytes();
+  }
+
+  public Counts plus(Counts other) {
+    return new Counts(
+        entries + other.entries,
+        duplicates + other.duplicates,
+        conflicts + other.conflicts,
+        rejected + other.rejected);
+  }
+}

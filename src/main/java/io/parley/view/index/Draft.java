@@ -1,0 +1,92 @@
+package io.parley.view.index;
+
+import io.parley.view.index.SortedRows.Row;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The changes of one commit, while they are made. Its reads see them. */
+final class Draft {
+  private static final class Slot {
+    boolean stored;
+    boolean changed;
+    byte @Nullable [] content;
+  }
+
+  private final SortedRows rows;
+  private final Map<Key, Slot> slots = new HashMap<>();
+
+  Draft(SortedRows rows) {
+    this.rows = rows;
+  }
+
+  /** Reads rows with one query, so that {@link #get} needs none. */
+  void load(Collection<Key> keys) {
+    List<Key> unknown = new ArrayList<>();
+    for (Key key : keys) {
+      if (slots.putIfAbsent(key, new Slot()) == null) {
+        unknown.add(key);
+      }
+    }
+    if (!unknown.isEmpty()) {
+      for (Row row : rows.get(unknown)) {
+        Slot slot = Objects.requireNonNull(slots.get(row.key()));
+        slot.stored = true;
+        slot.content = row.content();
+      }
+    }
+  }
+
+  byte @Nullable [] get(Key key) {
+    load(List.of(key));
+    return Objects.requireNonNull(slots.get(key)).content;
+  }
+
+  /** Writes a row that may exist; null deletes it. */
+  void put(Key key, byte @Nullable [] content) {
+    load(List.of(key));
+    change(key, content, false);
+  }
+
+  /** Writes a row that does not exist, without a query. */
+  void insert(Key key, byte[] content) {
+    change(key, content, false);
+  }
+
+  /** Deletes a row that exists, without a query. */
+  void delete(Key key) {
+    change(key, null, true);
+  }
+
+  private void change(Key key, byte @Nullable [] content, boolean storedIfUnknown) {
+    Slot slot = slots.get(key);
+    if (slot == null) {
+      slot = new Slot();
+      slot.stored = storedIfUnknown;
+      slots.put(key, slot);
+    }
+    slot.changed = true;
+    slot.content = content;
+  }
+
+  /** In the order of the keys, so that a database visits each page once. */
+  RowChanges changes() {
+    RowChanges changes = new RowChanges(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    new TreeMap<>(slots)
+        .forEach(
+            (key, slot) -> {
+              if (slot.changed && slot.content != null) {
+                (slot.stored ? changes.updated() : changes.inserted())
+                    .add(new Row(key, slot.content));
+              } else if (slot.changed && slot.stored) {
+                changes.deleted().add(key);
+              }
+            });
+    return changes;
+  }
+}

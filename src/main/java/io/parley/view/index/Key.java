@@ -1,0 +1,67 @@
+package io.parley.view.index;
+
+import java.util.Arrays;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/** The key of a row, or a part of one. Keys are ordered as unsigned bytes. */
+public final class Key implements Comparable<Key> {
+  private final byte[] bytes;
+
+  /** Does not copy the bytes. */
+  public Key(byte[] bytes) {
+    this.bytes = bytes;
+  }
+
+  /** Not a copy; do not change it. */
+  public byte[] bytes() {
+    return bytes;
+  }
+
+  Key plus(Key suffix) {
+    byte[] both = Arrays.copyOf(bytes, bytes.length + suffix.bytes.length);
+    System.arraycopy(suffix.bytes, 0, both, bytes.length, suffix.bytes.length);
+    return new Key(both);
+  }
+
+  /** What follows a prefix. */
+  Key without(Key prefix) {
+    return new Key(Arrays.copyOfRange(bytes, prefix.bytes.length, bytes.length));
+  }
+
+  /** The least key after this one. */
+  Key next() {
+    return new Key(Arrays.copyOf(bytes, bytes.length + 1));
+  }
+
+  /** The least key after all that begin with this one. */
+  Key end() {
+    int last = bytes.length - 1;
+    while (bytes[last] == -1) {
+      last--;
+    }
+    byte[] end = Arrays.copyOf(bytes, last + 1);
+    end[last]++;
+    return new Key(end);
+  }
+
+  @Override
+  public int compareTo(Key other) {
+    return Arrays.compareUnsigned(bytes, other.bytes);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Key key && Arrays.equals(bytes, key.bytes);
+  }
+
+  @Override
+  public int hashCode() {
+    return Arrays.hashCode(bytes);
+  }
+
+  @Override
+  public String toString() {
+    return HexFormat.of().formatHex(bytes);
+  }
+}

@@ -1,0 +1,87 @@
+package io.parley.view.index;
+
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.ExpiryCell;
+import io.parley.replica.Removals;
+import io.parley.replica.Stamp;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The records that remove entries from views. A view follows these and not the dropping of bodies,
+ * which never happens at a node for archived entries.
+ */
+public record RemovalSet(Erasures erasures, Expiries expiries) {
+
+  /** All erasures at one time. */
+  public static final class Erasures {
+    public static final Erasures NONE = new Erasures(List.of());
+
+    final List<ErasureCell> all;
+    private final Set<Stamp> stamps;
+    private final Map<String, List<ErasureCell>> byName;
+    final long hash;
+
+    /** Each of these can bring bodies back. */
+    final long narrowed;
+
+    public Erasures(List<ErasureCell> all) {
+      this.all = all;
+      this.stamps = all.stream().map(ErasureCell::stamp).collect(Collectors.toSet());
+      this.byName = all.stream().collect(Collectors.groupingBy(ErasureCell::name));
+      this.hash = stamps.stream().mapToLong(Erasures::hash).sum();
+      this.narrowed = all.stream().filter(ErasureCell::narrowed).count();
+    }
+
+    private static long hash(Stamp stamp) {
+      Key hash = new Bytes.Writer().origin(stamp.origin()).fixed(stamp.timestamp()).toHash(8);
+      return ByteBuffer.wrap(hash.bytes()).getLong();
+    }
+
+    public boolean has(ErasureCell erasure) {
+      return stamps.contains(erasure.stamp());
+    }
+
+    /** Whether it has all of the others. */
+    public boolean includes(Erasures others) {
+      return hash == others.hash || stamps.containsAll(others.stamps);
+    }
+
+    private List<ErasureCell> candidates(Entry entry) {
+      return all.isEmpty()
+          ? all
+          : Stream.of(EntryRef.of(entry).toString(), ErasureCell.nameOf(entry.header().partition()))
+              .flatMap(name -> byName.getOrDefault(name, List.of()).stream())
+              .toList();
+    }
+  }
+
+  /** All expiries at one time. */
+  public static final class Expiries {
+    static final Expiries NONE = new Expiries(List.of());
+
+    final Map<Part, ExpiryCell> byPart = new HashMap<>();
+
+    public Expiries(List<ExpiryCell> all) {
+      for (ExpiryCell cell : all) {
+        byPart.merge(
+            new Part(cell.upTo().origin(), cell.name()),
+            cell,
+            (one, other) -> one.replaces(other) ? one : other);
+      }
+    }
+  }
+
+  /** Whether a record covers an entry, although its body is still here. */
+  boolean covers(Entry entry) {
+    ExpiryCell expiry = expiries.byPart.get(new Part(entry.origin(), entry.stream()));
+    return Removals.absence(entry, expiry, () -> erasures.candidates(entry)).isPresent();
+  }
+}

@@ -1,0 +1,29 @@
+package io.parley.view.index;
+
+import io.parley.replica.Attachment;
+import io.parley.view.index.SortedRows.Row;
+import java.util.List;
+
+/** What one commit changes in the {@link SortedRows}. No key occurs twice. */
+public record RowChanges(List<Row> inserted, List<Row> updated, List<Key> deleted)
+    implements Attachment {
+
+  /** A commit has only one, because each builds on the rows that the last one left. */
+  @Override
+  public String key() {
+    return "views";
+  }
+
+  boolean isEmpty() {
+    return inserted.isEmpty() && updated.isEmpty() && deleted.isEmpty();
+  }
+
+  /** About what it holds in memory. */
+  public int weight() {
+    return weight(inserted) + weight(updated) + 96 * deleted.size();
+  }
+
+  private static int weight(List<Row> rows) {
+    return rows.stream().mapToInt(row -> 128 + row.content().length).sum();
+  }
+}

@@ -1,0 +1,175 @@
+package io.parley.view.index;
+
+import io.parley.replica.Entry;
+import io.parley.replica.ErasureCell;
+import io.parley.view.Reading;
+import io.parley.view.ViewDefinition;
+import io.parley.view.index.ViewRow.Status;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Adds and removes rows in one commit, together with their postings, copies, sums and counts. */
+final class RowWriter {
+  private static final byte[] POSTING = new byte[0];
+
+  /**
+   * A new row.
+   *
+   * @param content see {@link Copies#contentOf}; empty without an identity
+   */
+  record Added(ViewRow row, Key content) {
+    static Added of(Entry entry, Reading reading) {
+      ViewRow row = ViewRow.of(entry, reading);
+      return new Added(row, row.identity() == null ? new Key(POSTING) : Copies.contentOf(entry));
+    }
+  }
+
+  private record Summand(Key key, Cell empty, ViewRow row, boolean added) {}
+
+  private final ViewDefinition view;
+  private final Keys keys;
+  private final Draft draft;
+  private final List<Summand> summands = new ArrayList<>();
+  private final Map<Part, Counts> counted = new HashMap<>();
+
+  RowWriter(ViewDefinition view, Keys keys, Draft draft) {
+    this.view = view;
+    this.keys = keys;
+    this.draft = draft;
+  }
+
+  void add(List<Added> added) {
+    draft.load(identities(added.stream().map(Added::row)));
+    for (Added one : added) {
+      Key position = one.row().position();
+      Status status =
+          changeCopies(one.row(), copies -> copies.add(position, one.content()))
+              .getOrDefault(position, Status.COUNTED);
+      ViewRow row = one.row().with(status);
+      draft.insert(keys.rows().plus(position), row.encode());
+      draft.insert(keys.ref(row.part(), row.stamp().version()), position.bytes());
+      terms(row).forEach(term -> draft.insert(term.plus(position), POSTING));
+      count(row, true);
+    }
+  }
+
+  /** Removes the rows at these positions. */
+  void remove(Collection<Key> positions) {
+    draft.load(positions.stream().map(keys.rows()::plus).toList());
+    draft.load(identities(positions.stream().map(this::row)));
+    for (Key position : positions) {
+      // An earlier removal may have changed its status.
+      ViewRow row = row(position);
+      draft.delete(keys.rows().plus(position));
+      draft.delete(keys.ref(row.part(), row.stamp().version()));
+      terms(row).forEach(term -> draft.delete(term.plus(position)));
+      count(row, false);
+      changeCopies(row, copies -> copies.remove(position));
+    }
+  }
+
+  private ViewRow row(Key position) {
+    return ViewRow.decode(
+        Objects.requireNonNull(draft.get(keys.rows().plus(position)), "a view's row is missing"));
+  }
+
+  private List<Key> identities(Stream<ViewRow> rows) {
+    return rows.flatMap(row -> Stream.ofNullable(row.identity())).map(keys::identity).toList();
+  }
+
+  /** Gives the row's other copies their new statuses, and returns the statuses of all. */
+  private Map<Key, Status> changeCopies(ViewRow row, Consumer<Copies> change) {
+    Key identity = row.identity();
+    if (identity == null) {
+      return Map.of();
+    }
+    Key key = keys.identity(identity);
+    Copies copies = new Copies(draft.get(key));
+    Map<Key, Status> before = copies.statuses();
+    change.accept(copies);
+    draft.put(key, copies.encode());
+    Map<Key, Status> after = copies.statuses();
+    after.forEach(
+        (position, status) -> {
+          if (before.getOrDefault(position, status) != status) {
+            ViewRow other = row(position);
+            count(other, false);
+            draft.put(keys.rows().plus(position), other.with(status).encode());
+            count(other.with(status), true);
+          }
+        });
+    return after;
+  }
+
+  /** The prefixes of a row's postings, which do not depend on its status. */
+  private Set<Key> terms(ViewRow row) {
+    Set<Key> terms = new HashSet<>();
+    Stream.concat(Stream.ofNullable(row.entryKey()), Stream.ofNullable(row.reading().key()))
+        .distinct()
+        .forEach(key -> terms.add(keys.keyed(ErasureCell.hashOf(key))));
+    List<List<String>> fields = row.reading().fields();
+    for (int i = 0; i < fields.size(); i++) {
+      for (String value : fields.get(i)) {
+        terms.add(keys.field(i, value));
+      }
+    }
+    return terms;
+  }
+
+  /** Adds or removes all that depends on a row's status. */
+  private void count(ViewRow row, boolean added) {
+    counted.merge(row.part(), Counts.of(row.status(), added ? 1 : -1), Counts::plus);
+    if (row.status().isListed()) {
+      Key posting = keys.listed().plus(row.position());
+      if (added) {
+        draft.insert(posting, POSTING);
+      } else {
+        draft.delete(posting);
+      }
+    } else if (row.status() == Status.COUNTED) {
+      for (Grain grain : Grain.values()) {
+        Cell cell = Cell.of(grain, row, view.values());
+        long start = grain.window.start(row.reading().time(), view.zone());
+        summands.add(new Summand(keys.cells(grain, start).plus(cell.id()), cell, row, added));
+      }
+    }
+  }
+
+  /**
+   * Writes the sums and counts.
+   *
+   * @return the new counts of the parts that have changed
+   */
+  Map<Part, Counts> finish(Map<Part, Counts> before) {
+    draft.load(summands.stream().map(Summand::key).toList());
+    Map<Key, Cell> cells = new HashMap<>();
+    for (Summand one : summands) {
+      Sums sums = cells.computeIfAbsent(one.key(), key -> stored(key, one.empty())).sums();
+      if (one.added()) {
+        sums.add(one.row());
+      } else {
+        sums.remove(one.row());
+      }
+    }
+    cells.forEach((key, cell) -> draft.put(key, cell.sums().count() == 0 ? null : cell.encode()));
+    counted.replaceAll((part, change) -> before.getOrDefault(part, Counts.NONE).plus(change));
+    draft.load(counted.keySet().stream().map(keys::counts).toList());
+    counted.forEach(
+        (part, counts) ->
+            draft.put(keys.counts(part), counts.equals(Counts.NONE) ? null : counts.encode()));
+    return counted;
+  }
+
+  private Cell stored(Key key, Cell empty) {
+    byte[] content = draft.get(key);
+    return content == null ? empty : Cell.decode(content, view.values());
+  }
+}

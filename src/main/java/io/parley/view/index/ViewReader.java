@@ -1,0 +1,141 @@
+package io.parley.view.index;
+
+import io.parley.crdt.InvalidInputException;
+import io.parley.replica.ErasureCell;
+import io.parley.view.Reading;
+import io.parley.view.ViewDefinition;
+import io.parley.view.ViewLimits;
+import io.parley.view.query.ResultPage;
+import io.parley.view.query.Selection;
+import io.parley.view.query.Total;
+import io.parley.view.query.TotalsQuery;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers queries from one build of a view. Each takes {@link ResultPage#next} as {@code after}.
+ */
+public final class ViewReader {
+  private static final int MAX_CHUNK = 1024;
+
+  /** A page of a search ends after this many rows, even if few of them match (I8). */
+  private static final int MAX_EXAMINED = 65_536;
+
+  final ViewDefinition view;
+  final Keys keys;
+  final SortedRows rows;
+  private final Directory directory;
+
+  ViewReader(ViewDefinition view, Keys keys, SortedRows rows, Directory directory) {
+    this.view = view;
+    this.keys = keys;
+    this.rows = rows;
+    this.directory = directory;
+  }
+
+  /** Ask after a query. If not, its rows were being deleted, and its result is wrong. */
+  public boolean isCurrent() {
+    return directory.isOpen(keys);
+  }
+
+  /** Ascending by window, and then by group. */
+  public ResultPage<Total> totals(TotalsQuery query, @Nullable String after, int limit) {
+    if (limit < 1 || limit > ViewLimits.GROUPS) {
+      throw new InvalidInputException("limit: got " + limit + ", want 1 to " + ViewLimits.GROUPS);
+    }
+    return new Totals(this, query).page(after, limit);
+  }
+
+  /** The counted entries, newest first by their own times. */
+  public ResultPage<ViewRow> search(Selection selection, @Nullable String after, int limit) {
+    return page(selection, terms(selection), row -> counts(selection, row), after, limit);
+  }
+
+  /** The rejected entries and the conflicts, newest first. Only streams and times select them. */
+  public ResultPage<ViewRow> rejected(Selection selection, @Nullable String after, int limit) {
+    return page(
+        selection,
+        List.of(keys.listed()),
+        row -> row.status().isListed() && selection.streams().test(row.stream()),
+        after,
+        limit);
+  }
+
+  static boolean counts(Selection selection, ViewRow row) {
+    Reading reading = row.reading();
+    return row.status() == ViewRow.Status.COUNTED
+        && selection.matches(row.stream(), reading.key(), reading.fields());
+  }
+
+  List<Key> terms(Selection selection) {
+    List<Key> terms = new ArrayList<>();
+    String key = selection.key();
+    if (key != null) {
+      terms.add(keys.keyed(ErasureCell.hashOf(key)));
+    }
+    selection.fields().forEach((index, value) -> terms.add(keys.field(index, value)));
+    return terms;
+  }
+
+  /** The token that continues a search after this row. */
+  public static String after(ViewRow row) {
+    return token(row.position().next().bytes());
+  }
+
+  private ResultPage<ViewRow> page(
+      Selection selection,
+      List<Key> terms,
+      Predicate<ViewRow> wanted,
+      @Nullable String after,
+      int limit) {
+    Key from = Keys.before(selection.to());
+    Key resumed = after == null ? from : new Key(bytesOf(after));
+    RowScan scan =
+        new RowScan(
+            rows,
+            keys,
+            terms,
+            resumed.compareTo(from) > 0 ? resumed : from,
+            Keys.before(selection.from()));
+    List<ViewRow> found = new ArrayList<>();
+    int chunk = Math.min(limit + 1, MAX_CHUNK);
+    for (int examined = 0; scan.hasMore(); examined += chunk) {
+      if (examined >= MAX_EXAMINED) {
+        return new ResultPage<>(found, token(scan.at().bytes()));
+      }
+      for (ViewRow row : scan.next(chunk)) {
+        if (wanted.test(row)) {
+          if (found.size() == limit) {
+            return new ResultPage<>(found, after(found.get(limit - 1)));
+          }
+          found.add(row);
+        }
+      }
+      chunk = Math.min(2 * chunk, MAX_CHUNK);
+    }
+    return new ResultPage<>(found, null);
+  }
+
+  static String token(byte[] bytes) {
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+  }
+
+  static byte[] bytesOf(String token) {
+    try {
+      byte[] bytes = Base64.getUrlDecoder().decode(token);
+      if (bytes.length > Long.BYTES) {
+        return bytes;
+      }
+    } catch (IllegalArgumentException e) {
+      // As for one that is too short.
+    }
+    throw wrongToken();
+  }
+
+  static InvalidInputException wrongToken() {
+    return new InvalidInputException("after: got another text, want the next of an earlier page");
+  }
+}
