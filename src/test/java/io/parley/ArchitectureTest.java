@@ -57,7 +57,7 @@ class ArchitectureTest {
           List.of("node"),
           List.of("persistence", "hazelcast"),
           List.of("access", "wire"),
-          List.of("archive"),
+          List.of("archive", "view"),
           List.of("identity", "concurrent"),
           List.of("export", "retention"),
           List.of("checkpoint", "gossip", "group"),
@@ -71,7 +71,13 @@ class ArchitectureTest {
   private static final List<List<String>> NODE_ROWS =
       List.of(
           List.of("node.admin", "node.export", "node.monitor"),
-          List.of("node.archive", "node.fork", "node.group", "node.head", "node.retention"),
+          List.of(
+              "node.archive",
+              "node.fork",
+              "node.group",
+              "node.head",
+              "node.retention",
+              "node.view"),
           List.of("node.erasure"),
           List.of("node.checkpoint"),
           List.of("node.state"),
@@ -83,7 +89,7 @@ class ArchitectureTest {
   private static final List<List<String>> API_ROWS =
       List.of(
           List.of("api.admin", "api.export"),
-          List.of("api.group", "api.tlog"),
+          List.of("api.group", "api.tlog", "api.view"),
           List.of("api.batch", "api.checkpoint"),
           List.of("api.log"),
           List.of("api.cloudevents", "api.data"),
@@ -101,7 +107,12 @@ class ArchitectureTest {
           List.of("persistence.schema", "persistence.wipe"),
           List.of("persistence.head", "persistence.index"),
           List.of("persistence.cell"),
-          List.of("persistence.admin", "persistence.chunk", "persistence.h2", "persistence.log"),
+          List.of(
+              "persistence.admin",
+              "persistence.chunk",
+              "persistence.h2",
+              "persistence.log",
+              "persistence.view"),
           List.of("persistence.transaction"));
 
   private static final String[] CORE =

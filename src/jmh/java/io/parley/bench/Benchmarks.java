@@ -51,6 +51,7 @@ public final class Benchmarks {
     ALL.put("login", LoginBenchmark::measure);
     ALL.put("bootstrap", new Bootstrap());
     ALL.put("export", ExportBenchmark::measure);
+    ALL.put("views", ViewBenchmark::measure);
   }
 
   private Benchmarks() {}

@@ -55,6 +55,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,7 @@ final class CleanedNode implements AutoCloseable {
   private static final int CALLERS = 256;
 
   private final HikariDataSource pool = new HikariDataSource();
-  private final ExecutorService executor = Executors.newCachedThreadPool();
+  final ExecutorService executor = Executors.newCachedThreadPool();
   private final ScheduledExecutorService ticks = Executors.newScheduledThreadPool(2);
   private final List<Future<?>> tasks = new ArrayList<>();
   private final SerialTask archiving = new SerialTask(executor, this::archive);
@@ -75,6 +76,7 @@ final class CleanedNode implements AutoCloseable {
   final JpaStore store;
   final Writer writer;
   final CleanerTask cleaner;
+  volatile Consumer<Changes> onCommit = changes -> {};
 
   /** Reads through to the archive, if there is one. */
   final LogIndex index;
@@ -115,7 +117,7 @@ final class CleanedNode implements AutoCloseable {
             executor,
             executor,
             new WriteFailure(),
-            new Unobserved());
+            new Observer());
     while (!writer.control(Gossip::writable).join()) {
       writer.roundDue();
     }
@@ -128,7 +130,7 @@ final class CleanedNode implements AutoCloseable {
     Stream.<Runnable>of(store::relieve, writer::roundDue, cleaner::tick).forEach(this::everySecond);
   }
 
-  private void everySecond(Runnable task) {
+  void everySecond(Runnable task) {
     tasks.add(ticks.scheduleAtFixedRate(task, 1, 1, TimeUnit.SECONDS));
   }
 
@@ -240,9 +242,11 @@ final class CleanedNode implements AutoCloseable {
     }
   }
 
-  private record Unobserved() implements WriterObserver {
+  private final class Observer implements WriterObserver {
     @Override
-    public void committed(Changes changes, ReplicaState state, int writes, long commitNanos) {}
+    public void committed(Changes changes, ReplicaState state, int writes, long commitNanos) {
+      onCommit.accept(changes);
+    }
 
     @Override
     public void answered(long nanos) {}

@@ -1,7 +1,6 @@
 package io.parley.node.view;
 
 import io.parley.concurrent.CachedCells;
-import io.parley.node.error.ReplicationException;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
@@ -76,13 +75,13 @@ public final class Views {
     expiries.committed(changes);
   }
 
-  private void commit(RowChanges changes, long readIn) {
+  private boolean commit(RowChanges changes, long readIn) {
     try {
-      writer
+      return writer
           .submit(
               batch -> {
                 if (generation.getAsLong() != readIn) {
-                  throw new ReplicationException("The store was reloaded during a step of a view");
+                  return false;
                 }
                 batch.attach(changes);
                 return true;

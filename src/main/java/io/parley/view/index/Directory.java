@@ -18,8 +18,8 @@ public final class Directory {
   /** Port: commits through the node's writer, and waits for that. */
   @FunctionalInterface
   public interface Committer {
-    /** Throws unless the store's generation is still the one at which the rows were read. */
-    void commit(RowChanges changes, long generation);
+    /** Returns false, and writes nothing, unless the store still has this generation. */
+    boolean commit(RowChanges changes, long generation);
   }
 
   private static final Key LAST_BUILD = key('B').toKey();
@@ -53,7 +53,7 @@ public final class Directory {
    * A view's build, which is a new one unless the stored one has this fingerprint.
    *
    * @param retired asked under the lock, so that a view cannot take its successor's place
-   * @return null if the view is retired
+   * @return null if the view is retired, or the store was reloaded meanwhile
    */
   synchronized @Nullable Keys open(
       String name, Key fingerprint, long readIn, BooleanSupplier retired) {
@@ -77,7 +77,9 @@ public final class Directory {
       keys = new Keys(last == null ? 1 : new Bytes.Reader(last).natural() + 1);
       draft.put(LAST_BUILD, keys.all().bytes());
       draft.put(key, new Bytes.Writer().natural(keys.build()).bytes(fingerprint.bytes()).toBytes());
-      committer.commit(draft.changes(), readIn);
+      if (!committer.commit(draft.changes(), readIn)) {
+        return null;
+      }
     }
     if (readIn > openedIn) {
       opened.clear();
@@ -99,13 +101,9 @@ public final class Directory {
     return opened.contains(keys);
   }
 
-  /** Returns false, and writes nothing, if the build has been given up. */
+  /** Returns false, and writes nothing, if the build was given up or the store reloaded. */
   synchronized boolean commit(Keys keys, RowChanges changes, long readIn) {
-    if (!opened.contains(keys)) {
-      return false;
-    }
-    committer.commit(changes, readIn);
-    return true;
+    return opened.contains(keys) && committer.commit(changes, readIn);
   }
 
   /** Gives up the builds of all views but these. No view is opened after they are asked for. */
@@ -137,14 +135,16 @@ public final class Directory {
         });
   }
 
+  /** Returns whether there was anything to change. */
   private boolean change(Consumer<Draft> work) {
-    long readIn = generation.getAsLong();
-    Draft draft = new Draft(rows);
-    work.accept(draft);
-    RowChanges changes = draft.changes();
-    if (!changes.isEmpty()) {
-      committer.commit(changes, readIn);
+    while (true) {
+      long readIn = generation.getAsLong();
+      Draft draft = new Draft(rows);
+      work.accept(draft);
+      RowChanges changes = draft.changes();
+      if (changes.isEmpty() || committer.commit(changes, readIn)) {
+        return !changes.isEmpty();
+      }
     }
-    return !changes.isEmpty();
   }
 }

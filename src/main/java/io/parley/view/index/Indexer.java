@@ -114,7 +114,7 @@ public final class Indexer {
     if (now == null || !known) {
       now = load(generation, removals.erasures());
       if (now == null) {
-        return Step.WAITING;
+        return retired ? Step.WAITING : Step.MORE;
       }
       build = now;
     }

@@ -1,0 +1,234 @@
+package io.parley.node.view;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.gossip.GossipStatus;
+import io.parley.local.LocalNetwork;
+import io.parley.local.LocalNode;
+import io.parley.local.MemoryStore;
+import io.parley.node.DataServices;
+import io.parley.node.config.Settings;
+import io.parley.node.writer.Operation;
+import io.parley.node.writer.Write;
+import io.parley.node.writer.Writes;
+import io.parley.persistence.JpaStore;
+import io.parley.persistence.StoredKeys;
+import io.parley.persistence.view.StoredViewRows;
+import io.parley.replica.Changes;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.Identity;
+import io.parley.replica.LogIndex;
+import io.parley.replica.NewEntry;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.Store;
+import io.parley.replica.StoreException;
+import io.parley.view.ViewDefinition;
+import io.parley.view.index.Key;
+import io.parley.view.index.MemoryRows;
+import io.parley.view.index.RowChanges;
+import io.parley.view.index.SortedRows;
+import io.parley.view.index.ViewReader;
+import io.parley.view.index.ViewRow;
+import io.parley.view.query.QueryParser;
+import io.parley.view.query.ResultPage;
+import io.parley.view.query.Total;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+
+/** A node of a local network with views, whose commits of rows can fail. */
+final class ViewNode implements Writes {
+  enum Failure {
+    NONE,
+    BEFORE_COMMIT,
+    AFTER_COMMIT
+  }
+
+  final LocalNode local;
+  final SortedRows rows;
+  final DataServices data;
+  private final Store store;
+  private final LocalNetwork network;
+  Views views;
+  Failure next = Failure.NONE;
+  private long loads;
+
+  private ViewNode(String id, LocalNetwork network, Store own, LogIndex index, SortedRows rows) {
+    this.network = network;
+    this.rows = rows;
+    this.store = proxy(Store.class, (proxy, method, arguments) -> onStore(own, method, arguments));
+    // As with a database, each load begins a generation.
+    LogIndex reloading =
+        proxy(
+            LogIndex.class,
+            (proxy, method, arguments) ->
+                method.getName().equals("generation")
+                    ? (Object) loads
+                    : call(index, method, arguments));
+    StoredKeys unused = proxy(StoredKeys.class, (proxy, method, arguments) -> null);
+    Settings settings = Settings.read(name -> Optional.empty(), id);
+    this.data = DataServices.of(settings, this, store, reloading, unused, network::time);
+    restartViews();
+    this.local = network.join(id, store, index);
+  }
+
+  static ViewNode inMemory(String id, LocalNetwork network) {
+    MemoryStore store = new MemoryStore();
+    MemoryRows rows = new MemoryRows();
+    store.afterCommit(rows::committed);
+    return new ViewNode(id, network, store, store.index(), rows);
+  }
+
+  static ViewNode on(JpaStore store, String id, LocalNetwork network) {
+    return new ViewNode(id, network, store, store.index(), new StoredViewRows(store.reads()));
+  }
+
+  private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  private static Object call(Object target, Method method, Object[] arguments) throws Throwable {
+    try {
+      return method.invoke(target, arguments);
+    } catch (InvocationTargetException e) {
+      throw e.getCause();
+    }
+  }
+
+  private Object onStore(Store own, Method method, Object[] arguments) throws Throwable {
+    if (method.getName().equals("load")) {
+      loads++;
+    }
+    if (!method.getName().equals("write")) {
+      return call(own, method, arguments);
+    }
+    Changes changes = (Changes) arguments[0];
+    Failure failure = Failure.NONE;
+    if (!changes.attached(RowChanges.class).isEmpty()) {
+      failure = next;
+      next = Failure.NONE;
+    }
+    if (failure != Failure.BEFORE_COMMIT) {
+      own.write(changes);
+    }
+    if (failure != Failure.NONE) {
+      throw new StoreException("the commit has failed", null);
+    }
+    views.committed(changes);
+    return null;
+  }
+
+  /** Forgets all that is not stored. */
+  void restartViews() {
+    var definitions = new DefinitionService(data.cells(), store, () -> loads);
+    views = new Views(definitions, this, store, data.wholeLog(), rows);
+  }
+
+  @Override
+  public ReplicaState state() {
+    return local.state();
+  }
+
+  @Override
+  public GossipStatus status() {
+    return local.status();
+  }
+
+  @Override
+  public <T> CompletableFuture<T> submit(Operation<T> operation, int bytes) {
+    return write(operation, bytes);
+  }
+
+  @Override
+  public <T> CompletableFuture<T> write(Operation<T> operation, int bytes) {
+    network.advanceTo(network.time() + 1000);
+    return CompletableFuture.completedFuture(local.write(operation::stage));
+  }
+
+  <T> T write(Write<T> write) {
+    return write(write.operation(), 0).join();
+  }
+
+  void define(String name, String json) {
+    write(views.defining(name, ViewDefinition.parse(json.replace('\'', '"'))));
+  }
+
+  static NewEntry entry(String stream, String key, String id, String json) {
+    return new NewEntry(
+        stream,
+        "application/json",
+        json.replace('\'', '"').getBytes(UTF_8),
+        new EntryAttributes(key, id == null ? null : Identity.of(id), null));
+  }
+
+  /** Stores an entry even if it is a copy, as happens in a split. */
+  Entry append(String stream, String key, String id, String json) {
+    return write(batch -> batch.append(entry(stream, key, id, json)), 0).join();
+  }
+
+  void erase(String key) {
+    write(data.retention().erasingKey(key, null, "asked", null));
+  }
+
+  void finishViews() {
+    while (views.advance()) {
+      // Each call takes a step.
+    }
+  }
+
+  QueryParser parser(String view, String query) {
+    Map<String, List<String>> parameters = new HashMap<>();
+    for (String pair : query.split("&", -1)) {
+      String[] parts = pair.split("=", 2);
+      parameters.put(parts[0], List.of(parts.length > 1 ? parts[1] : ""));
+    }
+    return new QueryParser(views.get(view).definition(), parameters);
+  }
+
+  List<Total> totals(String view, String query, int limit) {
+    var totals = parser(view, query).totals(EntryFilter.ALL);
+    return pages(view, (reader, after) -> reader.totals(totals, after, limit));
+  }
+
+  List<ViewRow> search(String view, String query, int limit) {
+    var selection = parser(view, query).selection(EntryFilter.ALL);
+    return pages(view, (reader, after) -> reader.search(selection, after, limit));
+  }
+
+  List<ViewRow> rejected(String view) {
+    var selection = parser(view, "").selection(EntryFilter.ALL);
+    return pages(view, (reader, after) -> reader.rejected(selection, after, 7));
+  }
+
+  private <T> List<T> pages(String view, BiFunction<ViewReader, String, ResultPage<T>> read) {
+    finishViews();
+    List<T> all = new ArrayList<>();
+    String next = null;
+    do {
+      String after = next;
+      ResultPage<T> page = views.get(view).read(false, reader -> read.apply(reader, after)).value();
+      all.addAll(page.items());
+      next = page.next();
+    } while (next != null);
+    return all;
+  }
+
+  /** The rows of all builds, without the directory's. */
+  List<SortedRows.Row> storedRows() {
+    return rows.range(new Key(new byte[] {1}), new Key(new byte[] {-1, -1}), Integer.MAX_VALUE);
+  }
+
+  boolean stores(String text) {
+    return storedRows().stream().anyMatch(row -> new String(row.content(), UTF_8).contains(text));
+  }
+}

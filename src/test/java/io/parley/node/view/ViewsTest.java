@@ -1,0 +1,176 @@
+package io.parley.node.view;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.crdt.InvalidInputException;
+import io.parley.local.LocalNetwork;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.error.UnknownNameException;
+import io.parley.replica.CellKinds;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.ErasureCell;
+import io.parley.replica.StreamPattern;
+import io.parley.view.query.Total;
+import io.parley.view.query.TotalsQuery;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ViewsTest {
+  private static final String LATEST =
+      "{'streams':['s.*'],'fields':{'f':'/f'},'values':{'last':{'latest':'/v'}}}";
+
+  private final LocalNetwork network = new LocalNetwork(1_800_000_000_000_000L, 1);
+  private final ViewNode node = ViewNode.inMemory("a", network);
+
+  private List<List<String>> values(String query) {
+    return node.totals("v", query, 100).stream().map(Total::values).toList();
+  }
+
+  private ErasureCell erase(String key) {
+    node.erase(key);
+    return node.data.retention().erasures().get(0);
+  }
+
+  private void appendMany(int count) {
+    node.local.write(
+        batch -> {
+          for (int i = 0; i < count; i++) {
+            batch.append(ViewNode.entry("s.a", "ann", null, "{'v':'secret'}"));
+          }
+          return true;
+        });
+  }
+
+  @Test
+  void aReaderSeesEveryWriteWithoutTheBackgroundTask() {
+    node.define("v", LATEST);
+    node.append("s.a", null, null, "{'v':'new'}");
+    TotalsQuery query = node.parser("v", "").totals(EntryFilter.ALL);
+    var result = node.views.get("v").read(false, reader -> reader.totals(query, null, 10));
+    assertEquals(List.of("new"), result.value().items().get(0).values());
+    assertFalse(result.partial());
+  }
+
+  @Test
+  void aNewViewShowsItsProgress() {
+    appendMany(3000);
+    node.define("v", LATEST);
+    assertTrue(node.views.advance());
+    ViewStatus filling = node.views.get("v").status(stream -> true);
+    assertEquals(ViewStatus.State.FILLING, filling.state());
+    assertEquals(3001 - filling.counts().entries(), filling.lag());
+    assertEquals(1 / 3.0, filling.progress(), 0.1);
+    node.finishViews();
+    ViewStatus ready = node.views.get("v").status(stream -> true);
+    assertEquals(ViewStatus.State.READY, ready.state());
+    assertEquals(3000, ready.counts().entries());
+  }
+
+  @Test
+  void aViewThatCannotAdvanceFailsItsReadsUnlessTheyMayBePartial() {
+    node.define("v", LATEST);
+    node.finishViews();
+    node.append("s.a", null, null, "{'v':1}");
+    View view = node.views.get("v");
+    node.next = ViewNode.Failure.BEFORE_COMMIT;
+    var behind = assertThrows(ViewBehindException.class, () -> view.read(false, reader -> 0));
+    assertTrue(behind.getMessage().contains("the commit has failed"), behind.getMessage());
+    assertEquals(List.of("view \"v\": the commit has failed"), node.views.warnings());
+    node.next = ViewNode.Failure.BEFORE_COMMIT;
+    assertTrue(view.read(true, reader -> 0).partial());
+    assertEquals(List.of(List.of("1")), values(""));
+    assertEquals(List.of(), node.views.warnings());
+  }
+
+  @Test
+  void anErasureWaitsUntilNoRowOrSumHasItsData() {
+    node.define("v", LATEST);
+    node.append("s.a", "bob", null, "{'v':'public'}");
+    appendMany(3000);
+    node.finishViews();
+    ErasureCell erasure = erase("ann");
+    assertTrue(node.views.advance());
+    assertFalse(node.views.hasApplied(erasure));
+    node.restartViews();
+    node.finishViews();
+    assertTrue(node.views.hasApplied(erasure));
+    assertFalse(node.stores("secret"));
+    assertEquals(List.of(List.of("public")), values(""));
+  }
+
+  @Test
+  void anErasureAlsoWaitsForTheRowsOfADeletedView() {
+    node.define("v", LATEST);
+    appendMany(3000);
+    node.finishViews();
+    node.write(node.views.deleting("v"));
+    ErasureCell erasure = erase("ann");
+    node.restartViews();
+    assertTrue(node.views.advance());
+    assertFalse(node.views.hasApplied(erasure));
+    node.finishViews();
+    assertTrue(node.views.hasApplied(erasure));
+    assertEquals(List.of(), node.storedRows());
+    assertThrows(UnknownNameException.class, () -> node.views.get("v"));
+  }
+
+  @Test
+  void aChangedDefinitionIsBuiltAgainAndAnEqualOneIsNotWritten() {
+    node.define("v", LATEST);
+    node.append("s.a", null, null, "{'v':'old','w':'new'}");
+    View first = node.views.get("v");
+    node.finishViews();
+    var before = node.state().version();
+    node.define("v", LATEST);
+    assertEquals(before, node.state().version());
+    node.define("v", LATEST.replace("/v", "/w"));
+    assertEquals(List.of(List.of("new")), values(""));
+    assertFalse(node.stores("old"));
+    assertThrows(ViewBehindException.class, () -> first.read(true, reader -> 0));
+  }
+
+  @Test
+  void rightsApplyToEachRowAndSum() {
+    node.define("v", "{'streams':['s.*']}");
+    List.of("s.a", "s.b", "s.b").forEach(stream -> node.append(stream, "k", null, "{}"));
+    EntryFilter rights = EntryFilter.ALL.inStreams(List.of(new StreamPattern("s.a")));
+    View view = node.views.get("v");
+    for (String text : List.of("", "by=key&window=month", "window=hour&key=k", "stream=s.*")) {
+      TotalsQuery query = node.parser("v", text).totals(rights);
+      var totals = view.read(false, reader -> reader.totals(query, null, 10)).value().items();
+      assertEquals(List.of(List.of("1")), totals.stream().map(Total::values).toList());
+      var found = view.read(false, reader -> reader.search(query.selection(), null, 10));
+      assertEquals(1, found.value().items().size());
+    }
+  }
+
+  @Test
+  void definitionsOfALaterReleaseAreReported() {
+    var cells = CellKinds.definitions();
+    node.local.write(batch -> batch.write(at -> cells.cell(at, "view", "v", "{\"future\":1}")));
+    node.local.write(batch -> batch.write(at -> cells.cell(at, "robot", "r", "{}")));
+    node.finishViews();
+    assertEquals(2, node.views.warnings().size());
+    node.views.warnings().forEach(warning -> assertTrue(warning.contains("upgrade"), warning));
+    assertThrows(ReplicationException.class, () -> node.views.get("v").read(true, reader -> 0));
+  }
+
+  @Test
+  void wrongQueriesNameTheParameter() {
+    node.define("v", LATEST);
+    for (String query :
+        List.of("by=g", "window=week", "field.g=1", "values=x", "missing=g", "from=1.2.2027")) {
+      String message = assertThrows(InvalidInputException.class, () -> values(query)).getMessage();
+      assertTrue(message.startsWith(query.substring(0, query.indexOf('=')) + ": "), message);
+    }
+    TotalsQuery query = node.parser("v", "by=f").totals(EntryFilter.ALL);
+    for (String after : List.of("?", "AAAA", "gAAAAAAAAAAB_____w8")) {
+      assertThrows(
+          InvalidInputException.class,
+          () -> node.views.get("v").read(false, reader -> reader.totals(query, after, 10)));
+    }
+  }
+}
