@@ -44,7 +44,7 @@ record KeptBodies(Replica replica, String stream, List<Cell> arriving) {
   }
 
   private boolean isDue(long timestamp, long now) {
-    RetentionCell policy = replica.removals().policies().get(stream);
+    RetentionCell policy = replica.removals().resolver().cell(stream);
     if (policy == null) {
       return false;
     }

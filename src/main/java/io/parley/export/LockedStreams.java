@@ -3,19 +3,22 @@ package io.parley.export;
 import io.parley.crdt.Origin;
 import io.parley.replica.ArchiveStartCell;
 import io.parley.replica.Cell;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Delta;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
-import io.parley.replica.ErasureLockCell;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RefusedException;
+import io.parley.replica.Removals;
 import io.parley.replica.RetentionCell;
 import io.parley.replica.RetentionLimits;
-import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Policies;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,10 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Keeps a file from removing bodies in the streams that forbid erasure here. Only the writer may
@@ -52,11 +53,28 @@ final class LockedStreams {
     this.file = file;
   }
 
+  /** Streams and patterns. */
   private SortedSet<String> locked() {
-    return host.replica().store().all(ErasureLockCell.KIND).stream()
-        .map(ErasureLockCell::name)
-        .filter(stream -> !imported.contains(stream))
-        .collect(Collectors.toCollection(TreeSet::new));
+    SortedSet<String> locked = CellKinds.policies(host.replica().store(), List.of()).locks();
+    locked.removeAll(imported);
+    return locked;
+  }
+
+  /** The locked streams, with those in place of a pattern that match it and have entries here. */
+  private SortedSet<String> streams(SortedSet<String> locked) {
+    List<String> patterns = locked.stream().filter(Patterns::hasWildcard).toList();
+    SortedSet<String> streams = new TreeSet<>(locked);
+    if (!patterns.isEmpty()) {
+      patterns.forEach(streams::remove);
+      Removals removals = host.replica().removals();
+      Stream.concat(
+              host.replica().store().streamNames().stream(),
+              removals.archiving().stream()
+                  .flatMap(log -> removals.archived(log).keySet().stream()))
+          .filter(stream -> Patterns.anyCovers(patterns, stream))
+          .forEach(streams::add);
+    }
+    return streams;
   }
 
   private static List<Cell> newCells(List<Delta> deltas, WriteBatch batch) {
@@ -70,7 +88,10 @@ final class LockedStreams {
   void requireNoExpiry(List<Delta> deltas, WriteBatch batch) {
     List<Cell> cells = newCells(deltas, batch);
     List<Cell> records = cells.stream().filter(NamedCell.class::isInstance).toList();
-    for (String stream : locked()) {
+    if (records.isEmpty() && deltas.stream().allMatch(delta -> delta.start() == null)) {
+      return;
+    }
+    for (String stream : streams(locked())) {
       KeptBodies kept = new KeptBodies(host.replica(), stream, cells);
       for (Delta delta : deltas) {
         LogStart cut = delta.start();
@@ -108,20 +129,23 @@ final class LockedStreams {
     List<Cell> cells = newCells(deltas, batch);
     SortedSet<String> locked = locked();
     Map<ErasureCell, List<String>> erasures = new LinkedHashMap<>();
-    Map<String, RetentionCell> policies = new TreeMap<>();
     for (Cell cell : cells) {
       if (cell instanceof ErasureCell erasure) {
         List<String> reached = reached(erasure, locked, cells);
         if (!reached.isEmpty()) {
           erasures.put(erasure, reached);
         }
-      } else if (cell instanceof RetentionCell policy && locked.contains(policy.name())) {
-        policies.put(policy.name(), policy(policy.name(), batch));
-      } else if (cell instanceof ErasureLockCell lock && !locked.contains(lock.name())) {
-        imported.add(lock.name());
       }
     }
-    if (!erasures.isEmpty() || !policies.isEmpty()) {
+    List<NamedCell> records =
+        cells.stream().filter(NamedCell.class::isInstance).map(NamedCell.class::cast).toList();
+    Policies<RetentionCell, RetentionLimits> arriving = CellKinds.policies(records);
+    arriving.locks().stream().filter(lock -> !locked.contains(lock)).forEach(imported::add);
+    LockedPolicies policies =
+        locked.stream().anyMatch(arriving::concerns)
+            ? new LockedPolicies(host.replica().store(), batch, locked)
+            : null;
+    if (!erasures.isEmpty() || policies != null) {
       // A later page may hold the versions that this node would write next.
       file.header()
           .logs()
@@ -131,7 +155,9 @@ final class LockedStreams {
         host.imports()
             .apply(deltas.stream().map(one -> without(one, erasures.keySet())).toList(), batch);
     erasures.forEach((erasure, streams) -> narrow(erasure, streams, batch));
-    policies.values().forEach(before -> restore(before, batch));
+    if (policies != null) {
+      skippedPolicies.addAll(policies.restore(streams(locked)));
+    }
     return applied;
   }
 
@@ -141,9 +167,14 @@ final class LockedStreams {
         ref == null || locked.isEmpty()
             ? Optional.ofNullable(erasure.stream())
             : streamOf(ref, cells);
-    return locked.stream()
-        .filter(stream -> !erasure.except().contains(stream))
-        .filter(stream -> only.map(stream::equals).orElseGet(() -> mayHold(stream, ref)))
+    // A key may be in any stream, and a cut entry in any that the archive has of its origin.
+    Collection<String> possible =
+        only.isPresent()
+            ? List.of(only.get())
+            : ref == null ? locked : host.replica().removals().archived(ref.origin()).keySet();
+    return possible.stream()
+        .filter(name -> Patterns.anyCovers(locked, name))
+        .filter(name -> !Patterns.anyCovers(erasure.except(), name))
         .toList();
   }
 
@@ -162,11 +193,6 @@ final class LockedStreams {
         .filter(cell -> cell instanceof Entry entry && EntryRef.of(entry).equals(ref))
         .map(cell -> ((Entry) cell).stream())
         .findFirst();
-  }
-
-  /** A key may be in any stream, and a cut entry in any that the archive has of its origin. */
-  private boolean mayHold(String stream, @Nullable EntryRef ref) {
-    return ref == null || host.replica().removals().archived(ref.origin()).containsKey(stream);
   }
 
   private static Delta without(Delta delta, Set<ErasureCell> erasures) {
@@ -188,39 +214,5 @@ final class LockedStreams {
       batch.write(stamp -> erasure.sparing(streams, stamp));
       streams.forEach(stream -> skippedErasures.merge(stream, 1L, Long::sum));
     }
-  }
-
-  private void restore(RetentionCell before, WriteBatch batch) {
-    RetentionCell now = policy(before.name(), batch);
-    if (isStricter(now.retention(), before.retention())
-        || isStricter(now.hardLimit(), before.hardLimit())) {
-      batch.write(
-          stamp ->
-              new RetentionCell(
-                  stamp, before.name(), before.retention(), before.hardLimit(), before.archive()));
-      skippedPolicies.add(before.name());
-    }
-  }
-
-  private static boolean isStricter(RetentionLimits next, RetentionLimits before) {
-    return isLower(next.age(), before.age())
-        || isLower(next.entries(), before.entries())
-        || isLower(next.bytes(), before.bytes());
-  }
-
-  private static boolean isLower(long next, long before) {
-    return next != 0 && (before == 0 || next < before);
-  }
-
-  private static RetentionCell policy(String stream, WriteBatch batch) {
-    return batch.named(RetentionCell.KIND, stream).stream()
-        .findFirst()
-        .orElseGet(
-            () ->
-                new RetentionCell(
-                    new Stamp(batch.current(), 1, 0),
-                    stream,
-                    RetentionLimits.NONE,
-                    RetentionLimits.NONE));
   }
 }

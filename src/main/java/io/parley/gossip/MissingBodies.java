@@ -115,7 +115,7 @@ final class MissingBodies {
 
   /** On a peer's word alone, readers would wait for ever for an archive that may not exist. */
   private boolean mayBeArchived(Entry entry) {
-    RetentionCell policy = replica.removals().policies().get(entry.stream());
+    RetentionCell policy = replica.removals().resolver().cell(entry.stream());
     return entry.isArchived() && policy != null && !policy.archive().equals(RetentionLimits.NONE);
   }
 

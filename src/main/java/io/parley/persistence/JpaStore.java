@@ -42,6 +42,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -236,6 +237,11 @@ public final class JpaStore implements Store {
       Origin origin, @Nullable String stream, long after, long upTo, int max) {
     versions.require(origin, upTo);
     return summaries.read(index::summaries, origin, stream, after, upTo, max);
+  }
+
+  @Override
+  public Set<String> streamNames() {
+    return index.streams().keySet();
   }
 
   @Override

@@ -2,8 +2,11 @@ package io.parley.replica;
 
 import io.parley.replica.internal.DefinitionKind;
 import io.parley.replica.internal.KindTraits;
+import io.parley.replica.internal.Policies;
+import io.parley.replica.internal.PolicyWrites;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -39,7 +42,9 @@ public final class CellKinds {
           MovedCell.BEHAVIOR,
           StartCell.BEHAVIOR,
           SourceCell.BEHAVIOR,
-          DefinitionCell.BEHAVIOR);
+          DefinitionCell.BEHAVIOR,
+          PatternPolicyCell.BEHAVIOR,
+          PatternLockCell.BEHAVIOR);
 
   public static final List<CellKind<?>> ALL =
       BEHAVIORS.stream().<CellKind<?>>map(KindBehavior::kind).toList();
@@ -62,6 +67,36 @@ public final class CellKinds {
    */
   public static DefinitionKind<CellKind<?>, NamedCell, Stamp> definitions() {
     return DefinitionCell.ACCESS;
+  }
+
+  /**
+   * All policies, for Parley's other packages. Programs cannot use the result's type.
+   *
+   * @param staged the cells that a batch is about to put into the store
+   */
+  public static Policies<RetentionCell, RetentionLimits> policies(
+      Store store, List<NamedCell> staged) {
+    return PolicyTable.of(store, staged);
+  }
+
+  /** The policies among some cells, for Parley's other packages. */
+  public static Policies<RetentionCell, RetentionLimits> policies(List<NamedCell> cells) {
+    return PolicyTable.of(cells);
+  }
+
+  /**
+   * The policies that can concern one stream or pattern, for Parley's other packages.
+   *
+   * @param named {@code store::named} or {@code batch::named}
+   */
+  public static Policies<RetentionCell, RetentionLimits> policies(
+      BiFunction<CellKind<?>, String, List<? extends NamedCell>> named, String name) {
+    return PolicyTable.of(named, name);
+  }
+
+  /** For Parley's other packages. Programs cannot use the result's type. */
+  public static PolicyWrites<RetentionLimits> policyWrites(WriteBatch batch) {
+    return new BatchPolicies(batch);
   }
 
   /** The behavior of a cell's kind. Pass it only cells of that kind. */

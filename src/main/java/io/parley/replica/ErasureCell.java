@@ -1,6 +1,7 @@
 package io.parley.replica;
 
 import io.parley.merkle.Hash;
+import io.parley.replica.internal.Patterns;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param by the administrator
  * @param target the entry's {@link Entry#digest}, or the {@link #hashOf hash of the key}
  * @param stream limits a key to one stream
- * @param except the streams that forbade erasure, ascending
+ * @param except the streams and patterns that forbade erasure, ascending
  * @param entry null for a key
  * @param original the timestamp of the record that this one is a copy of; otherwise 0
  * @param narrowed whether it replaces an imported record that would reach locked streams
@@ -94,7 +95,7 @@ public record ErasureCell(
       StreamPattern.requireName(stream);
     }
     except = Records.ascending("streams that forbid erasure", except, one -> one, MAX_EXCEPT);
-    except.forEach(StreamPattern::requireName);
+    except.forEach(StreamPattern::new);
   }
 
   /** A record that replaces none. */
@@ -181,7 +182,7 @@ public record ErasureCell(
 
   /** Whether it erases an entry, provided that the entry has the key, if this record names one. */
   public boolean coversHeader(Entry candidate) {
-    if (except.contains(candidate.stream())) {
+    if (Patterns.anyCovers(except, candidate.stream())) {
       return false;
     }
     if (entry != null) {
@@ -220,6 +221,9 @@ public record ErasureCell(
 
   @Override
   public int since() {
+    if (except.stream().anyMatch(Patterns::hasWildcard)) {
+      return Patterns.SINCE;
+    }
     return narrowed ? NARROWED_SINCE : KIND.since();
   }
 

@@ -15,7 +15,8 @@ public record ErasureLockCell(Stamp stamp, String name) implements NamedCell {
           false,
           (stamp, in) -> new ErasureLockCell(stamp, in.name()));
 
-  static final KindBehavior<ErasureLockCell> BEHAVIOR = new KindBehavior<>(KIND, "retention");
+  static final KindBehavior<ErasureLockCell> BEHAVIOR =
+      new PolicyBehavior<>(KIND, (table, cell) -> table.addLock(cell.name));
 
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public ErasureLockCell {

@@ -2,6 +2,7 @@ package io.parley.replica;
 
 import io.parley.crdt.Origin;
 import io.parley.replica.internal.Overflow;
+import io.parley.replica.internal.PolicyRule;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +13,7 @@ final class HardLimits {
   private HardLimits() {}
 
   static Optional<Overflow> of(Removals removals, String stream, long entries, long bytes) {
-    RetentionCell policy = removals.policies().get(stream);
+    PolicyRule<RetentionLimits> policy = removals.resolver().rule(stream);
     if (policy == null || !policy.hardLimit().isExceeded(0, entries, bytes)) {
       return Optional.empty();
     }
@@ -25,7 +26,7 @@ final class HardLimits {
 
   /** For the staged entries of an origin after a version. */
   static Optional<Overflow> of(WriteSet staged, Origin origin, long after) {
-    Map<String, RetentionCell> policies = staged.removals().policies();
+    PolicyTable policies = staged.removals().loadedTable();
     if (policies.isEmpty()) {
       return Optional.empty();
     }
@@ -33,7 +34,7 @@ final class HardLimits {
     for (Entry entry : staged.entries()) {
       if (entry.version() > after
           && entry.origin().equals(origin)
-          && policies.containsKey(entry.stream())) {
+          && policies.mayLimit(entry.stream())) {
         sizes
             .computeIfAbsent(entry.stream(), stream -> new LongSummaryStatistics())
             .accept(entry.header().size());

@@ -1,6 +1,7 @@
 package io.parley.replica;
 
 import io.parley.crdt.Origin;
+import io.parley.replica.internal.Policies;
 import io.parley.replica.internal.StartMarks;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class Removals {
 
   private final Store store;
-  private final SortedMap<String, RetentionCell> policies = new TreeMap<>();
+  private final PolicyTable policies = new PolicyTable();
   private final SortedMap<Origin, SortedMap<String, ExpiryCell>> expiries = new TreeMap<>();
   private final SortedMap<Origin, SortedMap<String, ArchiveCell>> archived = new TreeMap<>();
   private final Map<Stamp, ErasureCell> pending = new LinkedHashMap<>();
@@ -66,8 +67,9 @@ public final class Removals {
     }
   }
 
-  void add(RetentionCell policy) {
-    policies.put(policy.name(), policy);
+  /** Takes committed cells. It may not be loaded yet. */
+  PolicyTable table() {
+    return policies;
   }
 
   void add(ExpiryCell expiry) {
@@ -102,10 +104,20 @@ public final class Removals {
     return starts;
   }
 
-  /** By stream. */
+  /** The streams' own policies, by stream. It lacks those that they inherit from a pattern. */
   public SortedMap<String, RetentionCell> policies() {
     load();
-    return Collections.unmodifiableSortedMap(policies);
+    return policies.streams();
+  }
+
+  /** For Parley's other packages. Programs cannot use the result's type. */
+  public Policies<RetentionCell, RetentionLimits> resolver() {
+    return loadedTable();
+  }
+
+  PolicyTable loadedTable() {
+    load();
+    return policies;
   }
 
   /** The origins that have expired entries, ascending. */

@@ -29,13 +29,7 @@ public record RetentionCell(
                   RetentionLimits.read(in),
                   RetentionLimits.read(in)));
 
-  static final KindBehavior<RetentionCell> BEHAVIOR =
-      new RetentionBehavior<>(KIND, "retention") {
-        @Override
-        void committed(RetentionCell cell, Removals removals) {
-          removals.add(cell);
-        }
-      };
+  static final KindBehavior<RetentionCell> BEHAVIOR = new PolicyBehavior<>(KIND, PolicyTable::add);
 
   /** Refuses values out of bounds with an {@link IllegalArgumentException}. */
   public RetentionCell {

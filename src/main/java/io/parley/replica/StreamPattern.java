@@ -1,6 +1,7 @@
 package io.parley.replica;
 
 import io.parley.crdt.InvalidInputException;
+import io.parley.replica.internal.Patterns;
 import java.util.regex.Pattern;
 
 /**
@@ -38,22 +39,7 @@ public record StreamPattern(String text) {
 
   /** Whether it selects the stream with this valid name. */
   public boolean matches(String stream) {
-    int at = 0;
-    for (int i = 0; i < text.length(); i++) {
-      if (at == stream.length()) {
-        return false;
-      }
-      if (text.startsWith("**", i)) {
-        return true;
-      }
-      if (text.charAt(i) == '*') {
-        int dot = stream.indexOf('.', at);
-        at = dot < 0 ? stream.length() : dot;
-      } else if (text.charAt(i) != stream.charAt(at++)) {
-        return false;
-      }
-    }
-    return at == stream.length();
+    return Patterns.covers(text, stream);
   }
 
   @Override

@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -191,12 +192,27 @@ public final class Cleaner {
                           step.state(),
                           step.stable(),
                           step.now(),
-                          List.copyOf(step.removals().policies().values()),
+                          policies(step),
                           Map.copyOf(index.streams()),
                           busy,
                           current.cutter().blocked()));
               return link.finish(step, loads, current.planner(), current.progress());
             });
+  }
+
+  /** The limits of each stream. A node that began at a cut knows some only by their records. */
+  private List<RetentionCell> policies(Step step) {
+    Removals removals = step.removals();
+    Stream<Supplier<Stream<String>>> known =
+        Stream.of(
+            () -> index.streams().keySet().stream(),
+            () ->
+                removals.archiving().stream()
+                    .flatMap(log -> removals.archived(log).keySet().stream()),
+            () ->
+                removals.expiring().stream()
+                    .flatMap(log -> removals.expiries(log).keySet().stream()));
+    return removals.resolver().cells(known.flatMap(Supplier::get));
   }
 
   private Jobs jobs() {
@@ -257,7 +273,7 @@ public final class Cleaner {
     }
 
     Holds needs = new Holds(step);
-    for (RetentionCell policy : step.removals().policies().values()) {
+    for (RetentionCell policy : policies(step)) {
       if (!busy.contains(policy.name()) && planned.add(policy.name())) {
         more |=
             attempt(

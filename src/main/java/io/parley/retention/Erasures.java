@@ -2,12 +2,11 @@ package io.parley.retention;
 
 import io.parley.replica.Absence;
 import io.parley.replica.BodyChange;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
-import io.parley.replica.ErasureLockCell;
-import io.parley.replica.NamedCell;
 import io.parley.replica.Pruner;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
@@ -73,16 +72,11 @@ public final class Erasures {
     if (stream != null) {
       requireErasable(batch, stream);
     }
+    // A pattern stays one in the record, so it also spares streams that have not arrived here.
     List<String> except =
         stream != null
             ? List.of()
-            : Stream.concat(
-                    store.all(ErasureLockCell.KIND).stream(), batch.changes().put().stream())
-                .filter(ErasureLockCell.class::isInstance)
-                .map(NamedCell::name)
-                .distinct()
-                .sorted()
-                .toList();
+            : List.copyOf(CellKinds.policies(store, batch.changes().put()).locks());
     return write(
         batch,
         stamp -> new ErasureCell(stamp, reason, by, ErasureCell.hashOf(key), stream, except, null));

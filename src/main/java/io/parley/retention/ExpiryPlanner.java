@@ -2,6 +2,7 @@ package io.parley.retention;
 
 import io.parley.crdt.Origin;
 import io.parley.replica.ArchiveCell;
+import io.parley.replica.CellKinds;
 import io.parley.replica.EntryRef;
 import io.parley.replica.EntrySummary;
 import io.parley.replica.ExpiryCell;
@@ -129,8 +130,10 @@ final class ExpiryPlanner {
                             last.timestamp())));
   }
 
+  /** Reads the rows, so a damaged one stops the expiry instead of letting a pattern apply. */
   private static boolean isCurrent(Step step, RetentionCell policy) {
-    return step.batch().named(RetentionCell.KIND, policy.name()).contains(policy);
+    String stream = policy.name();
+    return policy.equals(CellKinds.policies(step.batch()::named, stream).cell(stream));
   }
 
   private static boolean hasArchived(Removals removals, String stream) {

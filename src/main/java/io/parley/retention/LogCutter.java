@@ -15,10 +15,10 @@ import io.parley.replica.LogMark;
 import io.parley.replica.LogStart;
 import io.parley.replica.OriginState;
 import io.parley.replica.Pruner;
-import io.parley.replica.RetentionCell;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.Stamp;
 import io.parley.replica.internal.IdentityRecords;
+import io.parley.replica.internal.PolicyRule;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -246,7 +246,7 @@ final class LogCutter {
     if (!isReleased(step, entry)) {
       return true;
     }
-    RetentionCell policy = step.removals().policies().get(entry.header().stream());
+    PolicyRule<RetentionLimits> policy = step.removals().resolver().rule(entry.header().stream());
     return entry.header().identity() != null
         && step.now() - entry.stamp().timestamp() < identityMicros
         && (policy == null || policy.hardLimit().equals(RetentionLimits.NONE));

@@ -1,12 +1,14 @@
 package io.parley.retention;
 
 import io.parley.group.Group;
-import io.parley.replica.ErasureLockCell;
+import io.parley.replica.CellKinds;
 import io.parley.replica.RetentionCell;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.WriteBatch;
-import java.util.Optional;
+import io.parley.replica.internal.Policies;
+import io.parley.replica.internal.PolicyRule;
+import io.parley.replica.internal.PolicyWrites;
 
 /**
  * What a stream keeps.
@@ -26,35 +28,42 @@ public record StreamPolicy(
     this(stream, retention, hardLimit, erasable, RetentionLimits.NONE);
   }
 
-  /** The policy at this node, through {@code store::named} or {@code batch::named}. */
+  /**
+   * The policy at this node, through {@code store::named} or {@code batch::named}. It is the
+   * stream's own, or that of a pattern.
+   */
   public static StreamPolicy read(Group.Cells cells, String stream) {
-    Optional<RetentionCell> cell =
-        cells.named(RetentionCell.KIND, StreamPattern.requireName(stream)).stream().findFirst();
-    return new StreamPolicy(
-        stream,
-        cell.map(RetentionCell::retention).orElse(RetentionLimits.NONE),
-        cell.map(RetentionCell::hardLimit).orElse(RetentionLimits.NONE),
-        cells.named(ErasureLockCell.KIND, stream).isEmpty(),
-        cell.map(RetentionCell::archive).orElse(RetentionLimits.NONE));
+    return resolve(cells, StreamPattern.requireName(stream));
+  }
+
+  private static StreamPolicy resolve(Group.Cells cells, String name) {
+    Policies<RetentionCell, RetentionLimits> policies = CellKinds.policies(cells::named, name);
+    PolicyRule<RetentionLimits> rule = policies.rule(name);
+    boolean erasable = policies.lock(name) == null;
+    return rule == null
+        ? new StreamPolicy(name, RetentionLimits.NONE, RetentionLimits.NONE, erasable)
+        : new StreamPolicy(name, rule.retention(), rule.hardLimit(), erasable, rule.archive());
   }
 
   /**
-   * Writes what differs from the present policy.
+   * Writes what differs from the present policy. If {@link #stream} is a pattern, the policy is for
+   * all matching streams that have none of their own.
    *
    * @throws ErasureForbiddenException if it would allow erasure again
    */
   public void write(WriteBatch batch) {
-    StreamPolicy present = read(batch::named, stream);
+    StreamPolicy present = resolve(batch::named, new StreamPattern(stream).text());
     if (erasable && !present.erasable) {
       throw new ErasureForbiddenException(stream);
     }
+    PolicyWrites<RetentionLimits> writes = CellKinds.policyWrites(batch);
     if (!retention.equals(present.retention)
         || !hardLimit.equals(present.hardLimit)
         || !archive.equals(present.archive)) {
-      batch.write(stamp -> new RetentionCell(stamp, stream, retention, hardLimit, archive));
+      writes.put(new PolicyRule<>(stream, retention, hardLimit, archive), false);
     }
     if (erasable != present.erasable) {
-      batch.write(stamp -> new ErasureLockCell(stamp, stream));
+      writes.lock(stream);
     }
   }
 }

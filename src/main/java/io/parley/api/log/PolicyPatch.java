@@ -3,6 +3,8 @@ package io.parley.api.log;
 import io.parley.api.http.JsonFields;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
+import io.parley.node.retention.PolicyChange;
+import io.parley.node.retention.PolicyChange.Limits;
 import io.parley.replica.RetentionLimits;
 import io.parley.retention.StreamPolicy;
 import io.parley.text.internal.DurationText;
@@ -15,13 +17,14 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
-/** A JSON merge patch of a stream's policy. Each map has the limits that change; 0 removes one. */
+/** A JSON merge patch of a policy. Each map has the limits that change; 0 removes one. */
 @NullMarked
 record PolicyPatch(
     SortedMap<String, Long> retention,
     SortedMap<String, Long> hardLimit,
     SortedMap<String, Long> archive,
-    Optional<Boolean> erasable) {
+    Optional<Boolean> erasable,
+    Optional<Boolean> inherit) {
   private static final List<String> LIMITS = List.of("age", "entries", "bytes");
   private static final Duration MAX_AGE = Duration.ofDays(365_000);
 
@@ -29,11 +32,18 @@ record PolicyPatch(
   private static final long MAX_AMOUNT = (1L << 53) - 1;
 
   static PolicyPatch of(JsonFields fields) {
-    return new PolicyPatch(
-        limits(fields, "retention"),
-        limits(fields, "hardLimit"),
-        limits(fields, "archive"),
-        fields.isNull("erasable") ? Optional.of(true) : fields.flag("erasable"));
+    PolicyPatch patch =
+        new PolicyPatch(
+            limits(fields, "retention"),
+            limits(fields, "hardLimit"),
+            limits(fields, "archive"),
+            fields.isNull("erasable") ? Optional.of(true) : fields.flag("erasable"),
+            fields.isNull("inherit") ? Optional.of(true) : fields.flag("inherit"));
+    if (patch.inherit.orElse(false) && patch.hasLimits()) {
+      throw RequestException.invalid(
+          "inherit: got true together with limits, want either the patterns' limits or these");
+    }
+    return patch;
   }
 
   private static SortedMap<String, Long> limits(JsonFields fields, String name) {
@@ -73,7 +83,21 @@ record PolicyPatch(
     return archive.values().stream().anyMatch(limit -> limit > 0);
   }
 
-  StreamPolicy applyTo(StreamPolicy policy) {
+  private boolean hasLimits() {
+    return !(retention.isEmpty() && hardLimit.isEmpty() && archive.isEmpty());
+  }
+
+  /** For a stream or a pattern. */
+  PolicyChange change(String name) {
+    return new PolicyChange(
+        name,
+        inherit
+            .map(inherits -> inherits ? Limits.INHERITED : Limits.PINNED)
+            .orElse(hasLimits() ? Limits.OWN : Limits.UNCHANGED),
+        this::applyTo);
+  }
+
+  private StreamPolicy applyTo(StreamPolicy policy) {
     return new StreamPolicy(
         policy.stream(),
         apply(retention, policy.retention()),
@@ -97,6 +121,7 @@ record PolicyPatch(
         + " "
         + archive
         + " "
-        + erasable.map(String::valueOf).orElse("");
+        + erasable.map(String::valueOf).orElse("")
+        + inherit.map(inherits -> " inherit=" + inherits).orElse("");
   }
 }

@@ -7,6 +7,7 @@ import io.parley.api.text.Json;
 import io.parley.api.text.Times;
 import io.parley.node.DataServices;
 import io.parley.node.erasure.ErasureStatus;
+import io.parley.node.retention.AppliedPolicy;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.OriginState;
@@ -36,12 +37,22 @@ public final class RetentionJson {
 
   private RetentionJson() {}
 
-  static JsonObjectBuilder policy(StreamPolicy policy) {
+  static JsonObjectBuilder pattern(AppliedPolicy applied) {
+    return Json.object().add("pattern", applied.name()).addAll(policy(applied));
+  }
+
+  static JsonObjectBuilder policy(AppliedPolicy applied) {
+    StreamPolicy policy = applied.policy();
     JsonObjectBuilder json = Json.object();
     limits(policy.retention()).ifPresent(limits -> json.add("retention", limits));
     limits(policy.hardLimit()).ifPresent(limits -> json.add("hardLimit", limits));
     limits(policy.archive()).ifPresent(limits -> json.add("archive", limits));
-    return json.add("erasable", policy.erasable());
+    json.add("erasable", policy.erasable());
+    Optional.ofNullable(applied.inheritedFrom()).ifPresent(from -> json.add("policyFrom", from));
+    if (!applied.hasOwnLock()) {
+      Optional.ofNullable(applied.lockFrom()).ifPresent(from -> json.add("lockedBy", from));
+    }
+    return applied.isExempt() ? json.add("inherit", false) : json;
   }
 
   private static Optional<JsonObjectBuilder> limits(RetentionLimits limits) {

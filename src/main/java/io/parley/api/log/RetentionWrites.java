@@ -10,13 +10,19 @@ import io.parley.api.text.Json;
 import io.parley.crdt.Origin;
 import io.parley.node.DataServices;
 import io.parley.node.config.ArchiveSettings;
+import io.parley.node.retention.AppliedPolicy;
+import io.parley.node.retention.PolicyChange;
+import io.parley.node.retention.PolicyService;
+import io.parley.node.writer.Write;
 import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.Patterns;
 import io.parley.retention.CleanerStatus;
 import io.parley.retention.Erasures;
 import io.parley.retention.RetentionPreview;
-import io.parley.retention.StreamPolicy;
+import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -26,21 +32,23 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class RetentionWrites {
   public static final List<String> POLICY_FIELDS =
-      List.of("retention", "hardLimit", "archive", "erasable");
+      List.of("retention", "hardLimit", "archive", "erasable", "inherit");
   public static final List<String> KEY_FIELDS = List.of("key", "reason", "stream");
 
   private static final String REASON = "why the data is erased";
 
+  private static final int LISTED_STREAMS = 20;
+
   private RetentionWrites() {}
 
-  /** Changes a stream's policy, and responds with the stream. */
-  public static DataWrite<StreamPolicy> policy(
+  /** Changes the policy of a stream or a pattern, and responds with that. */
+  public static DataWrite<?> policy(
       DataServices data,
       CleanerStatus cleaner,
-      String stream,
+      String name,
       JsonFields fields,
       @Nullable String confirm) {
-    StreamPattern.requireName(stream);
+    StreamJson.requireNameOrPattern(name);
     PolicyPatch patch = PolicyPatch.of(fields);
     if (patch.needsArchive() && data.settings().get(ArchiveSettings.URL).isEmpty()) {
       throw new RequestException(
@@ -48,44 +56,86 @@ public final class RetentionWrites {
           "This node has no archive. Set %s to the same folder or bucket on every node, and restart them."
               .formatted(ArchiveSettings.URL.name()));
     }
-    Optional<RetentionPreview> unconfirmed =
-        QueryFlag.of("confirm", confirm)
-            ? Optional.empty()
-            : Optional.of(data.retention().preview(stream, patch::applyTo))
-                .filter(due -> due.entries() > 0);
     return new DataWrite<>(
-        data.retention()
-            .changing(
-                stream,
-                present -> {
-                  // Refused only here, so that a repeated idempotency key gets its first response.
-                  if (unconfirmed.isPresent()) {
-                    throw confirmationRequired(stream, unconfirmed.get());
-                  }
-                  return patch.applyTo(present);
-                }),
-        policy -> StreamJson.of(data, data.wholeLog().counts(), cleaner, Rights.ALL, policy),
-        List.of("retention", stream, patch.text()));
+        changing(data, patch.change(name), confirm, present -> {}),
+        policy ->
+            Patterns.hasWildcard(name)
+                ? RetentionJson.pattern(policy)
+                : StreamJson.of(data, data.wholeLog().counts(), cleaner, Rights.ALL, policy),
+        List.of("retention", name, patch.text()));
   }
 
-  private static RequestException confirmationRequired(String stream, RetentionPreview due) {
-    return new RequestException(
-        ProblemKind.CONFIRMATION_REQUIRED,
-        "This would drop %s%d entries with %d bytes from stream \"%s\"%s. To accept that, repeat the request with ?confirm=true."
-            .formatted(
-                due.exact() ? "" : "at least ",
-                due.entries(),
-                due.bytes(),
-                stream,
-                due.archived() == 0
-                    ? ""
-                    : ", and up to " + due.archived() + " of its archived entries"),
+  /** Deletes a pattern's limits, and responds with what then applies to it. Its lock stays. */
+  public static DataWrite<?> deletePattern(
+      DataServices data, String pattern, @Nullable String confirm) {
+    return new DataWrite<>(
+        changing(
+            data,
+            PolicyChange.deletion(new StreamPattern(pattern).text()),
+            confirm,
+            RetentionWrites::requireOwnLimits),
+        RetentionJson::pattern,
+        List.of("pattern-removal", pattern));
+  }
+
+  private static void requireOwnLimits(AppliedPolicy present) {
+    if (!present.hasOwnLimits()) {
+      throw present.hasOwnLock()
+          ? new RequestException(
+              ProblemKind.ERASURE_FORBIDDEN,
+              "Pattern \"%s\" only forbids erasure, and that cannot be undone."
+                  .formatted(present.name()))
+          : StreamJson.unknownPattern(present.name());
+    }
+  }
+
+  private static Write<AppliedPolicy> changing(
+      DataServices data,
+      PolicyChange change,
+      @Nullable String confirm,
+      Consumer<AppliedPolicy> check) {
+    PolicyService policies = data.retention().policies();
+    Optional<PolicyService.Loss> unconfirmed =
+        QueryFlag.of("confirm", confirm)
+            ? Optional.empty()
+            : Optional.of(policies.preview(change)).filter(loss -> !loss.streams().isEmpty());
+    return policies.changing(
+        change,
+        present -> {
+          check.accept(present);
+          // Refused only here, so that a repeated idempotency key gets its first response.
+          if (unconfirmed.isPresent()) {
+            throw confirmationRequired(change.name(), unconfirmed.get());
+          }
+        });
+  }
+
+  private static RequestException confirmationRequired(String name, PolicyService.Loss loss) {
+    RetentionPreview due = loss.total();
+    List<String> streams = loss.streams();
+    JsonObjectBuilder fields =
         Json.object()
             .add("entries", due.entries())
             .add("bytes", due.bytes())
             .add("exact", due.exact())
-            .add("archived", due.archived())
-            .build());
+            .add("archived", due.archived());
+    if (Patterns.hasWildcard(name)) {
+      fields.add("streams", Json.strings(streams.stream().limit(LISTED_STREAMS).toList()));
+    }
+    return new RequestException(
+        ProblemKind.CONFIRMATION_REQUIRED,
+        "This would drop %s%d entries with %d bytes from stream \"%s\"%s%s. To accept that, repeat the request with ?confirm=true."
+            .formatted(
+                due.exact() ? "" : "at least ",
+                due.entries(),
+                due.bytes(),
+                streams.get(0),
+                streams.size() == 1 ? "" : " and " + (streams.size() - 1) + " more",
+                due.archived() == 0
+                    ? ""
+                    : ", and up to %d of %s archived entries"
+                        .formatted(due.archived(), streams.size() == 1 ? "its" : "their")),
+        fields.build());
   }
 
   public static DataWrite<Erasures.Result> eraseEntry(

@@ -9,22 +9,26 @@ import io.parley.api.text.Quoted;
 import io.parley.api.text.Times;
 import io.parley.node.DataServices;
 import io.parley.node.error.UnknownNameException;
-import io.parley.node.retention.RetentionService;
+import io.parley.node.retention.AppliedPolicy;
 import io.parley.node.state.ArchivedCounts;
 import io.parley.node.state.StreamService;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.LogIndex.SequenceRange;
 import io.parley.replica.LogIndex.StreamSummary;
+import io.parley.replica.RetentionCell;
+import io.parley.replica.RetentionLimits;
 import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Policies;
 import io.parley.retention.CleanerStatus;
 import io.parley.retention.Hold;
-import io.parley.retention.StreamPolicy;
 import jakarta.json.JsonObjectBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -47,36 +51,76 @@ public final class StreamJson {
         EntryFilter.ALL.inStreams(FilterQuery.patterns(patterns)).inStreams(rights.readStreams());
     int max = Paging.limit(limit);
     String last = after == null ? "" : Cursor.decode(LIST, after);
-    Map<String, StreamPolicy> policies = data.retention().policies();
+    Policies<RetentionCell, RetentionLimits> policies = data.retention().policies().all();
+    Map<Boolean, List<String>> withPolicy =
+        policies.names().stream().collect(Collectors.partitioningBy(Patterns::hasWildcard));
     NavigableSet<String> names = new TreeSet<>(data.streams().names());
-    names.addAll(policies.keySet());
+    names.addAll(withPolicy.getOrDefault(false, List.of()));
     ArchivedCounts archived = data.wholeLog().counts();
     names.addAll(archived.streams());
+    List<String> shown =
+        withPolicy.getOrDefault(true, List.of()).stream()
+            .filter(pattern -> maySelect(filter.streams(), pattern))
+            .sorted(Patterns.BY_SPECIFICITY)
+            .toList();
     return Paging.first(
-        max,
-        names.tailSet(last, false).stream().filter(filter::matchesStream).limit(max + 1L).toList(),
-        name ->
-            of(
-                data,
-                archived,
-                cleaner,
-                rights,
-                policies.getOrDefault(name, RetentionService.byDefault(name))),
-        name -> Cursor.encode(LIST, name));
+            max,
+            names.tailSet(last, false).stream()
+                .filter(filter::matchesStream)
+                .limit(max + 1L)
+                .toList(),
+            name -> of(data, archived, cleaner, rights, AppliedPolicy.of(policies, name)),
+            name -> Cursor.encode(LIST, name))
+        .add(
+            "policies",
+            Json.array(shown, one -> RetentionJson.pattern(AppliedPolicy.of(policies, one))));
   }
 
+  /** Whether a stream can match the pattern, and one pattern of each list. */
+  private static boolean maySelect(List<List<StreamPattern>> lists, String pattern) {
+    return lists.isEmpty()
+        || lists.get(0).stream()
+            .flatMap(one -> Patterns.intersection(one.text(), pattern).stream())
+            .anyMatch(common -> maySelect(lists.subList(1, lists.size()), common));
+  }
+
+  static String requireNameOrPattern(String name) {
+    return Patterns.hasWildcard(name)
+        ? new StreamPattern(name).text()
+        : StreamPattern.requireName(name);
+  }
+
+  /** A stream, or the policy of a pattern. */
   public static JsonObjectBuilder one(
       DataServices data, CleanerStatus cleaner, Rights rights, String name) {
-    rights.requireReadStream(StreamPattern.requireName(name));
-    StreamPolicy policy = data.retention().policy(name);
+    if (Patterns.hasWildcard(requireNameOrPattern(name))) {
+      return pattern(data, rights, name);
+    }
+    rights.requireReadStream(name);
+    AppliedPolicy policy = data.retention().policies().of(name);
     ArchivedCounts archived = data.wholeLog().counts();
-    if (!data.streams().exists(name)
-        && !archived.streams().contains(name)
-        && policy.equals(RetentionService.byDefault(name))) {
+    if (!data.streams().exists(name) && !archived.streams().contains(name) && !policy.isSet()) {
       throw new UnknownNameException(
           "stream: got %s, of which this node has no entry".formatted(Quoted.of(name)));
     }
     return of(data, archived, cleaner, rights, policy);
+  }
+
+  private static JsonObjectBuilder pattern(DataServices data, Rights rights, String pattern) {
+    if (!maySelect(List.of(rights.readStreams()), pattern)) {
+      // No right covers it then, so this refuses.
+      rights.requireReadStream(pattern);
+    }
+    AppliedPolicy policy = data.retention().policies().of(pattern);
+    if (!policy.hasOwnLimits() && !policy.hasOwnLock()) {
+      throw unknownPattern(pattern);
+    }
+    return RetentionJson.pattern(policy);
+  }
+
+  static UnknownNameException unknownPattern(String pattern) {
+    return new UnknownNameException(
+        "pattern: got %s, for which this node has no policy".formatted(Quoted.of(pattern)));
   }
 
   static JsonObjectBuilder of(
@@ -84,8 +128,8 @@ public final class StreamJson {
       ArchivedCounts archived,
       CleanerStatus cleaner,
       Rights rights,
-      StreamPolicy policy) {
-    String name = policy.stream();
+      AppliedPolicy policy) {
+    String name = policy.name();
     StreamSummary summary = archived.total(name, data.streams().all().get(name));
     JsonObjectBuilder json =
         Json.object()

@@ -8,20 +8,21 @@ import io.parley.api.text.Quoted;
 import io.parley.node.DataServices;
 import io.parley.node.error.MergeConflictException;
 import io.parley.node.error.UnknownNameException;
-import io.parley.node.retention.RetentionService;
+import io.parley.node.retention.AppliedPolicy;
+import io.parley.node.retention.PolicyService;
 import io.parley.replica.ArchiveCell;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.LogIndex.StreamSummary;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Owner;
-import io.parley.retention.StreamPolicy;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Removes a stream that has no entries left, with its policy. It drops no data, so an entry that
- * arrives later simply brings the stream back.
+ * Removes a stream that has no entries left, with its own policy. It drops no data, so an entry
+ * that arrives later simply brings the stream back.
  */
 @NullMarked
 final class StreamRemoval {
@@ -38,8 +39,8 @@ final class StreamRemoval {
   }
 
   private static String remove(DataServices data, String stream, WriteBatch batch) {
-    StreamPolicy policy = StreamPolicy.read(batch::named, stream);
-    if (!policy.erasable()) {
+    AppliedPolicy policy = PolicyService.of(batch, stream);
+    if (policy.lockFrom() != null) {
       throw new RequestException(
           ProblemKind.ERASURE_FORBIDDEN,
           "Stream \"%s\" forbids erasure, so it cannot be removed.".formatted(stream));
@@ -49,18 +50,17 @@ final class StreamRemoval {
           "Stream \"%s\" still has entries. Let them expire with a retention, or erase them."
               .formatted(stream));
     }
-    StreamPolicy none = RetentionService.byDefault(stream);
     String subject = Owner.ofStream(stream);
     // A node that began at a cut knows some streams only by their owners.
     if (!data.streams().exists(stream)
-        && policy.equals(none)
+        && !policy.hasOwnLimits()
         && batch.owners().of(subject).map(Owner::user).isEmpty()) {
       throw new UnknownNameException(
           "stream: got %s, which this node does not have".formatted(Quoted.of(stream)));
     }
     batch.together(
         () -> {
-          none.write(batch);
+          CellKinds.policyWrites(batch).delete(stream);
           batch.owners().put(subject, null, 0);
         });
     return stream;

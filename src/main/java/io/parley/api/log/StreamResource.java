@@ -22,6 +22,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
 import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.Patterns;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonObjectBuilder;
@@ -127,7 +128,7 @@ public class StreamResource {
         StreamJson.list(services.get(), cleaner.get().status(), rights, patterns, limit, after));
   }
 
-  /** The totals of one stream. */
+  /** The totals and policy of one stream, or the policy of a pattern. */
   @GET
   @Path("{stream}")
   public Response one(@PathParam("stream") String stream, @Context HttpServletRequest request) {
@@ -135,19 +136,24 @@ public class StreamResource {
     return Responses.json(StreamJson.one(services.get(), cleaner.get().status(), rights, stream));
   }
 
-  /** Removes a stream that has no entries left. */
+  /** Removes a stream that has no entries left, or the limits of a pattern. */
   @DELETE
   @Path("{stream}")
   public void remove(
       @PathParam("stream") String stream,
+      @QueryParam("confirm") @Nullable String confirm,
       InputStream body,
       @Context HttpHeaders headers,
       @Context UriInfo uri) {
     RequestBody.none(body, headers);
-    writes.respond(StreamRemoval.of(services.get(), stream), uri);
+    writes.respond(
+        Patterns.hasWildcard(stream)
+            ? RetentionWrites.deletePattern(services.get(), stream, confirm)
+            : StreamRemoval.of(services.get(), stream),
+        uri);
   }
 
-  /** Changes what a stream keeps. */
+  /** Changes what a stream keeps, or all that match a pattern. */
   @PATCH
   @Path("{stream}")
   public void change(

@@ -8,16 +8,18 @@ import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Table;
+import io.parley.cli.support.Terminal;
 import io.parley.cli.support.Units;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lists streams, and shows or changes one. */
+/** Lists streams and policies by pattern, and shows or changes one. */
 @Command(
     name = "streams",
     description = "Lists streams, and sets their retention and archive policies.",
@@ -28,14 +30,16 @@ import picocli.CommandLine.Parameters;
       StreamsCommand.Remove.class
     })
 public final class StreamsCommand extends NodeCommand {
+  private static final int NAMED_STREAMS = 3;
+
   @Override
   protected Exit run() {
-    Fields streams = api().list("/streams", "");
-    print(streams, () -> table(streams).print(terminal()));
+    Fields streams = list(api(), "");
+    print(streams, () -> printList(streams, terminal()));
     return Exit.OK;
   }
 
-  @Command(name = "list", description = "Lists streams (the default).")
+  @Command(name = "list", description = "Lists streams and policies by pattern (the default).")
   static final class ListAll extends NodeCommand {
     @Parameters(paramLabel = "PATTERN", description = "Only these streams, such as 'orders.*'.")
     List<String> patterns = new ArrayList<>();
@@ -43,20 +47,19 @@ public final class StreamsCommand extends NodeCommand {
     @Override
     protected Exit run() {
       Fields streams =
-          api()
-              .list(
-                  "/streams",
-                  patterns.stream()
-                      .map(one -> "&stream=" + Api.encode(one))
-                      .collect(Collectors.joining()));
-      print(streams, () -> table(streams).print(terminal()));
+          list(
+              api(),
+              patterns.stream()
+                  .map(one -> "&stream=" + Api.encode(one))
+                  .collect(Collectors.joining()));
+      print(streams, () -> printList(streams, terminal()));
       return Exit.OK;
     }
   }
 
   @Command(name = "show", description = "Shows a stream's totals, its policy and what holds it up.")
   static final class Show extends NodeCommand {
-    @Parameters(paramLabel = "STREAM", description = "Its name.")
+    @Parameters(paramLabel = "STREAM", description = "Its name, or a pattern that has a policy.")
     String name = "";
 
     @Override
@@ -70,11 +73,13 @@ public final class StreamsCommand extends NodeCommand {
   @Command(
       name = "set",
       description = {
-        "Changes a stream's policy.",
+        "Changes the policy of a stream, or of all streams that match a pattern and have none of their own.",
         "LIMITS is none, or a list of an age, a size and a count: 30d,10GB,5000entries. An option replaces all three. Options that you omit keep their limits.%n"
       })
   static final class SetPolicy extends NodeCommand {
-    @Parameters(paramLabel = "STREAM", description = "It need not exist yet.")
+    @Parameters(
+        paramLabel = "STREAM",
+        description = "A name, or a pattern such as 'audit.*'. It need not exist yet.")
     String name = "";
 
     @Option(
@@ -97,6 +102,13 @@ public final class StreamsCommand extends NodeCommand {
     @Nullable String hardLimit;
 
     @Option(
+        names = "--inherit",
+        negatable = true,
+        description =
+            "Drop its own limits, so that a pattern's apply. With --no-inherit, it keeps its present limits whatever the patterns say.")
+    @Nullable Boolean inherit;
+
+    @Option(
         names = {"-y", "--yes"},
         description = "Do not ask before dropping entries.")
     boolean yes;
@@ -113,59 +125,117 @@ public final class StreamsCommand extends NodeCommand {
       if (hardLimit != null) {
         patch.add("hardLimit", Limits.parse("--hard-limit", hardLimit));
       }
-      if (patch.isEmpty()) {
-        throw CommandException.usage("give --archive, --retention or --hard-limit");
+      if (inherit != null) {
+        patch.addProperty("inherit", inherit);
       }
-      Fields stream = apply(new Fields(patch), yes);
+      if (patch.isEmpty()) {
+        throw CommandException.usage("give --archive, --retention, --hard-limit or --inherit");
+      }
+      Fields stream =
+          confirming(terminal(), name, yes, path -> api().change("PATCH", path, new Fields(patch)));
       print(stream, () -> facts(stream).print(terminal()));
       return Exit.OK;
-    }
-
-    private Fields apply(Fields patch, boolean confirmed) {
-      try {
-        return api()
-            .change("PATCH", "/streams/" + Api.encode(name) + "?confirm=" + confirmed, patch);
-      } catch (ApiException e) {
-        if (confirmed || !e.is("confirmation-required")) {
-          throw e;
-        }
-        String loss =
-            "%s%s (%s) from %s"
-                .formatted(
-                    e.problem.flag("exact") ? "" : "at least ",
-                    Units.entries(e.problem.number("entries")),
-                    Units.bytes(e.problem.number("bytes")),
-                    name);
-        if (e.problem.number("archived") > 0) {
-          loss =
-              "at least %s from %s (its archive loses at most %s)"
-                  .formatted(
-                      Units.entries(e.problem.number("entries")),
-                      name,
-                      Units.number(e.problem.number("archived")));
-        }
-        if (!terminal().confirm("Drop " + loss + " for good?")) {
-          throw new CommandException(
-              Exit.REFUSED, "nothing was changed; to drop " + loss + ", add --yes", e);
-        }
-        return apply(patch, true);
-      }
     }
   }
 
   @Command(
       name = "remove",
-      description = "Removes a stream that has no entries left, and its policy.")
+      description =
+          "Removes a stream that has no entries left and its policy, or a pattern's limits.")
   static final class Remove extends NodeCommand {
-    @Parameters(paramLabel = "STREAM", description = "Its name.")
+    @Parameters(paramLabel = "STREAM", description = "Its name, or a pattern that has a policy.")
     String name = "";
+
+    @Option(
+        names = {"-y", "--yes"},
+        description = "Do not ask if another pattern then drops entries.")
+    boolean yes;
 
     @Override
     protected Exit run() {
-      Fields removed = api().delete("/streams/" + Api.encode(name));
-      print(removed, () -> terminal().print("Removed the stream " + name));
+      if (name.contains("*")) {
+        Fields rest = confirming(terminal(), name, yes, api()::delete);
+        String lock = isErasable(rest) ? "" : "; its streams still forbid erasure";
+        print(rest, () -> terminal().print("Removed the limits of " + name + lock));
+      } else {
+        Fields removed = api().delete("/streams/" + Api.encode(name));
+        print(removed, () -> terminal().print("Removed the stream " + name));
+      }
       return Exit.OK;
     }
+  }
+
+  /** Sends a change to the path of a stream or pattern, and asks before it drops entries. */
+  private static Fields confirming(
+      Terminal terminal, String name, boolean confirmed, Function<String, Fields> change) {
+    try {
+      return change.apply("/streams/" + Api.encode(name) + "?confirm=" + confirmed);
+    } catch (ApiException e) {
+      if (confirmed || !e.is("confirmation-required")) {
+        throw e;
+      }
+      String loss = loss(e.problem, name);
+      if (!terminal.confirm("Drop " + loss + " for good?")) {
+        throw new CommandException(
+            Exit.REFUSED, "nothing was changed; to drop " + loss + ", add --yes", e);
+      }
+      return confirming(terminal, name, true, change);
+    }
+  }
+
+  private static String loss(Fields problem, String name) {
+    List<String> streams = problem.texts("streams");
+    String from =
+        streams.isEmpty()
+            ? name
+            : String.join(", ", streams.subList(0, Math.min(NAMED_STREAMS, streams.size())))
+                + (streams.size() > NAMED_STREAMS ? " and other streams" : "");
+    String entries = Units.entries(problem.number("entries"));
+    return problem.number("archived") > 0
+        ? "at least %s from %s (%s archive loses at most %s)"
+            .formatted(
+                entries,
+                from,
+                streams.size() > 1 ? "their" : "its",
+                Units.number(problem.number("archived")))
+        : "%s%s (%s) from %s"
+            .formatted(
+                problem.flag("exact") ? "" : "at least ",
+                entries,
+                Units.bytes(problem.number("bytes")),
+                from);
+  }
+
+  /** All streams, and the policies by pattern, which every page has. */
+  private static Fields list(Api api, String query) {
+    Fields first = api.get("/streams?limit=1000" + query);
+    Fields all = first.has("next") ? api.list("/streams", query) : first;
+    if (first.has("policies")) {
+      all.json().add("policies", first.json().get("policies"));
+    }
+    return all;
+  }
+
+  private static void printList(Fields streams, Terminal terminal) {
+    table(streams).print(terminal);
+    List<Fields> policies = streams.objects("policies");
+    if (!policies.isEmpty()) {
+      Table table = new Table("PATTERN", "ARCHIVE AFTER", "RETENTION", "HARD LIMIT", "ERASABLE");
+      for (Fields policy : policies) {
+        table.row(
+            policy.text("pattern"),
+            Limits.show(policy.object("archive")),
+            Limits.show(policy.object("retention")),
+            Limits.show(policy.object("hardLimit")),
+            isErasable(policy) ? "yes" : "no");
+      }
+      terminal.print("");
+      table.print(terminal);
+    }
+  }
+
+  private static boolean isErasable(Fields policy) {
+    return !policy.text("erasable").equals("false");
   }
 
   private static Table table(Fields streams) {
@@ -178,7 +248,8 @@ public final class StreamsCommand extends NodeCommand {
             "LAST WRITE",
             "ARCHIVE AFTER",
             "RETENTION",
-            "HARD LIMIT");
+            "HARD LIMIT",
+            "POLICY FROM");
     for (Fields stream : streams.objects("items")) {
       table.row(
           stream.text("name"),
@@ -188,22 +259,36 @@ public final class StreamsCommand extends NodeCommand {
           Units.time(stream.text("lastWrite")),
           Limits.show(stream.object("archive")),
           Limits.show(stream.object("retention")),
-          Limits.show(stream.object("hardLimit")));
+          Limits.show(stream.object("hardLimit")),
+          stream.text("policyFrom"));
     }
     return table;
   }
 
   private static Table facts(Fields stream) {
     Table facts = new Table();
-    facts.row("stream", stream.text("name"));
-    facts.row("total", totals(stream));
-    facts.row("archived", stream.has("archived") ? totals(stream.object("archived")) : "");
-    facts.row("first write", Units.time(stream.text("firstWrite")));
-    facts.row("last write", Units.time(stream.text("lastWrite")));
+    if (stream.has("pattern")) {
+      facts.row("pattern", stream.text("pattern"));
+    } else {
+      facts.row("stream", stream.text("name"));
+      facts.row("total", totals(stream));
+      facts.row("archived", stream.has("archived") ? totals(stream.object("archived")) : "");
+      facts.row("first write", Units.time(stream.text("firstWrite")));
+      facts.row("last write", Units.time(stream.text("lastWrite")));
+    }
     facts.row("archive after", Limits.show(stream.object("archive")));
     facts.row("retention", Limits.show(stream.object("retention")));
     facts.row("hard limit", Limits.show(stream.object("hardLimit")));
-    facts.row("erasable", stream.text("erasable").equals("false") ? "no" : "yes");
+    facts.row("erasable", isErasable(stream) ? "yes" : "no");
+    if (stream.has("policyFrom")) {
+      facts.row("policy from", stream.text("policyFrom"));
+    }
+    if (stream.has("lockedBy")) {
+      facts.row("locked by", stream.text("lockedBy"));
+    }
+    if (stream.has("inherit")) {
+      facts.row("inherits", "no");
+    }
     for (Fields hold : stream.objects("heldBy")) {
       facts.row(
           "held by",

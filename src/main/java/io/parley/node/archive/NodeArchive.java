@@ -10,12 +10,12 @@ import io.parley.node.config.ArchiveSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.erasure.ErasureStep;
 import io.parley.replica.ArchiveCell;
+import io.parley.replica.CellKinds;
 import io.parley.replica.LocalRecord;
 import io.parley.replica.LogIndex;
 import io.parley.replica.LostWrites;
 import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
-import io.parley.replica.RetentionCell;
 import io.parley.replica.RetentionLimits;
 import io.parley.retention.Archiving;
 import java.time.Duration;
@@ -190,8 +190,8 @@ public final class NodeArchive {
             entries,
             cells.stream().mapToLong(ArchiveCell::bytes).sum(),
             entries > 0
-                || parts.replica().store().all(RetentionCell.KIND).stream()
-                    .anyMatch(policy -> !policy.archive().equals(RetentionLimits.NONE)));
+                || CellKinds.policies(parts.replica().store(), List.of())
+                    .anyRule(policy -> !policy.archive().equals(RetentionLimits.NONE)));
   }
 
   private Health health() {

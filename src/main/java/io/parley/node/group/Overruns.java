@@ -3,6 +3,7 @@ package io.parley.node.group;
 import io.parley.crdt.VersionVector;
 import io.parley.group.Group;
 import io.parley.group.Partition;
+import io.parley.replica.CellKinds;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ExpiryCell;
@@ -10,9 +11,12 @@ import io.parley.replica.LogStart;
 import io.parley.replica.RetentionCell;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.Store;
+import io.parley.replica.internal.Policies;
+import io.parley.replica.internal.PolicyRule;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the partitions whose stored cursors a hard limit has overtaken. Thread-safe. */
 public final class Overruns {
@@ -43,16 +47,16 @@ public final class Overruns {
 
   /** Other expiries wait for the groups, and pass a cursor only among other partitions' entries. */
   private List<ExpiryCell> forced() {
-    Set<String> streams =
-        store.all(RetentionCell.KIND).stream()
-            .filter(policy -> !policy.hardLimit().equals(RetentionLimits.NONE))
-            .map(RetentionCell::name)
-            .collect(Collectors.toSet());
-    return streams.isEmpty()
-        ? List.of()
-        : store.all(ExpiryCell.KIND).stream()
-            .filter(expiry -> streams.contains(expiry.name()))
-            .toList();
+    Policies<RetentionCell, RetentionLimits> policies = CellKinds.policies(store, List.of());
+    return policies.anyRule(Overruns::hasHardLimit)
+        ? store.all(ExpiryCell.KIND).stream()
+            .filter(expiry -> hasHardLimit(policies.rule(expiry.name())))
+            .toList()
+        : List.of();
+  }
+
+  private static boolean hasHardLimit(@Nullable PolicyRule<RetentionLimits> rule) {
+    return rule != null && !rule.hardLimit().equals(RetentionLimits.NONE);
   }
 
   private boolean missed(List<ExpiryCell> expiries, Group group, VersionVector cursor) {

@@ -3,7 +3,6 @@ package io.parley.node.retention;
 import io.parley.crdt.Origin;
 import io.parley.node.erasure.ErasedErrors;
 import io.parley.node.error.ReplicationException;
-import io.parley.node.state.ArchivedCounts;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
@@ -13,31 +12,25 @@ import io.parley.replica.ArchiveCell;
 import io.parley.replica.Entry;
 import io.parley.replica.EntrySummary;
 import io.parley.replica.ErasureCell;
-import io.parley.replica.ErasureLockCell;
-import io.parley.replica.LogIndex;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
-import io.parley.replica.RetentionCell;
-import io.parley.replica.RetentionLimits;
 import io.parley.replica.Store;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Patterns;
 import io.parley.retention.Erasures;
-import io.parley.retention.RetentionPreview;
-import io.parley.retention.StreamPolicy;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The streams' policies, and erasures. Storage limits do not apply to these writes, because they
- * make room. Thread-safe.
+ * Erasures, and the way to the streams' policies. Storage limits do not apply to these writes,
+ * because they make room. Thread-safe.
  */
 public final class RetentionService {
   private static final int WEIGHT = 2000;
@@ -45,7 +38,7 @@ public final class RetentionService {
   private final Writes writer;
   private final Store store;
   private final WholeLog whole;
-  private final LongSupplier time;
+  private final PolicyService policies;
   private final ErasedErrors errors;
   private final DroppedBodies dropped = new DroppedBodies();
 
@@ -54,7 +47,7 @@ public final class RetentionService {
     this.writer = writer;
     this.store = store;
     this.whole = whole;
-    this.time = time;
+    this.policies = new PolicyService(writer, store, whole, time);
     this.errors = new ErasedErrors(store, whole);
   }
 
@@ -62,72 +55,8 @@ public final class RetentionService {
     return dropped;
   }
 
-  /** The policy of a stream that was given none. */
-  public static StreamPolicy byDefault(String stream) {
-    return new StreamPolicy(stream, RetentionLimits.NONE, RetentionLimits.NONE, true);
-  }
-
-  public StreamPolicy policy(String stream) {
-    return StreamPolicy.read(store::named, stream);
-  }
-
-  /** The policies that differ from the default, by stream. */
-  public Map<String, StreamPolicy> policies() {
-    Map<String, StreamPolicy> all = new HashMap<>();
-    for (RetentionCell cell : store.all(RetentionCell.KIND)) {
-      all.put(
-          cell.name(),
-          new StreamPolicy(cell.name(), cell.retention(), cell.hardLimit(), true, cell.archive()));
-    }
-    for (ErasureLockCell lock : store.all(ErasureLockCell.KIND)) {
-      StreamPolicy limits = all.getOrDefault(lock.name(), byDefault(lock.name()));
-      all.put(
-          lock.name(),
-          new StreamPolicy(
-              lock.name(), limits.retention(), limits.hardLimit(), false, limits.archive()));
-    }
-    all.values().removeIf(policy -> policy.equals(byDefault(policy.stream())));
-    return all;
-  }
-
-  /** What is beyond the limits that a change adds or lowers. May read many headers. */
-  public RetentionPreview preview(String stream, UnaryOperator<StreamPolicy> change) {
-    StreamPolicy present = policy(stream);
-    StreamPolicy next = change.apply(present);
-    StreamPolicy lowered =
-        new StreamPolicy(
-            stream,
-            lowered(present.retention(), next.retention()),
-            lowered(present.hardLimit(), next.hardLimit()),
-            true);
-    long now = time.getAsLong();
-    RetentionPreview local =
-        RetentionPreview.of(store, whole.local(), writer.state(), stream, lowered, now);
-    // In this order, entries that move meanwhile are not missed.
-    LogIndex.StreamSummary totals = whole.local().streams().get(stream);
-    ArchivedCounts archived = whole.counts();
-    return local.withArchived(archived.total(stream, totals), archived.of(stream), lowered, now);
-  }
-
-  private static RetentionLimits lowered(RetentionLimits present, RetentionLimits next) {
-    return new RetentionLimits(
-        lowered(present.age(), next.age()),
-        lowered(present.entries(), next.entries()),
-        lowered(present.bytes(), next.bytes()));
-  }
-
-  private static long lowered(long present, long next) {
-    return present == 0 || next < present ? next : 0;
-  }
-
-  /** {@code change} runs on the writer, and may refuse. */
-  public Write<StreamPolicy> changing(String stream, UnaryOperator<StreamPolicy> change) {
-    return writing(
-        batch -> {
-          StreamPolicy next = change.apply(StreamPolicy.read(batch::named, stream));
-          batch.together(() -> next.write(batch));
-          return next;
-        });
+  public PolicyService policies() {
+    return policies;
   }
 
   /**
@@ -194,12 +123,18 @@ public final class RetentionService {
         batch -> {
           Erasures.Result local = Erasures.key(batch, store, key, stream, reason, by);
           errors.removeErased(batch);
+          List<String> locks = local.skippedStreams();
           boolean follows =
               stream == null
-                  ? !local.skippedStreams().containsAll(archived)
+                  ? !archived.stream().allMatch(one -> Patterns.anyCovers(locks, one))
                   : archived.contains(stream);
+          SortedSet<String> skipped = new TreeSet<>(locks);
+          List<String> patterns = locks.stream().filter(Patterns::hasWildcard).toList();
+          if (!patterns.isEmpty()) {
+            skipped.addAll(PolicyService.matching(patterns, whole, archived));
+          }
           return new Erasures.Result(
-              local.absence(), local.entries(), local.more() || follows, local.skippedStreams());
+              local.absence(), local.entries(), local.more() || follows, List.copyOf(skipped));
         });
   }
 
@@ -208,7 +143,7 @@ public final class RetentionService {
     return store.all(ErasureCell.KIND);
   }
 
-  private static <T> Write<T> writing(Operation<T> operation) {
+  static <T> Write<T> writing(Operation<T> operation) {
     return new Write<>(
         batch -> {
           try {

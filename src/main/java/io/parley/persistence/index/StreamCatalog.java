@@ -6,6 +6,7 @@ import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
 import io.parley.replica.LogIndex.StreamSummary;
 import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.Patterns;
 import jakarta.persistence.EntityManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -99,10 +100,16 @@ final class StreamCatalog {
     return b.entries() == 0 ? a.first() : Math.min(a.first(), b.first());
   }
 
-  /** The numbers of those streams that are known. */
+  /** The numbers of the known streams that have these names, or match these patterns. */
   BitSet numbers(List<String> streams) {
     BitSet known = new BitSet();
     streams.stream().map(numbers::get).filter(Objects::nonNull).forEach(known::set);
+    List<String> patterns = streams.stream().filter(Patterns::hasWildcard).toList();
+    if (!patterns.isEmpty()) {
+      numbers.entrySet().stream()
+          .filter(stream -> Patterns.anyCovers(patterns, stream.getKey()))
+          .forEach(stream -> known.set(stream.getValue()));
+    }
     return known;
   }
 

@@ -1,0 +1,38 @@
+package io.parley.node.retention;
+
+import io.parley.replica.RetentionLimits;
+import io.parley.replica.internal.PolicyRule;
+import io.parley.retention.StreamPolicy;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A change of the policy of a stream or a pattern.
+ *
+ * @param patch gets the policy that applies now, so whatever it leaves alone stays as it is
+ */
+public record PolicyChange(String name, Limits limits, UnaryOperator<StreamPolicy> patch) {
+  /** Whose limits apply afterwards. */
+  public enum Limits {
+    UNCHANGED,
+    /** The patched ones. A stream that has none left inherits again, unless a pattern matches. */
+    OWN,
+    /** The patched ones, even if there are none. */
+    PINNED,
+    /** Those of the patterns. */
+    INHERITED
+  }
+
+  /** Drops the limits of a stream or a pattern. */
+  public static PolicyChange deletion(String name) {
+    return new PolicyChange(name, Limits.INHERITED, UnaryOperator.identity());
+  }
+
+  /** The name's own limits after a change of them. */
+  @Nullable PolicyRule<RetentionLimits> own(StreamPolicy present) {
+    StreamPolicy next = patch.apply(present);
+    return limits == Limits.INHERITED
+        ? null
+        : new PolicyRule<>(name, next.retention(), next.hardLimit(), next.archive());
+  }
+}

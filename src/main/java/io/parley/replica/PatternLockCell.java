@@ -1,0 +1,53 @@
+package io.parley.replica;
+
+import io.parley.replica.internal.Patterns;
+
+/**
+ * Forbids erasure in the streams that match a pattern. Nothing undoes it. Merge: the earliest write
+ * of a pattern stays.
+ */
+record PatternLockCell(Stamp stamp, String pattern) implements NamedCell {
+  static final CellKind<PatternLockCell> KIND =
+      new CellKind<>(
+          34,
+          Patterns.SINCE,
+          PatternLockCell.class,
+          false,
+          (stamp, in) -> new PatternLockCell(stamp, in.name()));
+
+  static final PolicyBehavior<PatternLockCell> BEHAVIOR =
+      new PolicyBehavior<>(KIND, (table, cell) -> table.addLock(cell.pattern));
+
+  PatternLockCell {
+    if (!Patterns.hasWildcard(new StreamPattern(pattern).text())) {
+      throw new IllegalArgumentException("pattern: got \"" + pattern + "\", want one with a *");
+    }
+  }
+
+  @Override
+  public String name() {
+    return PatternPolicyCell.PATTERNS;
+  }
+
+  @Override
+  public CellKind<PatternLockCell> kind() {
+    return KIND;
+  }
+
+  @Override
+  public void write(FieldWriter to) {
+    to.text(pattern);
+  }
+
+  @Override
+  public boolean replaces(NamedCell other) {
+    return pattern.equals(((PatternLockCell) other).pattern)
+        && CellMerge.ORDER.compare(this, other) < 0;
+  }
+
+  /** It takes none of the names that limit counters and registers. */
+  @Override
+  public Usage usage() {
+    return new Usage(0, weight());
+  }
+}

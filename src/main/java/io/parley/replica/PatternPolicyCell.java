@@ -1,0 +1,101 @@
+package io.parley.replica;
+
+import static io.parley.replica.RetentionLimits.NONE;
+
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.PolicyRule;
+
+/**
+ * The limits of the streams that match a pattern. Merge: the latest write of a pattern wins.
+ *
+ * <p>With a stream's name as its pattern, it has no limits and exempts that stream from all other
+ * patterns. A {@link RetentionCell} cannot say so, because one without limits is a deletion.
+ */
+record PatternPolicyCell(
+    Stamp stamp,
+    String pattern,
+    boolean deleted,
+    RetentionLimits retention,
+    RetentionLimits hardLimit,
+    RetentionLimits archive)
+    implements NamedCell {
+
+  /** All patterns with a wildcard share this name, so that one lookup finds them. */
+  static final String PATTERNS = "*";
+
+  static final CellKind<PatternPolicyCell> KIND =
+      new CellKind<>(33, Patterns.SINCE, PatternPolicyCell.class, false, PatternPolicyCell::read);
+
+  static final PolicyBehavior<PatternPolicyCell> BEHAVIOR =
+      new PolicyBehavior<>(KIND, PolicyTable::add);
+
+  PatternPolicyCell {
+    pattern = new StreamPattern(pattern).text();
+    if (!hasLimits(pattern, deleted)
+        && !(retention.equals(NONE) && hardLimit.equals(NONE) && archive.equals(NONE))) {
+      throw new IllegalArgumentException("limits: got some, want none in a deletion or exemption");
+    }
+  }
+
+  static PatternPolicyCell of(Stamp stamp, PolicyRule<RetentionLimits> rule) {
+    return new PatternPolicyCell(
+        stamp, rule.name(), false, rule.retention(), rule.hardLimit(), rule.archive());
+  }
+
+  static PatternPolicyCell deletion(Stamp stamp, String pattern) {
+    return new PatternPolicyCell(stamp, pattern, true, NONE, NONE, NONE);
+  }
+
+  private static PatternPolicyCell read(Stamp stamp, FieldReader in) {
+    String pattern = in.name();
+    boolean deleted = in.flag();
+    return hasLimits(pattern, deleted)
+        ? new PatternPolicyCell(
+            stamp,
+            pattern,
+            false,
+            RetentionLimits.read(in),
+            RetentionLimits.read(in),
+            RetentionLimits.read(in))
+        : new PatternPolicyCell(stamp, pattern, deleted, NONE, NONE, NONE);
+  }
+
+  private static boolean hasLimits(String pattern, boolean deleted) {
+    return !deleted && Patterns.hasWildcard(pattern);
+  }
+
+  @Override
+  public String name() {
+    return Patterns.hasWildcard(pattern) ? PATTERNS : pattern;
+  }
+
+  @Override
+  public CellKind<PatternPolicyCell> kind() {
+    return KIND;
+  }
+
+  @Override
+  public void write(FieldWriter to) {
+    to.text(pattern).flag(deleted);
+    if (hasLimits(pattern, deleted)) {
+      archive.write(hardLimit.write(retention.write(to)));
+    }
+  }
+
+  @Override
+  public boolean replaces(NamedCell other) {
+    return pattern.equals(((PatternPolicyCell) other).pattern)
+        && CellMerge.ORDER.compare(this, other) > 0;
+  }
+
+  @Override
+  public boolean live() {
+    return !deleted;
+  }
+
+  /** It takes none of the names that limit counters and registers. */
+  @Override
+  public Usage usage() {
+    return new Usage(0, weight());
+  }
+}

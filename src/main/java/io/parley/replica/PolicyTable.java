@@ -1,0 +1,268 @@
+package io.parley.replica;
+
+import static io.parley.replica.PatternPolicyCell.PATTERNS;
+import static io.parley.replica.RetentionLimits.NONE;
+
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Policies;
+import io.parley.replica.internal.PolicyRule;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link Policies} that some cells make up. */
+final class PolicyTable implements Policies<RetentionCell, RetentionLimits> {
+  private final SortedMap<String, RetentionCell> streams = new TreeMap<>();
+  private final Set<String> exempt = new HashSet<>();
+  private final SortedMap<String, PatternPolicyCell> patterns =
+      new TreeMap<>(Patterns.BY_SPECIFICITY);
+  private final SortedMap<String, PatternPolicyCell> deletions = new TreeMap<>();
+  private final SortedSet<String> lockedStreams = new TreeSet<>();
+  private final SortedSet<String> lockedPatterns = new TreeSet<>(Patterns.BY_SPECIFICITY);
+
+  /** The results of {@link #cell} that {@link #cells} has needed since the last change. */
+  private final Map<String, @Nullable RetentionCell> resolved = new HashMap<>();
+
+  /** Most callers need no locks, so these are read on demand. */
+  private @Nullable Supplier<Stream<? extends NamedCell>> unreadLocks;
+
+  /** All policies in a store, and in the cells that are about to be committed to it. */
+  static PolicyTable of(Store store, List<NamedCell> staged) {
+    PolicyTable table = new PolicyTable();
+    store.all(RetentionCell.KIND).forEach(table::add);
+    store.all(PatternPolicyCell.KIND).forEach(table::add);
+    staged.forEach(table::addAny);
+    table.unreadLocks =
+        () ->
+            Stream.concat(
+                store.all(ErasureLockCell.KIND).stream(), store.all(PatternLockCell.KIND).stream());
+    return table;
+  }
+
+  static PolicyTable of(List<NamedCell> cells) {
+    PolicyTable table = new PolicyTable();
+    cells.forEach(table::addAny);
+    return table;
+  }
+
+  /** The policies of all patterns, and of one stream unless {@code name} is a pattern. */
+  static PolicyTable of(
+      BiFunction<CellKind<?>, String, List<? extends NamedCell>> cells, String name) {
+    PolicyTable table = new PolicyTable();
+    List<String> stream = Patterns.hasWildcard(name) ? List.of() : List.of(name);
+    cells.apply(PatternPolicyCell.KIND, PATTERNS).forEach(table::addAny);
+    for (String one : stream) {
+      cells.apply(RetentionCell.KIND, one).forEach(table::addAny);
+      cells.apply(PatternPolicyCell.KIND, one).forEach(table::addAny);
+    }
+    table.unreadLocks =
+        () ->
+            Stream.concat(
+                stream.stream().flatMap(one -> cells.apply(ErasureLockCell.KIND, one).stream()),
+                cells.apply(PatternLockCell.KIND, PATTERNS).stream());
+    return table;
+  }
+
+  private void addAny(NamedCell cell) {
+    if (CellKinds.behavior(cell) instanceof PolicyBehavior<NamedCell> behavior) {
+      behavior.addTo(this, cell);
+    }
+  }
+
+  void add(RetentionCell cell) {
+    resolved.clear();
+    streams.put(cell.name(), cell);
+  }
+
+  void add(PatternPolicyCell cell) {
+    resolved.clear();
+    String name = cell.pattern();
+    deletions.remove(name);
+    if (cell.deleted()) {
+      deletions.put(name, cell);
+      patterns.remove(name);
+      exempt.remove(name);
+    } else if (Patterns.hasWildcard(name)) {
+      patterns.put(name, cell);
+    } else {
+      exempt.add(name);
+    }
+  }
+
+  void addLock(String name) {
+    (Patterns.hasWildcard(name) ? lockedPatterns : lockedStreams).add(name);
+  }
+
+  /** The streams' own cells, also those without limits. */
+  SortedMap<String, RetentionCell> streams() {
+    return Collections.unmodifiableSortedMap(streams);
+  }
+
+  boolean isExempt(String stream) {
+    return exempt.contains(stream);
+  }
+
+  boolean isEmpty() {
+    return streams.isEmpty() && patterns.isEmpty();
+  }
+
+  /** False if no limits apply to the stream. It costs one lookup. */
+  boolean mayLimit(String stream) {
+    return !patterns.isEmpty() || streams.containsKey(stream);
+  }
+
+  static PolicyRule<RetentionLimits> none(String name) {
+    return new PolicyRule<>(name, NONE, NONE, NONE);
+  }
+
+  /** Null if the stream's cell is absent or has no limits. */
+  @Nullable PolicyRule<RetentionLimits> limits(String stream) {
+    RetentionCell cell = streams.get(stream);
+    return cell == null
+            || (cell.retention().equals(NONE)
+                && cell.hardLimit().equals(NONE)
+                && cell.archive().equals(NONE))
+        ? null
+        : new PolicyRule<>(stream, cell.retention(), cell.hardLimit(), cell.archive());
+  }
+
+  private @Nullable PolicyRule<RetentionLimits> ofStream(String stream) {
+    PolicyRule<RetentionLimits> limits = limits(stream);
+    return limits == null && exempt.contains(stream) ? none(stream) : limits;
+  }
+
+  private @Nullable PatternPolicyCell pattern(String name, String ignored) {
+    for (PatternPolicyCell cell : patterns.values()) {
+      if (Patterns.covers(cell.pattern(), name) && !cell.pattern().equals(ignored)) {
+        return cell;
+      }
+    }
+    return null;
+  }
+
+  private static @Nullable PolicyRule<RetentionLimits> ruleOf(@Nullable PatternPolicyCell cell) {
+    return cell == null
+        ? null
+        : new PolicyRule<>(cell.pattern(), cell.retention(), cell.hardLimit(), cell.archive());
+  }
+
+  @Override
+  public @Nullable PolicyRule<RetentionLimits> rule(String name) {
+    return isEmpty() && exempt.isEmpty() ? null : ruleIf(name, "", null);
+  }
+
+  @Override
+  public @Nullable PolicyRule<RetentionLimits> ruleIf(
+      String name, String changed, @Nullable PolicyRule<RetentionLimits> own) {
+    PolicyRule<RetentionLimits> other = name.equals(changed) ? null : ofStream(name);
+    if (other == null && !patterns.isEmpty()) {
+      other = ruleOf(pattern(name, changed));
+    }
+    return own != null
+            && Patterns.covers(changed, name)
+            && (other == null || Patterns.BY_SPECIFICITY.compare(changed, other.name()) < 0)
+        ? own
+        : other;
+  }
+
+  @Override
+  public @Nullable RetentionCell cell(String stream) {
+    RetentionCell own = streams.get(stream);
+    PatternPolicyCell from = ofStream(stream) == null ? pattern(stream, "") : null;
+    if (from == null && own == null) {
+      from =
+          deletions.values().stream()
+              .filter(deletion -> Patterns.covers(deletion.pattern(), stream))
+              .findFirst()
+              .orElse(null);
+    }
+    return from == null
+        ? own
+        : new RetentionCell(
+            from.stamp(), stream, from.retention(), from.hardLimit(), from.archive());
+  }
+
+  @Override
+  public List<RetentionCell> cells(Stream<String> known) {
+    if (patterns.isEmpty() && deletions.isEmpty()) {
+      return List.copyOf(streams.values());
+    }
+    SortedMap<String, RetentionCell> all = new TreeMap<>(streams);
+    known.forEach(
+        stream -> {
+          if (!resolved.containsKey(stream)) {
+            resolved.put(stream, cell(stream));
+          }
+          RetentionCell cell = resolved.get(stream);
+          if (cell != null) {
+            all.put(stream, cell);
+          }
+        });
+    return List.copyOf(all.values());
+  }
+
+  @Override
+  public boolean anyRule(Predicate<PolicyRule<RetentionLimits>> test) {
+    return ruleNames().flatMap(name -> Stream.ofNullable(own(name))).anyMatch(test);
+  }
+
+  @Override
+  public boolean concerns(String name) {
+    return Stream.of(streams.keySet(), exempt, patterns.keySet(), deletions.keySet())
+        .flatMap(Set::stream)
+        .anyMatch(other -> Patterns.intersection(name, other).isPresent());
+  }
+
+  private Stream<String> ruleNames() {
+    return Stream.of(
+            streams.keySet().stream().filter(stream -> limits(stream) != null),
+            exempt.stream(),
+            patterns.keySet().stream())
+        .flatMap(names -> names);
+  }
+
+  @Override
+  public SortedSet<String> names() {
+    SortedSet<String> names = locks();
+    ruleNames().forEach(names::add);
+    return names;
+  }
+
+  private void readLocks() {
+    if (unreadLocks != null) {
+      unreadLocks.get().forEach(this::addAny);
+      unreadLocks = null;
+    }
+  }
+
+  @Override
+  public SortedSet<String> locks() {
+    readLocks();
+    SortedSet<String> locks = new TreeSet<>(lockedStreams);
+    locks.addAll(lockedPatterns);
+    return locks;
+  }
+
+  @Override
+  public @Nullable String lock(String name) {
+    readLocks();
+    return lockedStreams.contains(name)
+        ? name
+        : lockedPatterns.stream()
+            .filter(pattern -> Patterns.covers(pattern, name))
+            .findFirst()
+            .orElse(null);
+  }
+}
