@@ -47,6 +47,29 @@ class AdminCommandsTest extends CommandFixture {
   }
 
   @Test
+  void aPatternIsSetShownAndListedBesideItsStreams() {
+    piped(numbers(1, 5), "append a.b").expect(0);
+    parley("streams set a.* --retention 2entries").expect(6, "3 entries", "from a.b", "--yes");
+    parley("streams set a.* --retention 30d").expect(0, "pattern", "a.*", "30d");
+    parley("streams show a.b").expect(0, "policy from", "a.*", "30d");
+    parley("streams").expect(0, "POLICY FROM", "PATTERN", "a.*");
+    parley("streams list a.b --json").expect(0, "\"policies\"", "\"pattern\"");
+    assertFalse(parley("streams set a.b --no-inherit").expect(0, "30d").out().contains("a.*"));
+    parley("streams set a.b --inherit").expect(0, "a.*");
+  }
+
+  @Test
+  void removingAPatternAsksBeforeAnotherDropsEntries() {
+    cluster.next(
+        "/streams/a.*",
+        json(
+            409,
+            "{'type':'urn:parley:problem:confirmation-required','entries':3,'exact':true,'streams':['a.b']}"),
+        json(200, "{'pattern':'a.*','erasable':false}"));
+    typed("y\n", "streams remove a.*").expect(0, "3 entries", "from a.b", "still forbid erasure");
+  }
+
+  @Test
   void aStreamIsRemovedOnlyIfTheNodeAgrees() {
     cluster.next(
         "/streams/s",

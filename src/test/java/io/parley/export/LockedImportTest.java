@@ -7,20 +7,24 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.replica.Absence;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.ErasureLockCell;
 import io.parley.replica.NewEntry;
 import io.parley.replica.RetentionLimits;
+import io.parley.replica.internal.PolicyRule;
 import io.parley.retention.Erasures;
 import io.parley.retention.StreamPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The default stream forbids erasure at "here", which imports the files of "there". */
@@ -215,6 +219,100 @@ class LockedImportTest {
     assertEquals(Set.of(), here.merge(there.export()).skippedPolicies());
     world.run(10);
     assertEquals(10, bodies(here));
+  }
+
+  private static void limit(Site site, String name, long entries) {
+    RetentionLimits none = RetentionLimits.NONE;
+    site.turn(
+        batch ->
+            CellKinds.policyWrites(batch)
+                .put(
+                    new PolicyRule<>(name, new RetentionLimits(0, entries, 0), none, none), false));
+  }
+
+  private static void lock(Site site, String pattern) {
+    site.turn(batch -> CellKinds.policyWrites(batch).lock(pattern));
+  }
+
+  private static void append(Site site, String stream, int count) {
+    NewEntry entry =
+        new NewEntry(stream, "a/b", new byte[1], new EntryAttributes("ann", null, null));
+    site.turn(batch -> IntStream.range(0, count).forEach(i -> batch.append(entry)));
+  }
+
+  private long retention(String stream) {
+    return StreamPolicy.read(here.store::named, stream).retention().entries();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aForeignErasureSparesTheStreamsOfALockedPattern(boolean namesTheStream) {
+    append(here, "audit.a", 3);
+    lock(here, "audit.*");
+    world.run(1);
+    there.turn(
+        batch ->
+            Erasures.key(
+                batch, there.store, "ann", namesTheStream ? "audit.a" : null, "asked", null));
+    assertEquals(
+        Map.of(namesTheStream ? "audit.a" : "audit.*", 1L),
+        here.merge(there.export(), true).skippedErasures());
+    world.run(10);
+    assertEquals(3, bodies(here));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"audit.a,**", "audit.*,**", "audit.*,audit.*", "audit.*,*.a", "audit.**,audit.a"})
+  void aStricterPolicyIsSkippedWhereItMeetsALock(String locked, String imported) {
+    append(here, "audit.a", 20);
+    lock(here, locked);
+    limit(here, "*.*", 50);
+    world.run(1);
+    limit(there, imported, 1);
+    limit(there, "*.*", 2);
+    assertFalse(here.merge(there.export(), true).skippedPolicies().isEmpty());
+    world.run(10);
+    assertEquals(20, bodies(here));
+    assertEquals(50, retention("audit.a"));
+    assertEquals(locked.equals("audit.a") ? 2 : 50, retention("audit.future"));
+    assertEquals(2, retention("open.b"));
+  }
+
+  @Test
+  void aDeletionThatUncoversAStricterPatternIsSkipped() {
+    limit(there, "audit.*", 50);
+    limit(there, "**", 1);
+    here.merge(there.export(), true);
+    append(here, "audit.a", 20);
+    lock(here, "audit.*");
+    there.turn(batch -> CellKinds.policyWrites(batch).delete("audit.*"));
+    assertEquals(Set.of("audit.*"), here.merge(there.export()).skippedPolicies());
+    world.run(10);
+    assertEquals(20, bodies(here));
+  }
+
+  @Test
+  void anExpiryInAStreamOfALockedPatternIsRefused() {
+    append(there, "audit.a", 20);
+    here.merge(there.export());
+    lock(here, "audit.*");
+    limit(there, "**", 5);
+    world.run(10);
+    refused(here, there.export(), "forbids erasure");
+    world.run(10);
+    assertEquals(20, bodies(here));
+  }
+
+  @Test
+  void aRestoreKeepsTheFilesOwnPatterns() {
+    append(there, "audit.a", 3);
+    there.erase("ann");
+    lock(there, "audit.*");
+    append(there, "audit.a", 300);
+    limit(there, "**", 10);
+    world.run(10);
+    here.merge(there.export());
+    assertEquals(there.digest(), here.digest());
   }
 
   @Test

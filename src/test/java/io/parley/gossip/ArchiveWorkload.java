@@ -29,7 +29,7 @@ final class ArchiveWorkload {
   private final Map<String, StreamPolicy> policies = new TreeMap<>();
   private int ids;
 
-  ArchiveWorkload(Random random) {
+  ArchiveWorkload(Random random, boolean byPattern) {
     this.random = random;
     streams =
         any(
@@ -50,7 +50,7 @@ final class ArchiveWorkload {
       policies.put(
           stream,
           new StreamPolicy(
-              stream,
+              byPattern ? stream.replace("cold.", "*.") : stream,
               hard ? none : kept,
               hard ? kept : none,
               true,

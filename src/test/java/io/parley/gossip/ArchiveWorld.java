@@ -89,11 +89,16 @@ final class ArchiveWorld {
   private int step;
 
   ArchiveWorld(long seed) {
+    this(seed, false);
+  }
+
+  /** With {@code byPattern}, the archived streams have no policy of their own. */
+  ArchiveWorld(long seed, boolean byPattern) {
     random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
     loss = random.nextInt(3) * 0.1;
     losesDisks = seed % 2 == 1;
     corrupts = seed % 3 == 2;
-    workload = new ArchiveWorkload(random);
+    workload = new ArchiveWorkload(random, byPattern);
     checker = new ArchiveChecker(objects, workload);
     erasures = new ErasureChecker(machines, checker, objects::contents);
     for (int i = 2 + random.nextInt(2); i > 0; i--) {

@@ -2,12 +2,14 @@ package io.parley.gossip;
 
 import io.parley.crdt.VersionVector;
 import io.parley.replica.Cell;
+import io.parley.replica.CellKinds;
 import io.parley.replica.CounterCell;
 import io.parley.replica.Counters;
 import io.parley.replica.EntryRef;
 import io.parley.replica.MaxCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +42,23 @@ final class ExpectedValues {
         .forEach((name, writes) -> counter(node, name, cells(writes, CounterCell.class)));
     byName(MaxCell.class, node)
         .forEach((name, writes) -> maximum(node, name, cells(writes, MaxCell.class), late));
+    byName(CellKinds.definitions().kind().type(), node)
+        .forEach((name, writes) -> definition(node, name, cells(writes, NamedCell.class)));
+  }
+
+  /** The latest write stays, also if it is a deletion. */
+  private static void definition(SimulatedNode node, String name, List<NamedCell> writes) {
+    NamedCell want =
+        Collections.max(
+            writes, Comparator.comparingLong(Cell::timestamp).thenComparing(Cell::origin));
+    List<? extends NamedCell> got = node.store().named(want.kind(), name);
+    Violation.unless(
+        got.equals(List.of(want)),
+        "I4 definition %s of %s is %s, want %s",
+        name,
+        node.id(),
+        got,
+        want);
   }
 
   private Map<String, List<History.Write>> byName(

@@ -70,6 +70,16 @@ class GossipSimulationTest {
   }
 
   @Test
+  void i19ToI21HoldForPoliciesByPatternAndDefinitionsConverge() {
+    simulate(seed -> new PatternWorld(seed).run(), PatternWorld.PATTERNS_REACHED, (SEEDS + 9) / 10);
+  }
+
+  @Test
+  void i22HoldsForStreamsThatAPatternArchives() {
+    simulate(seed -> new ArchiveWorld(seed, true).run(), List.of("policy set"), (SEEDS + 49) / 50);
+  }
+
+  @Test
   void i22WhatLeavesANodeCanBeReadFromTheArchive() {
     simulate(seed -> new ArchiveWorld(seed).run(), ArchiveWorld.REACHED, (SEEDS + 24) / 25);
   }

@@ -4,6 +4,7 @@ import io.parley.crdt.Origin;
 import io.parley.replica.Absence;
 import io.parley.replica.BodyChange;
 import io.parley.replica.Cell;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
@@ -18,13 +19,21 @@ import io.parley.replica.Pruning;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.RetentionCell;
+import io.parley.replica.RetentionLimits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks that nodes drop only what they may, and in the end all that they must (I19 to I21). */
 final class RetentionChecker extends Checker {
+
+  private static final List<String> STREAMS =
+      Stream.concat(
+              Stream.of(RetentionWorkload.SOFT, RetentionWorkload.HARD),
+              PatternWorkload.STREAMS.stream())
+          .toList();
 
   final ExpectedValues values;
 
@@ -80,6 +89,8 @@ final class RetentionChecker extends Checker {
             ? erasure.target().equals(entry.digest())
             : erasure.reason().equals(entry.attributes().key())
                 && entry.timestamp() < erasure.timestamp()
+                && !(entry.stream().equals(PatternWorkload.KEPT)
+                    && erasure.except().contains(PatternWorkload.LOCKED))
                 && (erasure.stream() == null || erasure.stream().equals(entry.stream())));
   }
 
@@ -157,10 +168,18 @@ final class RetentionChecker extends Checker {
 
   private void mayExpire(SimulatedNode node, ExpiryCell expiry) {
     EntryRef upTo = expiry.upTo();
+    Violation.unless(
+        !expiry.name().startsWith(RetentionWorkload.KEPT),
+        "I19 %s has no limit, but %s",
+        expiry.name(),
+        expiry);
+    if (node.store().named(RetentionCell.KIND, expiry.name()).isEmpty() && expiry.cutAt() == null) {
+      world.count("expired by a pattern");
+    }
     if (expiry.cutAt() != null) {
       world.count("expired for a jump");
       Violation.unless(hasExpired(upTo.origin(), upTo.version()), "I19 %s follows no cut", expiry);
-    } else if (!expiry.name().equals(RetentionWorkload.HARD)) {
+    } else if (!expiry.name().startsWith(RetentionWorkload.HARD)) {
       isEverywhere("I21 " + node.id() + " expires", upTo);
       Violation.unless(
           node.store().all(GroupCell.KIND).isEmpty()
@@ -221,12 +240,17 @@ final class RetentionChecker extends Checker {
       boolean due =
           cell instanceof RegisterCell register
               ? register.deleted() || register.expires() > 0
-              : cell instanceof MaxCell max
-                  ? max.reset()
-                  : cell instanceof RetentionCell
-                      && bodies(entries, cell.name()) > RetentionWorkload.LIMIT;
+              : cell instanceof MaxCell max && max.reset();
       if (due) {
         return Optional.of(cell.toString());
+      }
+    }
+    for (RetentionCell policy :
+        CellKinds.policies(cells).cells(entries.stream().map(Entry::stream))) {
+      if (!(policy.retention().equals(RetentionLimits.NONE)
+              && policy.hardLimit().equals(RetentionLimits.NONE))
+          && bodies(entries, policy.name()) > RetentionWorkload.LIMIT) {
+        return Optional.of(policy.toString());
       }
     }
     return entries.stream()
@@ -251,8 +275,7 @@ final class RetentionChecker extends Checker {
         node.id(),
         node.state().usage(),
         bytes);
-    for (String stream :
-        diskLost ? List.<String>of() : List.of(RetentionWorkload.SOFT, RetentionWorkload.HARD)) {
+    for (String stream : diskLost ? List.<String>of() : STREAMS) {
       world.history().writes(Entry.class, node.vector()).stream()
           .map(write -> (Entry) write.cell())
           .filter(entry -> entry.stream().equals(stream))

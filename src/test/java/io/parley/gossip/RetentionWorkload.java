@@ -20,6 +20,7 @@ import io.parley.replica.RetentionLimits;
 import io.parley.replica.Stamp;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
+import io.parley.retention.ErasureForbiddenException;
 import io.parley.retention.Erasures;
 import io.parley.retention.StreamPolicy;
 import java.util.List;
@@ -39,27 +40,37 @@ final class RetentionWorkload {
   static final int LIMIT = 20;
 
   private static final GroupDefinition READER = new GroupDefinition(List.of(SOFT), 1, 0, 1, 1, 1);
+  private static final GroupDefinition PATTERN_READER =
+      new GroupDefinition(List.of(PatternWorkload.SOFT), 1, 0, 1, 1, 1);
 
   private final SimulatedWorld world;
   private final RetentionChecker checker;
   private final Random random;
   private final List<String> streams;
   private final boolean consumes;
+  private final boolean patterns;
 
-  RetentionWorkload(SimulatedWorld world, RetentionChecker checker) {
+  RetentionWorkload(SimulatedWorld world, RetentionChecker checker, boolean patterns) {
     this.world = world;
     this.checker = checker;
     this.random = world.random();
+    this.patterns = patterns;
     this.streams =
-        List.of(List.of(SOFT), List.of(HARD), List.of(SOFT, HARD), List.of(SOFT, HARD, KEPT))
-            .get(random.nextInt(4));
+        patterns
+            ? PatternWorkload.STREAMS
+            : List.of(List.of(SOFT), List.of(HARD), List.of(SOFT, HARD), List.of(SOFT, HARD, KEPT))
+                .get(random.nextInt(4));
     this.consumes = random.nextInt(3) == 0;
   }
 
   Request request(SimulatedNode node) {
     return (batch, history, staged) -> {
       try {
-        write(batch, node);
+        if (patterns && random.nextInt(4) == 0) {
+          new PatternWorkload(world).write(batch);
+        } else {
+          write(batch, node);
+        }
       } catch (UnknownKindException e) {
         world.count("write gated");
       } finally {
@@ -99,7 +110,7 @@ final class RetentionWorkload {
     switch (random.nextInt(20)) {
       case 0, 1, 2, 3 -> append(batch, stream);
       case 4 -> limit(batch, stream);
-      case 5 -> erase(batch, node, stream);
+      case 5 -> eraseUnlessLocked(batch, node, stream);
       case 6, 7, 8 -> {
         long amount = 1L + random.nextInt(5);
         boolean up = random.nextInt(4) > 0;
@@ -142,21 +153,44 @@ final class RetentionWorkload {
             ? new RetentionLimits(0, LIMIT, 0)
             : new RetentionLimits(0, 0, 2 * LIMIT);
     if (consumes && batch.named(GroupCell.KIND, GROUP).isEmpty()) {
-      batch.write(stamp -> new GroupCell(stamp, GROUP, 1, 0, 1, false, READER, List.of(), 0));
+      batch.write(
+          stamp ->
+              new GroupCell(
+                  stamp, GROUP, 1, 0, 1, false, patterns ? PATTERN_READER : READER, List.of(), 0));
+    }
+    if (stream.equals(PatternWorkload.KEPT)) {
+      return;
     }
     new StreamPolicy(
             stream,
-            stream.equals(SOFT) ? limits : RetentionLimits.NONE,
-            stream.equals(HARD) ? limits : RetentionLimits.NONE,
+            stream.startsWith(SOFT) ? limits : RetentionLimits.NONE,
+            stream.startsWith(HARD) ? limits : RetentionLimits.NONE,
             true)
         .write(batch);
+  }
+
+  private void eraseUnlessLocked(WriteBatch batch, SimulatedNode node, String stream) {
+    try {
+      erase(batch, node, stream);
+    } catch (ErasureForbiddenException e) {
+      Violation.unless(e.getMessage().contains(PatternWorkload.KEPT), "%s", e.getMessage());
+    }
   }
 
   private void erase(WriteBatch batch, SimulatedNode node, String stream) {
     if (random.nextBoolean()) {
       String key = "key" + random.nextInt(8);
       // The checker reads the key from the reason.
-      Erasures.key(batch, node.rows(), key, random.nextBoolean() ? stream : null, key, "admin");
+      String only = random.nextBoolean() ? stream : null;
+      boolean locked =
+          patterns && !StreamPolicy.read(batch::named, PatternWorkload.KEPT).erasable();
+      List<String> spared =
+          Erasures.key(batch, node.rows(), key, only, key, "admin").skippedStreams();
+      if (locked && only == null) {
+        world.count("spared by a pattern");
+        Violation.unless(
+            spared.contains(PatternWorkload.LOCKED), "I19 an erasure spares only %s", spared);
+      }
       return;
     }
     List<Entry> entries = RetentionChecker.stored(node, Entry.class);

@@ -16,7 +16,7 @@ import java.util.Optional;
  * A {@link SimulatedWorld} whose nodes erase, expire, cut, reset and purge as soon as they may (I19
  * to I21). It adds two faults: a node that all remove and that returns, and pages without bodies.
  */
-final class RetentionWorld extends StreamWorld {
+class RetentionWorld extends StreamWorld {
   /** The time in the absence of a body that the network has withheld. */
   static final long INVENTED = 1;
 
@@ -43,11 +43,16 @@ final class RetentionWorld extends StreamWorld {
   private final Map<Gossip, Cleaner> cleaners = new HashMap<>();
   private final Map<Gossip, MemoryStore> stores = new HashMap<>();
   private final RetentionChecker checker = (RetentionChecker) world.checker();
-  private final RetentionWorkload workload = new RetentionWorkload(world, checker);
+  private final RetentionWorkload workload = new RetentionWorkload(world, checker, hasPatterns());
   private final boolean withholds = random.nextInt(4) == 0;
 
   RetentionWorld(long seed) {
     super(seed);
+  }
+
+  /** The constructor calls it. */
+  boolean hasPatterns() {
+    return false;
   }
 
   @Override
@@ -113,7 +118,7 @@ final class RetentionWorld extends StreamWorld {
 
   @Override
   void expire(SimulatedNode node) {
-    if (!node.versions().equals(ProtocolVersions.ALL)) {
+    if (!node.versions().include(Absence.SINCE)) {
       return;
     }
     if (node.gossip().peers().stream().anyMatch(peer -> peer.state() == Peer.State.REMOVED)) {

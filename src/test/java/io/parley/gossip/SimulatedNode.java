@@ -65,8 +65,6 @@ final class SimulatedNode implements Transport {
   /** The last protocol version before the newer cell kinds. */
   private static final ProtocolVersions BEFORE = ProtocolVersions.upTo(4);
 
-  private static final ProtocolVersions RELEASED = ProtocolVersions.upTo(7);
-
   /** The peers' protocol versions, as this process knows them. */
   private final Map<String, ProtocolVersions> told = new HashMap<>();
 
@@ -198,10 +196,10 @@ final class SimulatedNode implements Transport {
     // An upgrade is never rolled back, but an empty node may come back with the last release.
     if (world.hasStreams() && world.scenario().mixedVersions()) {
       boolean mayBeOlder =
-          !world.network().healed() && (durable == null || versions.equals(RELEASED));
+          !world.network().healed() && (durable == null || versions.equals(world.older()));
       versions =
           mayBeOlder && world.random().nextInt(life == 0 ? 6 : 2) == 0
-              ? RELEASED
+              ? world.older()
               : ProtocolVersions.ALL;
     } else if (life == 0 && world.scenario().mixedVersions()) {
       versions = BEFORE;

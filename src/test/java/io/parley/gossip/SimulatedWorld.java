@@ -393,6 +393,10 @@ final class SimulatedWorld {
     return streams instanceof RetentionWorld retention ? retention.withhold(message) : message;
   }
 
+  ProtocolVersions older() {
+    return streams.older();
+  }
+
   boolean hasStreams() {
     return streams != null;
   }

@@ -95,6 +95,11 @@ class StreamWorld {
     producer.expire(node.store().index(), status.stable());
   }
 
+  /** What a node speaks before its upgrade: by default, the last release without streams. */
+  ProtocolVersions older() {
+    return ProtocolVersions.upTo(7);
+  }
+
   /** Stops an older node, so that it is upgraded. */
   void stopIfOlder(SimulatedNode node) {
     if (node.up() && !node.versions().equals(ProtocolVersions.ALL)) {

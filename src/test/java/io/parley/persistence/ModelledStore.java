@@ -267,6 +267,7 @@ final class ModelledStore {
         (name, of) ->
             of.entries() > 0 ? of : new LogIndex.StreamSummary(0, 0, of.last(), of.last()));
     assertEquals(totals, store.index().streams());
+    assertEquals(totals.keySet(), store.streamNames());
     Set<Hash> identities =
         all.stream()
             .map(one -> one.header().identity())
@@ -293,6 +294,10 @@ final class ModelledStore {
                 any(Arrays.asList(null, null, "orders")),
                 List.of(any(STREAMS)),
                 null),
+            new ErasureCell(
+                stamp, "asked", null, ErasureCell.hashOf("k0"), null, List.of("*"), null),
+            new ErasureCell(
+                stamp, "asked", null, ErasureCell.hashOf("k0"), null, List.of("orders.*"), null),
             new ErasureCell(
                 stamp, "asked", null, entry.digest(), null, List.of(), EntryRef.of(entry)))) {
       List<EntrySummary> wanted = model.erasable(erasure, 9999);

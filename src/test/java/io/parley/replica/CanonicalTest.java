@@ -138,6 +138,12 @@ class CanonicalTest {
           ofRetention(vector.getString("kind"), new Stamp(origin, version, timestamp));
       case "archive policy", "archived", "archive start", "copies" ->
           ofArchive(vector.getString("kind"), new Stamp(origin, version, timestamp));
+      case "definition" ->
+          new DefinitionCell(new Stamp(origin, version, timestamp), "view/v", "{}");
+      case "deleted definition" ->
+          new DefinitionCell(new Stamp(origin, version, timestamp), "view/v", null);
+      case "pattern policy", "deleted pattern policy", "pattern lock" ->
+          ofPattern(vector.getString("kind"), new Stamp(origin, version, timestamp));
       case "owner" ->
           new OwnerCell(new Stamp(origin, version, timestamp), "group/g", Hash.sha256(), 2);
       case "moved" ->
@@ -166,6 +172,21 @@ class CanonicalTest {
       case "counter reset" -> new CounterCell(stamp, "c", new PnCounter.Share(5, 1), 0, ref, 9);
       case "maximum reset" -> new MaxCell(stamp, "m", 5, 9, true);
       default -> new RegisterCell(stamp, "r", null, null, 0, new Stamp(ref.origin(), 7, 9));
+    };
+  }
+
+  private static Cell ofPattern(String kind, Stamp stamp) {
+    return switch (kind) {
+      case "pattern policy" ->
+          new PatternPolicyCell(
+              stamp,
+              "s.*",
+              false,
+              new RetentionLimits(1, 2, 3),
+              new RetentionLimits(4, 5, 6),
+              new RetentionLimits(7, 8, 9));
+      case "deleted pattern policy" -> PatternPolicyCell.deletion(stamp, "s.*");
+      default -> new PatternLockCell(stamp, "s.*");
     };
   }
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.parley.Trials;
 import io.parley.crdt.Origin;
 import io.parley.merkle.Hash;
+import io.parley.replica.internal.Definition;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -90,7 +91,12 @@ class CellKindsLawsTest {
         continue;
       }
       NamedCell next = cells.next(any, stamp);
-      boolean competes = checkpoint || next.name().equals("a") || next instanceof ErasureCell;
+      boolean competes =
+          checkpoint
+              || next.name().equals("a")
+              || next instanceof ErasureCell
+              || next instanceof PatternPolicyCell
+              || next instanceof PatternLockCell;
       if (competes && stamps.add(stamp)) {
         rivals.add(next);
       }
@@ -177,6 +183,12 @@ class CellKindsLawsTest {
     Stream.of(6, 7).forEach(tag -> refused(tag, to -> to.text("c").number(NOW)));
     Stream.of(6, 7).forEach(tag -> refused(tag, to -> to.text("c").number(-1)));
     refused(6, to -> to.text(null).number(1));
+    refused(32, to -> to.text("view/v").text(""));
+    refused(32, to -> to.text("view/v").text("x".repeat(Definition.MAX_BYTES + 1)));
+    Stream.of(33, 34).forEach(tag -> refused(tag, to -> to.text("**.a")));
+    refused(33, to -> to.text("a.*").flag(true).number(1));
+    refused(33, to -> to.text("a.b").flag(false).number(1));
+    refused(34, to -> to.text("a.b"));
   }
 
   private static void header(

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * extremes are as common as ordinary values.
  */
 public final class RandomCells implements FieldReader {
-  private static final List<String> TEXTS = List.of("a", "b", "c", "c-1", "c*", "zz.9_z");
+  private static final List<String> TEXTS =
+      List.of("a", "b", "c", "c-1", "c*", "zz.9_z", "*", "a.**");
 
   private final Random random;
 

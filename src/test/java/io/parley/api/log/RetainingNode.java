@@ -80,7 +80,7 @@ final class RetainingNode {
     return StreamJson.one(data, local.cleanerStatus(), Rights.ALL, name).build();
   }
 
-  private JsonObject commit(DataWrite<?> write) {
+  JsonObject commit(DataWrite<?> write) {
     return write.commit(null, data).toCompletableFuture().join().get().build();
   }
 

@@ -44,7 +44,7 @@ class RetentionWritesTest {
 
     node.patch("s", "{'retention':null,'hardLimit':{'age':null}}", null);
     problem("unknown-name", () -> node.stream("s"));
-    assertJson("{'items':[]}", streams());
+    assertJson("{'items':[],'policies':[]}", streams());
   }
 
   @ParameterizedTest

@@ -21,6 +21,7 @@ import io.parley.merkle.Hash;
 import io.parley.node.DataServices;
 import io.parley.node.checkpoint.CheckpointNodes;
 import io.parley.node.config.Settings;
+import io.parley.node.retention.PolicyChange;
 import io.parley.node.state.Appended;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.EntryFilter;
@@ -314,16 +315,17 @@ class TenantsTest {
     assertEquals(List.of("a.1", "a.2"), listed());
   }
 
+  private void setPolicy(StreamPolicy policy) {
+    PolicyChange change = new PolicyChange(policy.stream(), PolicyChange.Limits.OWN, old -> policy);
+    done(data.batches().commit(data.retention().policies().changing(change, present -> {})));
+  }
+
   @Test
   void aRemovalEndsThePolicyButLosesNoEntryOfACutOffNode() {
     append(A, "a.1");
     empty("a.1");
     RetentionLimits limits = new RetentionLimits(0, 5, 0);
-    done(
-        data.batches()
-            .commit(
-                data.retention()
-                    .changing("a.1", old -> new StreamPolicy("a.1", limits, limits, true))));
+    setPolicy(new StreamPolicy("a.1", limits, limits, true));
     useNode("n2");
     nodes.node("n2").away(true);
     append(A, "a.1");
@@ -335,16 +337,13 @@ class TenantsTest {
     useNode("n1");
     assertEquals(2, nodes.node("n1").writer.state().entries());
     assertEquals(List.of("a.1"), listed());
-    assertEquals(Map.of(), data.retention().policies());
+    assertEquals(Set.of(), data.retention().policies().all().names());
   }
 
   @Test
   void neitherALockedNorTheDefaultStreamIsRemoved() {
     RetentionLimits none = RetentionLimits.NONE;
-    done(
-        data.batches()
-            .commit(
-                data.retention().changing("s", old -> new StreamPolicy("s", none, none, false))));
+    setPolicy(new StreamPolicy("s", none, none, false));
     problem("erasure-forbidden", () -> remove("s"));
     problem("merge-conflict", () -> remove("default"));
   }

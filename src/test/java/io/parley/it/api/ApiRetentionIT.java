@@ -97,6 +97,51 @@ class ApiRetentionIT extends ApiTest {
   }
 
   @Test
+  void aPatternGivesItsPolicyToFutureStreamsUntilItIsDeleted() {
+    String pattern = stream + ".*";
+    // Other tests leave groups that would hold a retention up.
+    JsonObject policy = send("PATCH", pattern, "{'hardLimit':{'entries':2}}").is(200).json();
+    assertEquals(name + ".*", policy.getString("pattern"));
+    assertEquals(policy, api.get(stream + ".%2A").is(200).json());
+    send("PATCH", stream + ".own", "{'hardLimit':null}").is(200);
+    for (int i = 0; i < 3; i++) {
+      api.post(stream + ".own/entries", "text/plain", "kept").is(201);
+      api.post(stream + ".new/entries", "text/plain", "limited").is(201);
+    }
+    eventually(
+        "the expiry", () -> assertEquals(2, api.get(stream + ".new").json().getInt("entries")));
+    assertEquals(name + ".*", api.get(stream + ".new").is(200).json().getString("policyFrom"));
+    assertEquals(3, api.get(stream + ".own").is(200).json().getInt("entries"));
+    assertEquals(
+        List.of(policy),
+        api.get("/streams?stream=" + name + ".new").is(200).json().getJsonArray("policies"));
+
+    send("PATCH", stream + ".**", "{'hardLimit':{'entries':1}}").is(200);
+    Answer refusal = send("DELETE", pattern, "");
+    assertNull(fault(refusal, 409, "confirmation-required"));
+    assertEquals(1, refusal.json().getInt("entries"));
+    send("DELETE", pattern + "?confirm=true", "").is(200);
+    assertNull(fault(api.get(pattern), 404, "unknown-name"));
+    send("DELETE", stream + ".**", "").is(200);
+    assertFalse(api.get(stream + ".new").is(200).json().containsKey("policyFrom"));
+  }
+
+  @Test
+  void anErasureSparesTheStreamsOfALockedPattern() {
+    send("PATCH", stream + ".*", "{'erasable':false}").is(200);
+    api.post(stream + ".a/entries", "text/plain", "kept", "Parley-Key", key).is(201);
+    append("1", 201);
+    JsonObject result =
+        send("POST", "/log/erasures", "{'key':'" + key + "','reason':'asked'}").is(200).json();
+    assertEquals(1, result.getInt("entries"));
+    assertTrue(result.get("skippedStreams").toString().contains(name + ".*"));
+    JsonObject spared = api.get(stream + ".a").is(200).json();
+    assertEquals(1, spared.getInt("entries"));
+    assertEquals(name + ".*", spared.getString("lockedBy"));
+    assertNull(fault(send("DELETE", stream + ".*", ""), 409, "erasure-forbidden"));
+  }
+
+  @Test
   void aRetriedErasureLeavesNewerEntriesAlone() {
     append("1", 201);
     String body = "{\"key\":\"" + key + "\",\"reason\":\"asked\"}";

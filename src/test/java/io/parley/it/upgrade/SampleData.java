@@ -12,6 +12,7 @@ import io.parley.replica.Absence;
 import io.parley.replica.ArchiveCell;
 import io.parley.replica.MaxCell;
 import io.parley.replica.UserCell;
+import io.parley.replica.internal.Definition;
 import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -82,6 +83,9 @@ final class SampleData {
     if (release.speaks(Absence.SINCE)) {
       resetsAndExpiry();
     }
+    if (release.speaks(Definition.SINCE)) {
+      viewsAndPatterns();
+    }
     streams.ifPresent(SampleStreams::writeWhatStaysLocal);
     checkpoints();
     streams.ifPresent(SampleStreams::writeGroups);
@@ -114,6 +118,19 @@ final class SampleData {
     send(n2, "POST", "/maxima/peak", "{'value':4}").expect(200);
     send(n1, "PUT", "/registers/lease", "{}", "Parley-Expires", "2200-01-01T00:00:00Z").expect(200);
     send(n1, "PUT", "/registers/expired", "{}", "Parley-Expires", "1s").expect(200);
+  }
+
+  private void viewsAndPatterns() {
+    for (String view : List.of("sales", "dropped")) {
+      send(n1, "PUT", "/views/" + view, "{'streams':['orders.*'],'values':{'n':{'count':true}}}")
+          .expect(201);
+    }
+    n1.call("DELETE", "/views/dropped", null, null).expect(204);
+    send(n1, "PATCH", "/streams/books.*", "{'retention':{'age':'P3650D'},'erasable':false}")
+        .expect(200);
+    send(n1, "PATCH", "/streams/books.forever", "{'inherit':false}").expect(200);
+    send(n1, "PATCH", "/streams/dropped.*", "{'retention':{'entries':1}}").expect(200);
+    n1.call("DELETE", "/streams/dropped.*", null, null).expect(200);
   }
 
   private void checkpoints() {
@@ -201,6 +218,10 @@ final class SampleData {
           .forEach(this::record);
     }
     streams.ifPresent(sample -> sample.paths().forEach(this::record));
+    if (release.speaks(Definition.SINCE)) {
+      record("/views/sales", "definition", "defined");
+      List.of("/views/dropped", "/streams/books.*", "/streams/dropped.*").forEach(this::record);
+    }
     if (release.speaks(HeadMessage.SINCE)) {
       record("/tlog/keys");
     }

@@ -207,7 +207,7 @@ class StreamAppendTest {
     assertThrows(
         ForbiddenException.class, () -> StreamJson.one(data, CleanerStatus.IDLE, rights, "a"));
     assertEquals(
-        "{\"items\":[]}",
+        "{\"items\":[],\"policies\":[]}",
         StreamJson.list(data, CleanerStatus.IDLE, rights, List.of(), null, null)
             .build()
             .toString());
