@@ -18,19 +18,24 @@ public final class Paging {
   static final int DEFAULT_LIMIT = 100;
 
   /** Keeps one answer's memory and time small; another page is cheap. */
-  static final int MAX = 1000;
+  public static final int MAX = 1000;
 
   private Paging() {}
 
   /** The limit in a query; null: {@link #DEFAULT_LIMIT}. */
   public static int limit(@Nullable String text) {
+    return limit(text, DEFAULT_LIMIT, MAX);
+  }
+
+  /** The limit of a list that has its own default and maximum. */
+  public static int limit(@Nullable String text, int byDefault, int max) {
     if (text == null) {
-      return DEFAULT_LIMIT;
+      return byDefault;
     }
     int limit = text.matches("[0-9]{1,6}") ? Integer.parseInt(text) : 0;
-    if (limit < 1 || limit > MAX) {
+    if (limit < 1 || limit > max) {
       throw RequestException.invalid(
-          "limit: got %s, want a whole number from 1 to %d".formatted(Quoted.of(text), MAX));
+          "limit: got %s, want a whole number from 1 to %d".formatted(Quoted.of(text), max));
     }
     return limit;
   }

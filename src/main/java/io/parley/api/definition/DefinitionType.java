@@ -1,0 +1,33 @@
+package io.parley.api.definition;
+
+import io.parley.node.view.DefinitionService;
+import io.parley.node.writer.Write;
+import io.parley.replica.internal.Definition;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.util.List;
+
+/** What {@link Definitions} needs to know about one kind of definition, for one caller. */
+public interface DefinitionType {
+  /** A definition as the caller may see it. */
+  interface Visible {
+    Definition stored();
+
+    /** The definition's JSON, without what the caller may not learn. */
+    JsonObject definition();
+
+    /** The fields that say how it works at this node. */
+    JsonObjectBuilder status();
+  }
+
+  /** As in {@link Definition#kind}. */
+  String kind();
+
+  /** Those that the caller may see, by name. */
+  List<? extends Visible> visible();
+
+  /** Validates a definition, and returns the write that stores it. */
+  Write<DefinitionService.Stored> putting(String name, String json);
+
+  Write<Definition> deleting(String name);
+}

@@ -1,0 +1,113 @@
+package io.parley.api.view;
+
+import io.parley.api.log.EntryJson;
+import io.parley.api.text.Json;
+import io.parley.node.view.View;
+import io.parley.replica.Entry;
+import io.parley.view.EventTime;
+import io.parley.view.Measure;
+import io.parley.view.Reading;
+import io.parley.view.ViewDefinition;
+import io.parley.view.index.ViewRow;
+import io.parley.view.query.ResultPage;
+import io.parley.view.query.Selection;
+import io.parley.view.query.Total;
+import io.parley.view.query.TotalsQuery;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The results of views, as clients see them. */
+final class ViewJson {
+  private static final String CONFLICT = "An earlier entry has its identity, with other content";
+
+  private ViewJson() {}
+
+  static <T> byte[] page(View.Result<ResultPage<T>> result, Function<T, byte[]> item) {
+    String next = result.value().next();
+    JsonObjectBuilder end = next == null ? Json.object() : Json.object().add("next", next);
+    end.add("more", next != null);
+    return EntryJson.page(
+        result.value().items(), item, result.partial() ? end.add("partial", true) : end);
+  }
+
+  static byte[] total(ViewDefinition view, TotalsQuery query, Total total) {
+    JsonObjectBuilder json = Json.object();
+    if (query.window() != null) {
+      json.add("start", EventTime.format(total.start(), view.zone()))
+          .add("end", EventTime.format(total.end(), view.zone()));
+    }
+    JsonObjectBuilder fields = Json.object();
+    for (int i = 0; i < query.by().size(); i++) {
+      int dimension = query.by().get(i);
+      (dimension < 0 ? json : fields).add(name(view, dimension), text(total.group().get(i)));
+    }
+    JsonObjectBuilder values = Json.object();
+    for (int i = 0; i < query.values().size(); i++) {
+      values.add(view.values().get(query.values().get(i)).name(), text(total.values().get(i)));
+    }
+    return Json.bytes(json.add("fields", fields).add("values", values));
+  }
+
+  /** The name of an element of {@link TotalsQuery#by}. */
+  static String name(ViewDefinition view, int dimension) {
+    return switch (dimension) {
+      case Selection.KEY -> "key";
+      case Selection.STREAM -> "stream";
+      default -> view.fields().get(dimension).name();
+    };
+  }
+
+  static byte[] entry(ViewDefinition view, ViewQuery.Found found) {
+    return EntryJson.of(found.entry(), false, reading(view, found.row().reading()));
+  }
+
+  /** The fields that a view adds to an entry that it counts. */
+  static JsonObjectBuilder reading(ViewDefinition view, Reading reading) {
+    JsonObjectBuilder json =
+        Json.object().add("eventTime", EventTime.format(reading.time(), view.zone()));
+    String key = reading.key();
+    if (key != null) {
+      json.add("viewKey", key);
+    }
+    JsonObjectBuilder fields = Json.object();
+    for (int i = 0; i < view.fields().size(); i++) {
+      fields.add(view.fields().get(i).name(), texts(reading.fields().get(i)));
+    }
+    JsonObjectBuilder values = Json.object();
+    for (int i = 0; i < view.values().size(); i++) {
+      Measure measure = view.values().get(i);
+      if (measure.kind() != Measure.Kind.COUNT) {
+        values.add(measure.name(), texts(reading.values().get(i)));
+      }
+    }
+    return json.add("fields", fields).add("values", values);
+  }
+
+  static byte[] rejected(ViewQuery.Found found) {
+    ViewRow row = found.row();
+    return withReason(found.entry(), Json.label(row.status()), reason(row));
+  }
+
+  static byte[] withReason(Entry entry, String outcome, String reason) {
+    return EntryJson.of(entry, false, Json.object().add("outcome", outcome).add("reason", reason));
+  }
+
+  /** Why a listed row is not counted. */
+  static String reason(ViewRow row) {
+    String rejection = row.reading().rejection();
+    return row.status() == ViewRow.Status.CONFLICT || rejection == null ? CONFLICT : rejection;
+  }
+
+  private static JsonValue text(@Nullable String text) {
+    return text == null ? JsonValue.NULL : Json.PROVIDER.createValue(text);
+  }
+
+  private static JsonValue texts(List<String> texts) {
+    return texts.size() > 1
+        ? Json.strings(texts).build()
+        : text(texts.isEmpty() ? null : texts.get(0));
+  }
+}

@@ -1,0 +1,184 @@
+package io.parley.api.view;
+
+import io.parley.api.http.Paging;
+import io.parley.api.http.QueryFlag;
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Quoted;
+import io.parley.node.state.EventLog;
+import io.parley.node.state.WholeLog;
+import io.parley.node.view.View;
+import io.parley.node.view.Views;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.view.Reading;
+import io.parley.view.ViewDefinition;
+import io.parley.view.ViewLimits;
+import io.parley.view.index.ViewReader;
+import io.parley.view.index.ViewRow;
+import io.parley.view.query.QueryParser;
+import io.parley.view.query.ResultPage;
+import io.parley.view.query.Selection;
+import io.parley.view.query.Total;
+import io.parley.view.query.TotalsQuery;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request for a view's totals or entries, on a server or in the in-memory cluster. A read may
+ * block for seconds, and then fail with a {@link io.parley.node.view.ViewBehindException}.
+ */
+public final class ViewQuery {
+  private static final int DEFAULT_TOTALS = 1000;
+
+  /** A row with its entry. */
+  record Found(ViewRow row, Entry entry) {}
+
+  private final View view;
+  private final WholeLog log;
+  private final EntryFilter rights;
+  private final Map<String, List<String>> parameters;
+  private final QueryParser parser;
+
+  /**
+   * @param rights selects the streams that the caller may read
+   * @param parameters decoded. Unknown ones are ignored
+   */
+  public ViewQuery(
+      Views views,
+      WholeLog log,
+      EntryFilter rights,
+      String name,
+      Map<String, List<String>> parameters) {
+    this.view = new ViewType(views, rights).get(name);
+    this.log = log;
+    this.rights = rights;
+    this.parameters = parameters;
+    this.parser = new QueryParser(view.definition(), parameters);
+  }
+
+  /** The JSON of a page of totals. */
+  public byte[] totals() {
+    TotalsQuery query = totalsQuery();
+    return ViewJson.page(
+        totals(query, parameter("after"), totalsLimit(DEFAULT_TOTALS)),
+        total -> ViewJson.total(definition(), query, total));
+  }
+
+  /** The JSON of a page of a search. */
+  public byte[] entries() {
+    return ViewJson.page(
+        entries(parameter("after"), Paging.limit(parameter("limit"))),
+        found -> ViewJson.entry(definition(), found));
+  }
+
+  /** The JSON of a page of rejected entries and conflicts. */
+  public byte[] rejected() {
+    return ViewJson.page(
+        rejected(parameter("after"), Paging.limit(parameter("limit"))), ViewJson::rejected);
+  }
+
+  ViewDefinition definition() {
+    return view.definition();
+  }
+
+  TotalsQuery totalsQuery() {
+    return parser.totals(rights);
+  }
+
+  int totalsLimit(int byDefault) {
+    return Paging.limit(parameter("limit"), byDefault, ViewLimits.GROUPS);
+  }
+
+  boolean allowsPartial() {
+    return QueryFlag.of("partial", parameter("partial"));
+  }
+
+  @Nullable String parameter(String name) {
+    return parameters.getOrDefault(name, List.of()).stream()
+        .filter(value -> !value.isEmpty())
+        .findFirst()
+        .orElse(null);
+  }
+
+  View.Result<ResultPage<Total>> totals(TotalsQuery query, @Nullable String after, int limit) {
+    return view.read(
+        allowsPartial(),
+        reader -> {
+          ResultPage<Total> page = reader.totals(query, after, limit);
+          int fitting = fitting(page.items());
+          // Only the reader can make the token that follows a total.
+          return fitting < page.items().size() ? reader.totals(query, after, fitting) : page;
+        });
+  }
+
+  /** A page ends with the total that brings its texts to the size of a page's payloads. */
+  private static int fitting(List<Total> totals) {
+    int count = 0;
+    for (long left = EventLog.PAGE_BYTES; left > 0 && count < totals.size(); count++) {
+      left -= chars(totals.get(count).group()) + chars(totals.get(count).values());
+    }
+    return count;
+  }
+
+  View.Result<ResultPage<Found>> entries(@Nullable String after, int limit) {
+    String order = parameter("order");
+    if (order != null && !order.equals("desc")) {
+      throw RequestException.invalid("order: got %s, want desc".formatted(Quoted.of(order)));
+    }
+    Selection selection = parser.selection(rights);
+    return withEntries(reader -> reader.search(selection, after, limit));
+  }
+
+  View.Result<ResultPage<Found>> rejected(@Nullable String after, int limit) {
+    Selection selection = parser.selection(rights);
+    return withEntries(reader -> reader.rejected(selection, after, limit));
+  }
+
+  private View.Result<ResultPage<Found>> withEntries(
+      Function<ViewReader, ResultPage<ViewRow>> query) {
+    View.Result<ResultPage<ViewRow>> rows = view.read(allowsPartial(), query);
+    return new View.Result<>(withEntries(rows.value()), rows.partial());
+  }
+
+  private ResultPage<Found> withEntries(ResultPage<ViewRow> rows) {
+    List<Found> found = new ArrayList<>();
+    long left = EventLog.PAGE_BYTES;
+    for (ViewRow row : rows.items()) {
+      if (left <= 0) {
+        return new ResultPage<>(found, ViewReader.after(found.get(found.size() - 1).row()));
+      }
+      Entry entry = entry(row).orElse(null);
+      if (entry != null) {
+        found.add(new Found(row, entry));
+        left -= entry.header().size() + chars(row.reading());
+      }
+    }
+    return new ResultPage<>(found, rows.next());
+  }
+
+  /** Empty if the body has gone, or a fork's resolution has removed it, since the row was read. */
+  private Optional<Entry> entry(ViewRow row) {
+    return log.entry(row.ref(), rights)
+        .map(log::resolve)
+        .filter(entry -> entry.hasBody() && entry.digest().equals(row.digest()));
+  }
+
+  private static long chars(Reading reading) {
+    return Stream.concat(reading.fields().stream(), reading.values().stream())
+        .mapToLong(ViewQuery::chars)
+        .sum();
+  }
+
+  private static long chars(List<? extends @Nullable String> texts) {
+    long chars = 0;
+    for (String text : texts) {
+      chars += text == null ? 0 : text.length();
+    }
+    return chars;
+  }
+}

@@ -1,0 +1,135 @@
+package io.parley.api.view;
+
+import io.parley.api.definition.DefinitionType;
+import io.parley.api.definition.Definitions;
+import io.parley.api.text.Json;
+import io.parley.node.view.DefinitionService;
+import io.parley.node.view.View;
+import io.parley.node.view.ViewStatus;
+import io.parley.node.view.Views;
+import io.parley.node.writer.Write;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.Definition;
+import io.parley.view.ViewDefinition;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonReader;
+import java.io.StringReader;
+import java.util.List;
+
+/** Views as one caller sees them. A view is hidden unless it can hold a stream of the caller's. */
+public final class ViewType implements DefinitionType {
+  private final Views views;
+  private final EntryFilter rights;
+
+  /**
+   * @param rights selects the streams that the caller may read
+   */
+  public ViewType(Views views, EntryFilter rights) {
+    this.views = views;
+    this.rights = rights;
+  }
+
+  @Override
+  public String kind() {
+    return Views.KIND;
+  }
+
+  @Override
+  public List<? extends Visible> visible() {
+    return shown();
+  }
+
+  /** Fails with an {@link io.parley.node.error.UnknownNameException} if it is absent or hidden. */
+  View get(String name) {
+    return Definitions.find(kind(), shown(), name).view;
+  }
+
+  @Override
+  public Write<DefinitionService.Stored> putting(String name, String json) {
+    return views.defining(name, ViewDefinition.parse(json));
+  }
+
+  @Override
+  public Write<Definition> deleting(String name) {
+    return views.deleting(name);
+  }
+
+  private List<Shown> shown() {
+    return views.all().stream()
+        .filter(view -> rights.streams().isEmpty() || !readablePatterns(view).isEmpty())
+        .map(Shown::new)
+        .toList();
+  }
+
+  /** The streams of a definition that this release cannot read are unknown. */
+  private List<String> readablePatterns(View view) {
+    return !view.isServed()
+        ? List.of()
+        : view.definition().streams().stream()
+            .filter(
+                pattern ->
+                    rights.streams().stream()
+                        .allMatch(any -> any.stream().anyMatch(one -> overlap(one, pattern))))
+            .map(StreamPattern::text)
+            .toList();
+  }
+
+  /** Whether some name matches both patterns. */
+  static boolean overlap(StreamPattern one, StreamPattern other) {
+    String[] left = one.text().split("\\.", -1);
+    String[] right = other.text().split("\\.", -1);
+    for (int i = 0; i < Math.min(left.length, right.length); i++) {
+      if (left[i].equals("**") || right[i].equals("**")) {
+        return true;
+      }
+      if (!left[i].equals("*") && !right[i].equals("*") && !left[i].equals(right[i])) {
+        return false;
+      }
+    }
+    return left.length == right.length;
+  }
+
+  private final class Shown implements Visible {
+    final View view;
+
+    Shown(View view) {
+      this.view = view;
+    }
+
+    @Override
+    public Definition stored() {
+      return view.stored();
+    }
+
+    @Override
+    public JsonObject definition() {
+      if (view.isServed()) {
+        return Json.PROVIDER
+            .createObjectBuilder(view.definition().json())
+            .add("streams", Json.strings(readablePatterns(view)))
+            .build();
+      }
+      try (JsonReader reader = Json.PROVIDER.createReader(new StringReader(stored().json()))) {
+        return reader.readObject();
+      }
+    }
+
+    @Override
+    public JsonObjectBuilder status() {
+      ViewStatus status = view.status(rights::matchesStream);
+      JsonObjectBuilder json =
+          Json.object()
+              .add("state", Json.label(status.state()))
+              .add("lag", status.lag())
+              .add("progress", Math.floor(status.progress() * 1000) / 1000)
+              .add("entries", status.counts().entries())
+              .add("duplicates", status.counts().duplicates())
+              .add("conflicts", status.counts().conflicts())
+              .add("rejected", status.counts().rejected());
+      String problem = status.problem();
+      return problem == null ? json : json.add("problem", problem);
+    }
+  }
+}
