@@ -9,7 +9,7 @@ info:
 
     Every answer with a body has a header `Parley-Cursor`: what this node has. A request that sends it back is answered when the node that gets it has all of that, or by 503 (`behind`) after two seconds. `Parley-Served-By` gives the node's origin. A route refuses a `Parley-` header that it cannot honour with 400.
 
-    JSON Lines may be sent as application/x-ndjson, or with the subtype ndjson, jsonl, x-jsonl, jsonlines, x-jsonlines, json-lines or json-seq. A byte order mark and blank lines are ignored. An empty query parameter counts as absent, except for the prefixes of /watch. A slash in a name is written `%2F`. A duration in a request is ISO 8601, or numbers with the units us, ms, s, m, h, d, w, mo and y, such as `1h30m`; responses use ISO 8601.
+    JSON Lines may be sent as application/x-ndjson, or with the subtype ndjson, jsonl, x-jsonl, jsonlines, x-jsonlines, json-lines or json-seq. A byte order mark and blank lines are ignored. Appends, CloudEvents and batches may have `Content-Encoding: gzip`; the size limits apply after decompression. An empty query parameter counts as absent, except for the prefixes of /watch. A slash in a name is written `%2F`. A duration in a request is ISO 8601, or numbers with the units us, ms, s, m, h, d, w, mo and y, such as `1h30m`; responses use ISO 8601.
 
     Every error is an RFC 9457 problem; an error means that nothing has changed, except `unconfirmed`.
   license:
@@ -33,6 +33,8 @@ tags:
   description: Signed heads, tiles and receipts, in the formats of c2sp.org
 - name: groups
   description: Consumer groups and their states. The caller must be able to read all streams that a group can match, and needs the right to its name
+- name: views
+  description: Totals and searches over the entries of streams. Rights apply to each entry
 - name: counters
   description: Named counters that go up and down
 - name: registers
@@ -396,7 +398,7 @@ paths:
       summary: 'The log for consumers: each entry exactly once'
       description: The order respects causality, whatever arrives late. The cursor is a version vector, valid on
         every node. Duplicates are skipped, so a page may be empty although `more` is true. A node that must catch up with the cursor
-        to recognise them responds 503 (`behind`).
+        to recognise them responds 503 (`behind`). CSV has all pages up to the present end, and its last row has the cursor in the column `next`.
       parameters:
       - $ref: '#/components/parameters/limit'
       - $ref: '#/components/parameters/after'
@@ -406,6 +408,7 @@ paths:
       - $ref: '#/components/parameters/key'
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
+      - $ref: '#/components/parameters/separator'
       responses:
         '200':
           description: 'A page. `next` is always there: a consumer keeps it and asks again, on any node; `more`
@@ -417,6 +420,7 @@ paths:
             application/cloudevents-batch+json:
               schema:
                 $ref: '#/components/schemas/CloudEventBatch'
+            text/csv: {schema: {$ref: '#/components/schemas/Csv'}}
           headers:
             Parley-Next:
               $ref: '#/components/headers/Parley-Next'
@@ -458,6 +462,7 @@ paths:
       - $ref: '#/components/parameters/key'
       - $ref: '#/components/parameters/from'
       - $ref: '#/components/parameters/to'
+      - $ref: '#/components/parameters/separator'
       requestBody:
         required: true
         description: The cursor. At most `parley.max-lines-bytes`.
@@ -475,6 +480,7 @@ paths:
             application/cloudevents-batch+json:
               schema:
                 $ref: '#/components/schemas/CloudEventBatch'
+            text/csv: {schema: {$ref: '#/components/schemas/Csv'}}
           headers:
             Parley-Next:
               $ref: '#/components/headers/Parley-Next'
@@ -1279,9 +1285,9 @@ paths:
       tags:
       - streams
       summary: The totals and policy of one stream
-      description: 404 if this node knows neither an entry nor a policy of it.
+      description: 404 if this node knows neither an entry nor a policy of it. For a pattern, such as `audit.*`, the body is a PatternPolicy.
       parameters:
-      - $ref: '#/components/parameters/streamName'
+      - $ref: '#/components/parameters/streamOrPattern'
       - $ref: '#/components/parameters/target'
       - $ref: '#/components/parameters/cursor'
       responses:
@@ -1320,9 +1326,10 @@ paths:
       operationId: removeStream
       tags: [streams]
       summary: Remove a stream that has no entries left, and its policy
-      description: Needs `parley-admin`, and is audited. The stream then counts towards no limit, and the next entry creates it again. The response is 409 if it has entries, forbids erasure or is `default`, and 503 while a registered peer is too old for this.
+      description: Needs `parley-admin`, and is audited. The stream then counts towards no limit, and the next entry creates it again. The response is 409 if it has entries, forbids erasure or is `default`, and 503 while a registered peer is too old for this. For a pattern, it deletes the pattern's limits, and the body is a PatternPolicy.
       parameters:
-      - $ref: '#/components/parameters/streamName'
+      - $ref: '#/components/parameters/streamOrPattern'
+      - {name: confirm, in: query, description: 'For a pattern: accepts that another pattern then drops entries at once', schema: {type: boolean}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
       - $ref: '#/components/parameters/prefer'
@@ -1360,9 +1367,9 @@ paths:
       operationId: changeStream
       tags: [retention]
       summary: Change a stream's retention, or forbid erasure
-      description: Needs `parley-admin`, and is audited. The stream need not have entries yet. While a registered peer is too old for this, the response is 503.
+      description: Needs `parley-admin`, and is audited. The stream need not have entries yet. While a registered peer is too old for this, the response is 503. For a pattern, it sets the policy of all matching streams, also future ones, and the body is a PatternPolicy.
       parameters:
-      - $ref: '#/components/parameters/streamName'
+      - $ref: '#/components/parameters/streamOrPattern'
       - {name: confirm, in: query, description: Accepts that the change drops entries at once, schema: {type: boolean}}
       - $ref: '#/components/parameters/nodes'
       - $ref: '#/components/parameters/idempotencyKey'
@@ -2306,6 +2313,39 @@ paths:
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/groups/{group}/states/{name}:
+    get:
+      operationId: getStateValues
+      tags: [groups]
+      summary: The keys and values of a Java processor's state
+      description: Streams the latest checkpoint of each partition. A wrong codec or another layout gets 400, or closes the connection if the response has begun.
+      parameters:
+      - $ref: '#/components/parameters/group'
+      - {name: name, in: path, required: true, schema: {type: string}}
+      - {name: codec, in: query, description: 'The codec that wrote the values. Default: `json`, which also reads `longs`', schema: {type: string, enum: [json, longs, text, bytes]}}
+      - $ref: '#/components/parameters/separator'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: All keys, by partition and otherwise unordered
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/StateValues'}}
+            text/csv: {schema: {$ref: '#/components/schemas/Csv'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '422': {$ref: '#/components/responses/VerificationFailed'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/groups/{group}/partitions/{partition}/states/{name}:
     get:
       operationId: getPartitionState
@@ -5459,6 +5499,255 @@ paths:
           $ref: '#/components/responses/Internal'
         '503':
           $ref: '#/components/responses/Unavailable'
+  /api/v1/views:
+    get:
+      operationId: listViews
+      tags: [views]
+      summary: All views, by name
+      description: A view is left out unless it can hold a stream that the caller may read.
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The views at this node
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ViewList'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}:
+    get:
+      operationId: getView
+      tags: [views]
+      summary: One view, with its progress and counts
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The view at this node
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/View'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: putView
+      tags: [views]
+      summary: Define a view, or try a definition
+      description: Needs `parley-admin`, and is audited. A changed view is built again. While a registered peer is too old for views, the response is 503.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - {name: dryRun, in: query, description: 'Stores nothing, and responds with what the definition makes of the latest entries', schema: {type: boolean}}
+      - {name: limit, in: query, description: 'The entries of a dry run; 20 by default', schema: {type: integer, minimum: 1, maximum: 1000}}
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/ViewDefinition'}}}
+      responses:
+        '200':
+          description: Replaced or unchanged; or the result of a dry run
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ViewOrDryRun'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '201':
+          description: Created
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ViewOrDryRun'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ViewOrDryRun'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+    delete:
+      operationId: deleteView
+      tags: [views]
+      summary: Delete a view
+      description: Needs `parley-admin`, and is audited. No entry is deleted.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '202': {description: Still replicating to `Parley-Nodes`, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '204': {description: Deleted, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/totals:
+    get:
+      operationId: viewTotals
+      tags: [views]
+      summary: Totals by window and group
+      description: A parameter `field.NAME=value` selects the entries whose field NAME has that value. While the view has not reached the end of this node's log, the response is 503 (`behind`) after up to 5 s.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - $ref: '#/components/parameters/streams'
+      - $ref: '#/components/parameters/eventFrom'
+      - $ref: '#/components/parameters/eventTo'
+      - $ref: '#/components/parameters/viewKey'
+      - $ref: '#/components/parameters/missing'
+      - {name: window, in: query, description: 'A calendar unit in the view''s time zone. Default: one total for all time', schema: {type: string, enum: [hour, day, month, year]}}
+      - {name: by, in: query, description: '`key`, `stream` and names of fields, separated by commas', schema: {type: string}}
+      - {name: values, in: query, description: 'Names of values, separated by commas. Default: all', schema: {type: string}}
+      - {name: limit, in: query, description: 'The maximum number of totals in a page; 1,000 by default', schema: {type: integer, minimum: 1, maximum: 10000}}
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/partial'
+      - $ref: '#/components/parameters/separator'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page, ascending by window and group; all pages as CSV
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/TotalsPage'}}
+            text/csv: {schema: {$ref: '#/components/schemas/Csv'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/entries:
+    get:
+      operationId: searchView
+      tags: [views]
+      summary: The counted entries, newest first by event time
+      description: A parameter `field.NAME=value` selects the entries whose field NAME has that value. Archived entries are included. While the view has not reached the end of this node's log, the response is 503 (`behind`) after up to 5 s.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - $ref: '#/components/parameters/streams'
+      - $ref: '#/components/parameters/eventFrom'
+      - $ref: '#/components/parameters/eventTo'
+      - $ref: '#/components/parameters/viewKey'
+      - $ref: '#/components/parameters/missing'
+      - {name: order, in: query, schema: {type: string, enum: [desc]}}
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/partial'
+      - $ref: '#/components/parameters/separator'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page; all pages as CSV
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ViewEntryPage'}}
+            text/csv: {schema: {$ref: '#/components/schemas/Csv'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/rejected:
+    get:
+      operationId: viewRejected
+      tags: [views]
+      summary: The entries that a view cannot read, and conflicts, newest first
+      description: While the view has not reached the end of this node's log, the response is 503 (`behind`) after up to 5 s.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - $ref: '#/components/parameters/streams'
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/partial'
+      - $ref: '#/components/parameters/separator'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page; all pages as CSV
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ViewEntryPage'}}
+            text/csv: {schema: {$ref: '#/components/schemas/Csv'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
 components:
   schemas:
     Status:
@@ -5487,7 +5776,7 @@ components:
                 description: Where clients reach that node, if it advertises an address
         features:
           type: array
-          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry; `archive`: archive policies'
+          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry; `archive`: archive policies; `views`: views, and policies by pattern'
           items:
             type: string
         ready:
@@ -6001,6 +6290,7 @@ components:
         bytes: {type: integer, format: int64, description: 'With `confirmation-required`: the size of their payloads'}
         exact: {type: boolean, description: 'With `confirmation-required`: false if the numbers are lower bounds'}
         archived: {type: integer, format: int64, description: 'With `confirmation-required`: at most this many archived entries would be dropped'}
+        streams: {type: array, items: {type: string}, description: 'With `confirmation-required` for a pattern: the first 20 streams that would lose entries'}
         entry: {$ref: '#/components/schemas/Entry'}
         firstSequence: {type: integer, format: int64, description: 'With `expired`, below the cut: the first entry that this node has of the log'}
         name: {type: string, description: 'With `backup-running`: that backup'}
@@ -6209,6 +6499,9 @@ components:
         archived: {$ref: '#/components/schemas/ArchivedTotals'}
         erasable: {type: boolean}
         heldBy: {type: array, items: {$ref: '#/components/schemas/RetentionHold'}}
+        policyFrom: {type: string, description: The pattern whose policy applies; absent if the stream has its own, example: audit.*}
+        lockedBy: {type: string, description: The pattern that forbids erasure}
+        inherit: {type: boolean, description: False if the stream is exempt from the limits of all patterns; otherwise absent}
     ArchivedTotals:
       type: object
       description: The part of a stream's totals that is in the archive; absent if there is none
@@ -6240,6 +6533,7 @@ components:
         hardLimit: {$ref: '#/components/schemas/RetentionLimitsChange'}
         archive: {$ref: '#/components/schemas/RetentionLimitsChange'}
         erasable: {type: boolean, description: False is permanent}
+        inherit: {type: boolean, description: 'True drops the own limits, so that a pattern applies. False keeps the present limits, whatever the patterns say'}
     RetentionHold:
       type: object
       description: Something that keeps entries beyond their retention. `since` is the timestamp of the entry at which retention has stopped
@@ -6280,7 +6574,7 @@ components:
       required: [node, kind, detail]
       properties:
         node: {$ref: '#/components/schemas/NodeId'}
-        kind: {type: string, description: '`unreachable`, `unreported`, `replication`, `entries`, `groups`, `states`, `responses`, `files`, `postgresql` or `archive`. Later releases may add others'}
+        kind: {type: string, description: '`unreachable`, `unreported`, `replication`, `entries`, `groups`, `views`, `states`, `responses`, `files`, `postgresql` or `archive`. Later releases may add others'}
         detail: {type: string, description: A sentence for an administrator}
     ErasureReason:
       type: string
@@ -6304,7 +6598,7 @@ components:
         reason: {$ref: '#/components/schemas/ErasureReason'}
         entries: {type: integer, format: int64, description: The entries that this request erased at this node}
         more: {type: boolean, description: Whether this node erases more in the background}
-        skippedStreams: {type: array, items: {$ref: '#/components/schemas/StreamName'}, description: Those that forbid erasure}
+        skippedStreams: {type: array, items: {$ref: '#/components/schemas/StreamOrPattern'}, description: Those that forbid erasure}
     Erasure:
       type: object
       description: Of one entry (`ref`, `origin` and, until it is cut, `sequence` and `stream`), or of a key (`keyHash`, optionally `stream`)
@@ -6316,7 +6610,7 @@ components:
         sequence: {type: integer, format: int64}
         ref: {type: string, description: Opaque}
         keyHash: {$ref: '#/components/schemas/Hash'}
-        skippedStreams: {type: array, items: {$ref: '#/components/schemas/StreamName'}, description: 'Of an imported erasure: the streams that it leaves alone because they forbid erasure'}
+        skippedStreams: {type: array, items: {$ref: '#/components/schemas/StreamOrPattern'}, description: 'Of an imported erasure: the streams that it leaves alone because they forbid erasure'}
         stream: {$ref: '#/components/schemas/StreamName'}
         time: {$ref: '#/components/schemas/Time'}
         reason: {$ref: '#/components/schemas/ErasureReason'}
@@ -6334,6 +6628,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/StreamSummary'
+        policies: {type: array, items: {$ref: '#/components/schemas/PatternPolicy'}, description: 'The policies by pattern, the most specific first'}
         next:
           $ref: '#/components/schemas/Next'
     SourceProgress:
@@ -6978,7 +7273,7 @@ components:
       description: What an import has not applied to a stream that forbids erasure
       required: [stream, skippedErasures, skippedPolicy]
       properties:
-        stream: {$ref: '#/components/schemas/StreamName'}
+        stream: {$ref: '#/components/schemas/StreamOrPattern'}
         skippedErasures: {type: integer, format: int64, description: Whether or not the stream has their keys}
         skippedPolicy: {type: boolean, description: Whether the stream kept its policy in place of a stricter one}
     ImportResult:
@@ -7422,9 +7717,144 @@ components:
       - log
       - replication
       - checkpoints
+    Csv:
+      type: string
+      description: RFC 4180 with a header, in UTF-8 with a byte order mark. A text that a spreadsheet would run or convert has an apostrophe in front; so has one that begins with an apostrophe. A failure midway closes the connection
+    StateValues:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/StateValue'}}
+    StateValue:
+      type: object
+      required: [key, partition, format]
+      properties:
+        key: {type: string}
+        value: {description: 'The JSON as it is stored; with another codec a string, in base64 for `bytes`'}
+        partition: {type: integer}
+        format: {type: integer, description: The application's version of the encoding}
+    ViewDefinition:
+      type: object
+      description: Paths are JSON Pointers into the payload
+      required: [streams]
+      additionalProperties: false
+      properties:
+        streams: {type: array, items: {$ref: '#/components/schemas/StreamOrPattern'}, description: A restricted caller sees only those that can match its own streams}
+        where: {type: object, additionalProperties: {type: array, items: {type: string}}, description: 'For each path, the values of which an entry must have one'}
+        time: {type: string, description: 'The path of the event''s time. Default: the entry''s timestamp'}
+        zone: {type: string, description: The time zone of windows and local times, example: Europe/Berlin}
+        key: {type: string, description: 'The path of the key. Default: the entry''s key'}
+        fields: {type: object, additionalProperties: {type: string}, description: Names and paths of what entries are grouped and found by}
+        values: {type: object, additionalProperties: {$ref: '#/components/schemas/ViewValue'}}
+    ViewValue:
+      type: object
+      description: Either `count`, or one path
+      additionalProperties: false
+      properties:
+        count: {type: boolean}
+        sum: {type: string}
+        min: {type: string}
+        max: {type: string}
+        unique: {type: string}
+        latest: {type: string}
+        optional: {type: boolean, description: Whether an entry without the value is counted instead of rejected}
+    View:
+      type: object
+      description: The counts cover only the streams that the caller may read
+      required: [name, definition, defined, state, lag, progress, entries, duplicates, conflicts, rejected]
+      properties:
+        name: {type: string}
+        definition: {$ref: '#/components/schemas/ViewDefinition'}
+        defined: {$ref: '#/components/schemas/Time'}
+        state: {type: string, enum: [filling, ready, failing]}
+        lag: {type: integer, format: int64, description: The writes of all kinds that it has yet to pass at this node}
+        progress: {type: number, minimum: 0, maximum: 1}
+        entries: {type: integer, format: int64}
+        duplicates: {type: integer, format: int64}
+        conflicts: {type: integer, format: int64}
+        rejected: {type: integer, format: int64}
+        problem: {type: string, description: Why it is failing}
+    ViewOrDryRun:
+      type: object
+      description: The fields of a View; after a dry run, only `items`
+      properties:
+        name: {type: string}
+        definition: {$ref: '#/components/schemas/ViewDefinition'}
+        defined: {$ref: '#/components/schemas/Time'}
+        state: {type: string, enum: [filling, ready, failing]}
+        lag: {type: integer, format: int64, description: The writes of all kinds that it has yet to pass at this node}
+        progress: {type: number, minimum: 0, maximum: 1}
+        entries: {type: integer, format: int64}
+        duplicates: {type: integer, format: int64}
+        conflicts: {type: integer, format: int64}
+        rejected: {type: integer, format: int64}
+        problem: {type: string, description: Why it is failing}
+        items: {type: array, items: {$ref: '#/components/schemas/ViewEntry'}, description: 'The latest entries of its streams, newest first'}
+    ViewList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/View'}}
+    Total:
+      type: object
+      description: '`start` and `end` need a window. `key`, `stream` and each field are there if `by` names them, and null where the entries have none'
+      required: [fields, values]
+      properties:
+        start: {type: string, format: date-time}
+        end: {type: string, format: date-time}
+        key: {type: string, nullable: true}
+        stream: {$ref: '#/components/schemas/StreamName'}
+        fields: {type: object, additionalProperties: {type: string, nullable: true}}
+        values: {type: object, additionalProperties: {type: string, nullable: true}, description: Numbers are exact decimals. Null where no entry has the value}
+    TotalsPage:
+      type: object
+      required: [items, more]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Total'}}
+        next: {$ref: '#/components/schemas/Next'}
+        more: {type: boolean}
+        partial: {type: boolean, description: True if the view has not reached the end of the log}
+    ViewEntry:
+      allOf:
+      - $ref: '#/components/schemas/Entry'
+      - type: object
+        properties:
+          eventTime: {type: string, format: date-time, description: In the view's time zone}
+          viewKey: {type: string}
+          fields: {type: object, additionalProperties: true, description: 'Each is a string, an array of several, or null'}
+          values: {type: object, additionalProperties: true, description: 'As `fields`, without counts'}
+          outcome: {type: string, enum: [counted, rejected, conflict, skipped], description: In a dry run and among rejected entries}
+          reason: {type: string, description: Why it is rejected or a conflict}
+    ViewEntryPage:
+      type: object
+      required: [items, more]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/ViewEntry'}}
+        next: {$ref: '#/components/schemas/Next'}
+        more: {type: boolean}
+        partial: {type: boolean, description: True if the view has not reached the end of the log}
+    StreamOrPattern:
+      type: string
+      description: A stream's name, or a pattern in which `*` is one token and a final `**` all remaining ones
+      maxLength: 128
+      pattern: ^(([A-Za-z0-9_-]+|[*])[.])*([A-Za-z0-9_-]+|[*][*]?)$
+      example: audit.*
+    PatternPolicy:
+      type: object
+      description: The policy of all matching streams that have none of their own
+      required: [pattern, erasable]
+      properties:
+        pattern: {$ref: '#/components/schemas/StreamOrPattern'}
+        retention: {$ref: '#/components/schemas/RetentionLimits'}
+        hardLimit: {$ref: '#/components/schemas/RetentionLimits'}
+        archive: {$ref: '#/components/schemas/RetentionLimits'}
+        erasable: {type: boolean}
+        policyFrom: {type: string, description: The wider pattern whose limits apply}
+        lockedBy: {type: string, description: The wider pattern that forbids erasure}
+        inherit: {type: boolean, description: False if the pattern exempts its streams from all limits; otherwise absent}
     GroupName:
       type: string
-      description: The name of a group, a member or a state
+      description: The name of a group, a member, a state or a view
       pattern: ^[A-Za-z0-9][A-Za-z0-9._-]{0,127}$
     GroupEpoch:
       type: string
@@ -7810,7 +8240,7 @@ components:
       properties:
         version: {type: integer, format: int64}
         time: {$ref: '#/components/schemas/Time'}
-        kind: {type: string, enum: [entry, counter, register, maximum, user, checkpoint, group, retention, erasure]}
+        kind: {type: string, enum: [entry, counter, register, maximum, user, checkpoint, group, retention, erasure, definition]}
         action: {type: string, enum: [rewrite, superseded, drop, needs-amount], description: What a resolution would do with it}
         sequence: {type: integer, format: int64}
         stream: {$ref: '#/components/schemas/StreamName'}
@@ -7986,7 +8416,7 @@ components:
             $ref: '#/components/schemas/Problem'
     UnsupportedMediaType:
       description: '`unsupported-media-type`: the Content-Type is malformed or not one that this path takes; or, with Accept-Encoding,
-        the body is compressed.'
+        the body has a Content-Encoding that it does not take.'
       content:
         application/problem+json:
           schema:
@@ -8262,6 +8692,14 @@ components:
         type: integer
         format: int64
         minimum: 1
+    view: {name: view, in: path, required: true, schema: {$ref: '#/components/schemas/GroupName'}}
+    eventFrom: {name: from, in: query, description: Only events at or after this time. A date or a local time is in the view's time zone, schema: {type: string}}
+    eventTo: {name: to, in: query, description: Only events before this time, schema: {type: string}}
+    viewKey: {name: key, in: query, description: Only entries with this key in the view, schema: {type: string}}
+    missing: {name: missing, in: query, description: 'Only entries without these: `key` and names of fields, separated by commas', schema: {type: string}}
+    partial: {name: partial, in: query, description: Answers from what the view has read so far. Not with CSV, schema: {type: boolean}}
+    separator: {name: separator, in: query, description: 'Only with CSV; a comma by default. With semicolons, numbers have a decimal comma', schema: {type: string, enum: [comma, semicolon, tab]}}
+    streamOrPattern: {name: stream, in: path, required: true, schema: {$ref: '#/components/schemas/StreamOrPattern'}}
   headers:
     Parley-Cursor:
       description: Covers what the body shows. Send it with a later request to read your own writes on any node

@@ -29,6 +29,7 @@ import io.parley.replica.ArchiveCell;
 import io.parley.replica.Entry;
 import io.parley.replica.GroupCell;
 import io.parley.replica.ReplicaState;
+import io.parley.replica.internal.Definition;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
@@ -194,6 +195,11 @@ public class Node implements NodeStatus {
   @Override
   public boolean acceptsArchive() {
     return running().writer.status().protocol() >= ArchiveCell.SINCE;
+  }
+
+  @Override
+  public boolean acceptsViews() {
+    return running().writer.status().protocol() >= Definition.SINCE;
   }
 
   @Override

@@ -10,6 +10,8 @@ import io.parley.node.erasure.ErasureStatus;
 import io.parley.node.head.NodeHeads;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.state.AppendCounts;
+import io.parley.node.view.ViewStatus;
+import io.parley.node.view.Views;
 import io.parley.node.writer.Writer;
 import io.parley.replica.Usage;
 import java.util.List;
@@ -175,6 +177,20 @@ final class NodeGauges {
         "Warnings about this node's database, such as lost commits; the status has their text",
         database::warnings,
         List::size);
+  }
+
+  /** The gauges of each view depend on the caller's rights, so a scrape adds them. */
+  static void registerViews(Metrics metrics, Views views) {
+    metrics.gauge(
+        "parley.views.failing",
+        "Views that cannot follow the log",
+        views::known,
+        all ->
+            (double)
+                all.stream()
+                    .filter(
+                        view -> view.status(stream -> false).state() == ViewStatus.State.FAILING)
+                    .count());
   }
 
   static void registerErasures(Metrics metrics, Supplier<ErasureStatus> status, LongSupplier time) {

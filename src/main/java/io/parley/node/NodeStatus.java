@@ -30,6 +30,11 @@ public interface NodeStatus {
   /** Whether all peers understand archive policies. */
   boolean acceptsArchive();
 
+  /** The same for views. Nodes of one release always do. */
+  default boolean acceptsViews() {
+    return true;
+  }
+
   /** The state as of the last commit. */
   ReplicaState state();
 

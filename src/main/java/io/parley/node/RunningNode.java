@@ -362,7 +362,11 @@ final class RunningNode implements AutoCloseable {
             .warnings(backups::warnings)
             .stop(backups::stop),
         // These two stop after the archive, which ends the reads that they may wait for.
-        new Component("views").tick(viewTask::tick).warnings(views::warnings).stop(viewTask::stop),
+        new Component("views")
+            .metrics(all -> NodeGauges.registerViews(all, views))
+            .tick(viewTask::tick)
+            .warnings(views::warnings)
+            .stop(viewTask::stop),
         new Component("erasures")
             .metrics(all -> NodeGauges.registerErasures(all, erasures::status, clock::time))
             .start(erasures::tick)

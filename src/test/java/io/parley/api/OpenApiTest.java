@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.api.route.ParleyHeader;
+import io.parley.api.route.QueryNames;
 import io.parley.api.route.Route;
 import io.parley.api.route.Routes;
 import jakarta.ws.rs.ApplicationPath;
@@ -118,6 +119,12 @@ class OpenApiTest {
 
   private static Set<String> parameters(Method method) {
     Set<String> parameters = new TreeSet<>();
+    QueryNames names = method.getAnnotation(QueryNames.class);
+    if (names != null) {
+      Stream.of(names.value(), names.lists())
+          .flatMap(Stream::of)
+          .forEach(name -> parameters.add("query " + name));
+    }
     for (Annotation[] annotations : method.getParameterAnnotations()) {
       for (Annotation annotation : annotations) {
         if (annotation instanceof QueryParam query) {

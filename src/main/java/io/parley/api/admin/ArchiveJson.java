@@ -14,9 +14,15 @@ import org.jspecify.annotations.NullMarked;
 final class ArchiveJson {
   private ArchiveJson() {}
 
-  /** A node's warnings. One about the archive names an object, and thereby its stream. */
+  /**
+   * A node's warnings. One about the archive names an object, and thereby its stream. One about a
+   * view may name a hidden view; the list of views has the problems of the others.
+   */
   static List<String> visible(List<String> warnings, Rights rights) {
-    return warnings.stream().map(one -> Layout.hidingStreams(one, rights::mayReadStream)).toList();
+    return warnings.stream()
+        .filter(one -> rights.readsAllStreams() || !one.startsWith("view \""))
+        .map(one -> Layout.hidingStreams(one, rights::mayReadStream))
+        .toList();
   }
 
   /** Empty if the node has no archive. */

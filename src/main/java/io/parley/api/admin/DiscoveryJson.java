@@ -30,6 +30,9 @@ public final class DiscoveryJson {
     if (node.acceptsArchive()) {
       features.add("archive");
     }
+    if (node.acceptsViews()) {
+      features.add("views");
+    }
     return with(addresses.getOrDefault(node.state().current().node(), ""), Json.object())
         .add("nodes", nodes)
         .add("features", features);

@@ -6,12 +6,15 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.parley.access.Rights;
 import io.parley.api.group.GroupMetrics;
 import io.parley.api.route.RequestContext;
+import io.parley.api.view.ViewMetrics;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.retention.WipeStatus;
 import io.parley.node.state.StreamService;
+import io.parley.node.view.Views;
+import io.parley.replica.EntryFilter;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
@@ -40,6 +43,7 @@ public class MetricsResource {
   @Inject private Service<DataServices> data;
   @Inject private Service<CleanerTask> cleaner;
   @Inject private Service<WipeStatus> wipe;
+  @Inject private Service<Views> views;
   @Inject private Service<PrometheusMeterRegistry> nodeMetrics;
 
   /** One scrape. */
@@ -77,6 +81,7 @@ public class MetricsResource {
     RetentionMetrics retention = new RetentionMetrics(registry);
     retention.addStatus(cleaner.get().status(), rights, node.time());
     retention.addCounts(data.get().retention().dropped(), node.state());
+    ViewMetrics.register(registry, views.get(), EntryFilter.ALL.inStreams(rights.readStreams()));
     // These are read from the database, and a scrape must not wait for one that is down.
     if (node.ready()) {
       GroupMetrics.register(registry, data.get(), rights);

@@ -1,5 +1,6 @@
 package io.parley.api.body;
 
+import io.parley.api.http.ContentCodings;
 import io.parley.api.http.Framing;
 import io.parley.api.http.Payara;
 import io.parley.api.http.RequestBody;
@@ -25,6 +26,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.ws.rs.core.HttpHeaders;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -142,6 +144,17 @@ public class BodyBuffers {
     BlockingBody body = new BlockingBody(context.caller().name(), pieces);
     context.onEnd(body::release);
     return body::arrived;
+  }
+
+  /** Has a compressed body decompressed when it is read. The result counts as a body too. */
+  public void decompress(HttpServletRequest request, RequestContext context) {
+    if (context.route().is(Route.Trait.GZIP_BODY)
+        && request.getHeader(ContentCodings.HEADER) != null
+        && ContentCodings.isGzip(Collections.list(request.getHeaders(ContentCodings.HEADER)))) {
+      IntConsumer memory = blocking(context);
+      RequestBody.decodeWith(
+          request, (bytes, limit, setting) -> GzipBody.decompress(bytes, limit, setting, memory));
+    }
   }
 
   /** The error for a body that does not fit in the buffers. */

@@ -2,9 +2,8 @@ package io.parley.api.export;
 
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
+import io.parley.api.response.LongTransfers;
 import io.parley.api.route.RequestContext;
-import io.parley.api.server.PayaraConnections;
-import io.parley.api.server.UndertowConnection;
 import io.parley.api.stream.FeedCursor;
 import io.parley.crdt.Origin;
 import io.parley.crdt.VersionVector;
@@ -38,7 +37,6 @@ public class ExportResource {
   @Inject private Service<NodeExports> node;
   @Inject private Service<DataServices> data;
   @Inject private LongTransfers transfers;
-  @Inject private PayaraConnections connections;
 
   /** Everything, or what a cursor does not cover. */
   @GET
@@ -76,8 +74,7 @@ public class ExportResource {
       LOG.log(System.Logger.Level.WARNING, "An export has failed", e);
       out.flush();
       // A client that does not read the file must not take it for whole.
-      UndertowConnection.of(request).abort();
-      connections.abort(request);
+      transfers.abort(request);
     }
   }
 }

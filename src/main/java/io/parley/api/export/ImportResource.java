@@ -6,6 +6,7 @@ import io.parley.api.http.ServletResponses;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.Problems;
 import io.parley.api.problem.RequestException;
+import io.parley.api.response.LongTransfers;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
 import io.parley.api.stream.FeedCursor;

@@ -1,6 +1,7 @@
 package io.parley.api.guard;
 
 import io.parley.access.Caller;
+import io.parley.api.http.ContentCodings;
 import io.parley.api.http.Framing;
 import io.parley.api.http.Queries;
 import io.parley.api.problem.ProblemKind;
@@ -39,10 +40,14 @@ final class CallerRequest extends HttpServletRequestWrapper {
     this.context = context;
   }
 
-  /** Servers negotiate differently, so only the request's context has {@code Accept}. */
+  /**
+   * Servers negotiate differently, so only the request's context has {@code Accept}. Some would
+   * also decompress a body, without Parley's limits.
+   */
   private boolean isHidden(String header) {
     // Jersey consumes the first byte of a form, which is curl's default type for a file.
     return HttpHeaders.ACCEPT.equalsIgnoreCase(header)
+        || ContentCodings.HEADER.equalsIgnoreCase(header)
         || (HttpHeaders.CONTENT_TYPE.equalsIgnoreCase(header)
             && context.route().is(Route.Trait.UNLIMITED_BODY));
   }

@@ -31,6 +31,7 @@ final class PacedOutput extends ServletOutputStream {
   private final Set<PacedOutput> writing;
   private final String caller;
   private final BooleanSupplier welcome;
+  private Runnable beforeAbandon = () -> {};
   private @Nullable Thread writer;
   private long since;
   private boolean cut;
@@ -55,6 +56,12 @@ final class PacedOutput extends ServletOutputStream {
     this.writing = writing;
     this.caller = caller;
     this.welcome = welcome;
+  }
+
+  /** Sets what runs before a cut-off client's stream is closed, which may end it as if whole. */
+  PacedOutput beforeAbandon(Runnable task) {
+    beforeAbandon = task;
+    return this;
   }
 
   /** The caller who gets the response. */
@@ -109,6 +116,7 @@ final class PacedOutput extends ServletOutputStream {
    * its own timeout.
    */
   private void abandon() {
+    beforeAbandon.run();
     begin();
     Thread.currentThread().interrupt();
     try {

@@ -112,7 +112,9 @@ final class RequestChecks {
   static Optional<Problem> contentCoding(HttpServletRequest request) {
     return Framing.isRead(request)
         ? Optional.empty()
-        : ContentCodings.problem(all(request, ContentCodings.HEADER));
+        : ContentCodings.problem(
+            all(request, ContentCodings.HEADER),
+            RequestContext.of(request).route().is(Route.Trait.GZIP_BODY));
   }
 
   /**

@@ -119,7 +119,9 @@ public class RequestGuard extends HttpFilter {
           response.setHeader("Connection", "close");
         }
         ServletProblems.send(
-            readers.watched(response, "", () -> true), problem.get(), request.getRequestURI());
+            readers.watched(response, "", () -> true, () -> {}),
+            problem.get(),
+            request.getRequestURI());
       } else {
         admit(request, response, chain, context);
       }
@@ -168,7 +170,9 @@ public class RequestGuard extends HttpFilter {
       answerHandshake(request, response, caller);
     }
     Optional<IntConsumer> audit = access.audited(request);
-    HttpServletResponse watched = readers.watched(response, caller.name(), welcome);
+    HttpServletResponse watched =
+        readers.watched(response, caller.name(), welcome, context::cutOff);
+    bodies.decompress(request, context);
     Optional<BufferedBody> arriving = bodies.of(request);
     try {
       if (arriving.isPresent()) {

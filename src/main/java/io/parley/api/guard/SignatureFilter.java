@@ -1,6 +1,7 @@
 package io.parley.api.guard;
 
 import io.parley.api.problem.RequestException;
+import io.parley.api.route.QueryNames;
 import io.parley.api.route.RequestContext;
 import io.parley.api.text.Quoted;
 import jakarta.annotation.Priority;
@@ -14,6 +15,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.ext.Provider;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +57,16 @@ public class SignatureFilter implements ContainerRequestFilter {
       ContainerRequestContext request, @Nullable Method method) {
     TreeSet<String> known = new TreeSet<>();
     Set<String> lists = new HashSet<>();
+    List<String> prefixes = new ArrayList<>();
     if (method != null) {
+      QueryNames names = method.getAnnotation(QueryNames.class);
+      if (names != null) {
+        lists.addAll(List.of(names.lists()));
+        known.addAll(lists);
+        known.addAll(List.of(names.value()));
+        prefixes.addAll(List.of(names.prefixes()));
+        prefixes.forEach(prefix -> known.add(prefix + "NAME"));
+      }
       for (Parameter parameter : method.getParameters()) {
         QueryParam named = parameter.getAnnotation(QueryParam.class);
         if (named != null) {
@@ -68,7 +79,8 @@ public class SignatureFilter implements ContainerRequestFilter {
     }
     for (Map.Entry<String, List<String>> given :
         request.getUriInfo().getQueryParameters().entrySet()) {
-      if (!known.contains(given.getKey())) {
+      if (!known.contains(given.getKey())
+          && prefixes.stream().noneMatch(given.getKey()::startsWith)) {
         throw RequestException.invalid(
             "query parameter %s: unknown, want %s"
                 .formatted(Quoted.of(given.getKey()), known.isEmpty() ? "none" : "only " + known));

@@ -101,9 +101,10 @@ public class SlowReaders {
    *
    * @param caller the caller whose share of threads is used; empty if anonymous
    * @param welcome whether the caller's login is still valid
+   * @param cutOff runs when the client is cut off
    */
   HttpServletResponse watched(
-      HttpServletResponse response, String caller, BooleanSupplier welcome) {
+      HttpServletResponse response, String caller, BooleanSupplier welcome, Runnable cutOff) {
     return new HttpServletResponseWrapper(response) {
       private @Nullable PacedOutput output;
 
@@ -111,7 +112,7 @@ public class SlowReaders {
       public ServletOutputStream getOutputStream() throws IOException {
         PacedOutput paced = output;
         if (paced == null) {
-          paced = paced(super.getOutputStream(), caller, welcome);
+          paced = paced(super.getOutputStream(), caller, welcome).beforeAbandon(cutOff);
           output = paced;
         }
         return paced;

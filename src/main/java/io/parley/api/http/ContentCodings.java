@@ -15,9 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 
-/**
- * The content codings of a body (RFC 9110, section 8.4). A request's bytes are kept as they come.
- */
+/** The content codings of a body (RFC 9110, section 8.4). */
 public final class ContentCodings {
   public static final String HEADER = "Content-Encoding";
 
@@ -25,23 +23,38 @@ public final class ContentCodings {
 
   private ContentCodings() {}
 
-  /** What is wrong with all lines of the header, taken as one list. */
-  public static Optional<Problem> problem(List<String> lines) {
-    String list = String.join(", ", lines);
-    boolean none =
-        Arrays.stream(list.split(",", -1))
-            .map(String::strip)
-            .allMatch(coding -> coding.isEmpty() || coding.equalsIgnoreCase(NONE));
-    return none
-        ? Optional.empty()
-        : Optional.of(
-            Problem.of(
-                    ProblemKind.UNSUPPORTED_MEDIA_TYPE,
-                    HEADER
-                        + ": got "
-                        + Quoted.of(list)
-                        + ", want none: bytes are kept as they come")
-                .with("Accept-Encoding", NONE));
+  /**
+   * What is wrong with all lines of the header, taken as one list.
+   *
+   * @param takesGzip whether the route decompresses its body
+   */
+  public static Optional<Problem> problem(List<String> lines, boolean takesGzip) {
+    if (codings(lines).isEmpty() || (takesGzip && isGzip(lines))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Problem.of(
+                ProblemKind.UNSUPPORTED_MEDIA_TYPE,
+                "%s: got %s, want %s"
+                    .formatted(
+                        HEADER,
+                        Quoted.of(String.join(", ", lines)),
+                        takesGzip ? "gzip or none" : "none: bytes are kept as they come"))
+            .with("Accept-Encoding", takesGzip ? "gzip, " + NONE : NONE));
+  }
+
+  /** Whether the lines of the header say that the body was compressed once, with gzip. */
+  public static boolean isGzip(List<String> lines) {
+    List<String> codings = codings(lines);
+    return codings.equals(List.of("gzip")) || codings.equals(List.of("x-gzip"));
+  }
+
+  private static List<String> codings(List<String> lines) {
+    return lines.stream()
+        .flatMap(line -> Arrays.stream(line.split(",", -1)))
+        .map(coding -> coding.strip().toLowerCase(Locale.ROOT))
+        .filter(coding -> !coding.isEmpty() && !coding.equals(NONE))
+        .toList();
   }
 
   /** Whether the lines of {@code Accept-Encoding} allow gzip. A malformed list does not. */

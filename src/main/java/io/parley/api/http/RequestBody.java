@@ -28,7 +28,21 @@ public final class RequestBody {
 
   private static final Pattern LENGTH = Pattern.compile("[0-9]{1,18}");
 
+  private static final String DECODER = Decoder.class.getName();
+
+  /** Undoes a body's content coding. */
+  @FunctionalInterface
+  public interface Decoder {
+    /** Refuses a result of more than {@code limit} bytes, and names the setting. */
+    byte[] decode(byte[] body, int limit, String setting);
+  }
+
   private RequestBody() {}
+
+  /** Applies to {@link #read(InputStream, HttpServletRequest, int, String)}. */
+  public static void decodeWith(HttpServletRequest request, Decoder decoder) {
+    request.setAttribute(DECODER, decoder);
+  }
 
   /**
    * Reads the whole body.
@@ -39,10 +53,20 @@ public final class RequestBody {
     return read(body, headers.getHeaderString(HttpHeaders.CONTENT_LENGTH), limit, setting);
   }
 
-  /** As {@link #read(InputStream, HttpHeaders, int, String)}, also outside JAX-RS. */
+  /**
+   * As {@link #read(InputStream, HttpHeaders, int, String)}, also outside JAX-RS. It decompresses
+   * the body on a route that takes gzip, and the limit then applies to the result.
+   */
   public static byte[] read(
       InputStream body, HttpServletRequest request, int limit, String setting) {
-    return read(body, request.getHeader(HttpHeaders.CONTENT_LENGTH), limit, setting);
+    String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
+    if (request.getAttribute(DECODER) instanceof Decoder decoder) {
+      // Bytes that cannot be compressed grow a little.
+      int compressed = (int) Math.min(Integer.MAX_VALUE, limit + limit / 64L + 1024);
+      return decoder.decode(
+          read(body, length, compressed, setting + " and gzip's overhead"), limit, setting);
+    }
+    return read(body, length, limit, setting);
   }
 
   private static byte[] read(InputStream body, @Nullable String length, int limit, String setting) {
@@ -91,6 +115,15 @@ public final class RequestBody {
 
   public static JsonFields fields(
       InputStream body, HttpHeaders headers, List<String> known, int max) {
+    return JsonFields.parse(json(body, headers, max), known);
+  }
+
+  /** Reads a body that must have a media type of JSON, without parsing it. */
+  public static byte[] json(InputStream body, HttpHeaders headers) {
+    return json(body, headers, MAX_FIELDS_BYTES);
+  }
+
+  private static byte[] json(InputStream body, HttpHeaders headers, int max) {
     byte[] bytes = read(body, headers, max, "the bound of a JSON object");
     if (bytes.length > 0) {
       String mediaType = MediaTypes.ofBody(headers.getHeaderString(HttpHeaders.CONTENT_TYPE));
@@ -101,7 +134,7 @@ public final class RequestBody {
             "Content-Type: got %s, want %s".formatted(Quoted.of(mediaType), MediaTypes.JSON));
       }
     }
-    return JsonFields.parse(bytes, known);
+    return bytes;
   }
 
   /**

@@ -1,12 +1,14 @@
 package io.parley.api.log;
 
 import io.parley.api.cloudevents.CloudEventFeed;
+import io.parley.api.csv.CsvRequest;
 import io.parley.api.http.Paging;
 import io.parley.api.http.RequestBody;
 import io.parley.api.http.TextBody;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.AsyncResponses;
+import io.parley.api.response.Downloads;
 import io.parley.api.response.PageBudget;
 import io.parley.api.route.RequestContext;
 import io.parley.api.session.Sessions;
@@ -41,6 +43,7 @@ import jakarta.ws.rs.sse.Sse;
 import jakarta.ws.rs.sse.SseEventSink;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,15 +60,17 @@ public class FeedResource {
   @Inject private PageBudget budget;
   @Inject private Sessions sessions;
   @Inject private AsyncResponses responses;
+  @Inject private Downloads downloads;
 
   /**
    * A page of the feed. It always has {@code next}, because consumers keep polling.
    *
-   * @return null if the response follows later, because this node must catch up with the cursor
+   * @return null if the response follows later, because it is CSV or this node must catch up with
+   *     the cursor
    */
   @GET
   @Path("feed")
-  @Produces({MediaType.APPLICATION_JSON, CloudEventFeed.MEDIA_TYPE})
+  @Produces({MediaType.APPLICATION_JSON, CloudEventFeed.MEDIA_TYPE, CsvRequest.MEDIA_TYPE})
   public @Nullable Response feed(
       @QueryParam("limit") String limit,
       @QueryParam("after") @Nullable String after,
@@ -73,10 +78,24 @@ public class FeedResource {
       @QueryParam("key") String key,
       @QueryParam("from") String from,
       @QueryParam("to") String to,
+      @QueryParam("separator") @Nullable String separator,
       @Context HttpServletRequest request) {
     int max = Paging.limit(limit);
     RequestContext call = RequestContext.of(request);
     EntryFilter filter = new FilterQuery(stream, key, from, to).readableBy(call.caller());
+    Optional<CsvRequest> csv = CsvRequest.of(call.accept(), separator);
+    if (csv.isPresent()
+        && call.accept().prefers(CsvRequest.MEDIA_TYPE, CloudEventFeed.MEDIA_TYPE)) {
+      FeedCsv table =
+          new FeedCsv(
+              data.get().feed(),
+              FeedCursor.decode(after),
+              node.state().version(),
+              filter,
+              limit == null ? Paging.MAX : max);
+      downloads.respond(request, csv.get().download("feed", table));
+      return null;
+    }
     try {
       return feedPage(call, after, filter, max);
     } catch (RequestException e) {
@@ -157,17 +176,18 @@ public class FeedResource {
   /** As {@link #feed}, for a cursor that is too long for a URL. */
   @POST
   @Path("feed")
-  @Produces({MediaType.APPLICATION_JSON, CloudEventFeed.MEDIA_TYPE})
+  @Produces({MediaType.APPLICATION_JSON, CloudEventFeed.MEDIA_TYPE, CsvRequest.MEDIA_TYPE})
   public @Nullable Response feedAfterBody(
       @QueryParam("limit") String limit,
       @QueryParam("stream") List<String> stream,
       @QueryParam("key") String key,
       @QueryParam("from") String from,
       @QueryParam("to") String to,
+      @QueryParam("separator") @Nullable String separator,
       InputStream body,
       @Context HttpHeaders headers,
       @Context HttpServletRequest request) {
-    return feed(limit, cursor(body, headers), stream, key, from, to, request);
+    return feed(limit, cursor(body, headers), stream, key, from, to, separator, request);
   }
 
   /** As {@link #lag}, for a cursor that is too long for a URL. */

@@ -17,7 +17,6 @@ import io.parley.node.error.StateMissingException;
 import io.parley.node.error.TooLargeException;
 import io.parley.node.error.UnconfirmedException;
 import io.parley.node.error.UnknownNameException;
-import io.parley.node.view.ViewBehindException;
 import io.parley.replica.DamagedException;
 import io.parley.replica.InDoubtException;
 import io.parley.replica.StoreException;
@@ -80,9 +79,6 @@ public final class Problems {
     }
     if (cause instanceof GroupRefusedException refused) {
       return Problem.of(kind(refused.reason()), String.valueOf(refused.getMessage()));
-    }
-    if (cause instanceof ViewBehindException) {
-      return Problem.of(ProblemKind.BEHIND, String.valueOf(cause.getMessage()));
     }
     if (cause instanceof ArchiveException) {
       return Problem.of(ProblemKind.ARCHIVE_UNAVAILABLE, String.valueOf(cause.getMessage()));

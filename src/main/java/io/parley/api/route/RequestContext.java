@@ -33,6 +33,7 @@ public final class RequestContext {
   private @Nullable Caller caller;
   private AcceptHeader accept = new AcceptHeader(List.of());
   private Runnable onBodyRead = () -> {};
+  private Runnable onCutOff = () -> {};
   private @Nullable Responder responder;
   private volatile boolean suspended;
 
@@ -114,6 +115,15 @@ public final class RequestContext {
 
   public void bodyRead() {
     onBodyRead.run();
+  }
+
+  /** Sets what runs before the response of a slow or logged-out client is closed. */
+  public void onCutOff(Runnable task) {
+    onCutOff = task;
+  }
+
+  public void cutOff() {
+    onCutOff.run();
   }
 
   /** Runs a task on the request thread once JAX-RS has returned or failed. It must not block. */

@@ -28,6 +28,8 @@ public record Route(Role role, Set<ParleyHeader> headers, Set<Trait> traits) {
     STREAMED_BODY,
     /** The body is a file of any type, to which the server's own limit does not apply. */
     UNLIMITED_BODY,
+    /** The body may have {@code Content-Encoding: gzip}. */
+    GZIP_BODY,
     /** Responds with server-sent events. */
     EVENT_STREAM
   }

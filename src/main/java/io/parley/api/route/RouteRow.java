@@ -28,6 +28,7 @@ final class RouteRow {
   private boolean cells;
   private boolean readOnly;
   private boolean uncached;
+  private boolean gzip;
   private boolean indexed;
 
   RouteRow(String path) {
@@ -74,6 +75,12 @@ final class RouteRow {
   /** See {@link Trait#UNCACHED}. */
   RouteRow uncached() {
     uncached = true;
+    return this;
+  }
+
+  /** A POST has {@link Trait#GZIP_BODY}. Its resource must read the body by the servlet request. */
+  RouteRow gzip() {
+    gzip = true;
     return this;
   }
 
@@ -151,6 +158,9 @@ final class RouteRow {
     }
     if (audited.contains(method)) {
       traits.add(Trait.AUDITED);
+    }
+    if (gzip && method.equals("POST")) {
+      traits.add(Trait.GZIP_BODY);
     }
     if (uncached) {
       traits.add(Trait.UNCACHED);

@@ -31,7 +31,7 @@ public final class Routes {
   private static final List<RouteRow> TABLE =
       List.of(
           path("", READER),
-          appends("log/entries").indexed(),
+          appends("log/entries").gzip().indexed(),
           log("log/latest").indexed(),
           // A POST to these two takes a long cursor in its body.
           path("log/feed", READER).allow(READER, "POST").readOnly().indexed(),
@@ -46,11 +46,13 @@ public final class Routes {
           log("log/**"),
           path("tlog/**", AUDITOR).uncached().indexed(),
           log("streams/*").cells(),
-          log("streams/*/events"),
+          log("streams/*/events").gzip(),
+          appends("streams/*/entries").gzip(),
           // An invalid name may hold slashes. A writer gets the resource's 400 for it, not a 403.
           appends("streams/**").indexed(),
           path("retention", MONITOR).indexed(),
           path("sources/**", READER),
+          path("views/**", READER).accepts(NODES).cells().uncached().indexed(),
           group("groups/*/members/*/poll", "POST").readOnly(),
           group("groups/*/members/**", "PUT", "DELETE", "POST").accepts(NODES),
           group("groups/*/partitions/*/states", "POST")
@@ -66,7 +68,7 @@ public final class Routes {
               .with(Trait.CONDITIONAL, "v1/registers/*"),
           dataType("maxima/**", "POST", "DELETE"),
           path("watch/**", READER).with(Trait.EVENT_STREAM, "v1/watch").indexed(),
-          path("batch/**", ADMIN).allow(WRITER, "POST").accepts(NODES).indexed(),
+          path("batch/**", ADMIN).allow(WRITER, "POST").accepts(NODES).gzip().indexed(),
           path("checkpoints", READER).accepts(NODES).indexed(),
           path("checkpoints/policy", READER).accepts(NODES).cells(),
           path("checkpoints/*", READER).accepts(NODES),

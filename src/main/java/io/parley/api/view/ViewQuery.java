@@ -2,11 +2,14 @@ package io.parley.api.view;
 
 import io.parley.api.http.Paging;
 import io.parley.api.http.QueryFlag;
+import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
+import io.parley.archive.format.Layout;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.WholeLog;
 import io.parley.node.view.View;
+import io.parley.node.view.ViewBehindException;
 import io.parley.node.view.Views;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
@@ -25,12 +28,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One request for a view's totals or entries, on a server or in the in-memory cluster. A read may
- * block for seconds, and then fail with a {@link io.parley.node.view.ViewBehindException}.
+ * block for seconds, and then fail with {@link ProblemKind#BEHIND}.
  */
 public final class ViewQuery {
   private static final int DEFAULT_TOTALS = 1000;
@@ -46,7 +50,7 @@ public final class ViewQuery {
 
   /**
    * @param rights selects the streams that the caller may read
-   * @param parameters decoded. Unknown ones are ignored
+   * @param parameters decoded, and without empty values. Unknown ones are ignored
    */
   public ViewQuery(
       Views views,
@@ -63,23 +67,39 @@ public final class ViewQuery {
 
   /** The JSON of a page of totals. */
   public byte[] totals() {
-    TotalsQuery query = totalsQuery();
-    return ViewJson.page(
-        totals(query, parameter("after"), totalsLimit(DEFAULT_TOTALS)),
-        total -> ViewJson.total(definition(), query, total));
+    return readTotals().get();
   }
 
   /** The JSON of a page of a search. */
   public byte[] entries() {
-    return ViewJson.page(
-        entries(parameter("after"), Paging.limit(parameter("limit"))),
-        found -> ViewJson.entry(definition(), found));
+    return readEntries().get();
   }
 
   /** The JSON of a page of rejected entries and conflicts. */
   public byte[] rejected() {
-    return ViewJson.page(
-        rejected(parameter("after"), Paging.limit(parameter("limit"))), ViewJson::rejected);
+    return readRejected().get();
+  }
+
+  /** Waits for the view and queries it. The result makes the JSON, which takes the most memory. */
+  Supplier<byte[]> readTotals() {
+    TotalsQuery query = totalsQuery();
+    View.Result<ResultPage<Total>> totals =
+        totals(query, parameter("after"), totalsLimit(DEFAULT_TOTALS));
+    return () -> ViewJson.page(totals, total -> ViewJson.total(definition(), query, total));
+  }
+
+  /** As {@link #readTotals}. The result also reads the entries. */
+  Supplier<byte[]> readEntries() {
+    View.Result<ResultPage<ViewRow>> rows =
+        search(parameter("after"), Paging.limit(parameter("limit")));
+    return () -> ViewJson.page(withEntries(rows), found -> ViewJson.entry(definition(), found));
+  }
+
+  /** As {@link #readEntries}. */
+  Supplier<byte[]> readRejected() {
+    View.Result<ResultPage<ViewRow>> rows =
+        listed(parameter("after"), Paging.limit(parameter("limit")));
+    return () -> ViewJson.page(withEntries(rows), ViewJson::rejected);
   }
 
   ViewDefinition definition() {
@@ -99,15 +119,11 @@ public final class ViewQuery {
   }
 
   @Nullable String parameter(String name) {
-    return parameters.getOrDefault(name, List.of()).stream()
-        .filter(value -> !value.isEmpty())
-        .findFirst()
-        .orElse(null);
+    return parameters.getOrDefault(name, List.of()).stream().findFirst().orElse(null);
   }
 
   View.Result<ResultPage<Total>> totals(TotalsQuery query, @Nullable String after, int limit) {
-    return view.read(
-        allowsPartial(),
+    return read(
         reader -> {
           ResultPage<Total> page = reader.totals(query, after, limit);
           int fitting = fitting(page.items());
@@ -125,23 +141,33 @@ public final class ViewQuery {
     return count;
   }
 
-  View.Result<ResultPage<Found>> entries(@Nullable String after, int limit) {
+  View.Result<ResultPage<ViewRow>> search(@Nullable String after, int limit) {
     String order = parameter("order");
     if (order != null && !order.equals("desc")) {
       throw RequestException.invalid("order: got %s, want desc".formatted(Quoted.of(order)));
     }
     Selection selection = parser.selection(rights);
-    return withEntries(reader -> reader.search(selection, after, limit));
+    return read(reader -> reader.search(selection, after, limit));
   }
 
-  View.Result<ResultPage<Found>> rejected(@Nullable String after, int limit) {
+  View.Result<ResultPage<ViewRow>> listed(@Nullable String after, int limit) {
     Selection selection = parser.selection(rights);
-    return withEntries(reader -> reader.rejected(selection, after, limit));
+    return read(reader -> reader.rejected(selection, after, limit));
   }
 
-  private View.Result<ResultPage<Found>> withEntries(
-      Function<ViewReader, ResultPage<ViewRow>> query) {
-    View.Result<ResultPage<ViewRow>> rows = view.read(allowsPartial(), query);
+  private <T> View.Result<T> read(Function<ViewReader, T> query) {
+    try {
+      return view.read(allowsPartial(), query);
+    } catch (ViewBehindException e) {
+      // The cause may be an object of the archive, whose name has its stream.
+      throw new RequestException(
+          ProblemKind.BEHIND,
+          Layout.hidingStreams(String.valueOf(e.getMessage()), rights::matchesStream));
+    }
+  }
+
+  /** The page ends with the entry that brings it to the size of a page's payloads. */
+  View.Result<ResultPage<Found>> withEntries(View.Result<ResultPage<ViewRow>> rows) {
     return new View.Result<>(withEntries(rows.value()), rows.partial());
   }
 

@@ -3,6 +3,7 @@ package io.parley.api.view;
 import io.parley.api.definition.DefinitionType;
 import io.parley.api.definition.Definitions;
 import io.parley.api.text.Json;
+import io.parley.archive.format.Layout;
 import io.parley.node.view.DefinitionService;
 import io.parley.node.view.View;
 import io.parley.node.view.ViewStatus;
@@ -57,10 +58,11 @@ public final class ViewType implements DefinitionType {
   }
 
   private List<Shown> shown() {
-    return views.all().stream()
-        .filter(view -> rights.streams().isEmpty() || !readablePatterns(view).isEmpty())
-        .map(Shown::new)
-        .toList();
+    return views.all().stream().filter(this::isVisible).map(Shown::new).toList();
+  }
+
+  boolean isVisible(View view) {
+    return rights.streams().isEmpty() || !readablePatterns(view).isEmpty();
   }
 
   /** The streams of a definition that this release cannot read are unknown. */
@@ -129,7 +131,9 @@ public final class ViewType implements DefinitionType {
               .add("conflicts", status.counts().conflicts())
               .add("rejected", status.counts().rejected());
       String problem = status.problem();
-      return problem == null ? json : json.add("problem", problem);
+      return problem == null
+          ? json
+          : json.add("problem", Layout.hidingStreams(problem, rights::matchesStream));
     }
   }
 }

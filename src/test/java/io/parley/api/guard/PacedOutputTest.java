@@ -102,6 +102,18 @@ class PacedOutputTest {
     assertThrows(IOException.class, () -> output.write(1), "for good");
   }
 
+  /** Closing the stream could end a chunked response as if it were whole. */
+  @Test
+  void aDownloadCanBreakItsConnectionBeforeTheStreamIsClosed() {
+    List<Boolean> closedBefore = new ArrayList<>();
+    PacedOutput output =
+        output(length -> nanos.addAndGet(3600 * SECOND))
+            .beforeAbandon(() -> closedBefore.add(closedInHaste));
+    assertThrows(IOException.class, () -> output.write(new byte[100_000]));
+    assertEquals(List.of(false), closedBefore);
+    assertTrue(closedInHaste);
+  }
+
   /** A slow client holds a thread just like one that reads nothing. */
   @Test
   void howLongAClientKeepsTheNodeWaitingIsCountedOverItsWholeAnswer() throws IOException {

@@ -24,4 +24,20 @@ class ContentCodingsTest {
   void gzipIsUsedOnlyIfItIsAccepted(String header, boolean accepted) {
     assertEquals(accepted, ContentCodings.acceptsGzip(List.of(header)));
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "identity|true|true",
+        "GZIP|true|false",
+        "x-gzip|true|false",
+        "identity, gzip|true|false",
+        "gzip, gzip|false|false",
+        "deflate|false|false"
+      })
+  void aBodyMayBeCompressedOnceWhereGzipIsTaken(String header, boolean there, boolean elsewhere) {
+    assertEquals(there, ContentCodings.problem(List.of(header), true).isEmpty());
+    assertEquals(elsewhere, ContentCodings.problem(List.of(header), false).isEmpty());
+  }
 }

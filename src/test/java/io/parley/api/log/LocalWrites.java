@@ -9,7 +9,7 @@ import io.parley.replica.ReplicaState;
 import java.util.concurrent.CompletableFuture;
 
 /** Commits each write on the caller's thread. */
-record LocalWrites(LocalNode node) implements Writes {
+public record LocalWrites(LocalNode node) implements Writes {
   @Override
   public ReplicaState state() {
     return node.state();

@@ -1,10 +1,13 @@
-package io.parley.api.export;
+package io.parley.api.response;
 
 import io.parley.api.route.RequestContext;
+import io.parley.api.server.PayaraConnections;
 import io.parley.api.server.ServerCalls;
+import io.parley.api.server.UndertowConnection;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
@@ -18,9 +21,10 @@ public class LongTransfers {
   private static final System.Logger LOG = System.getLogger(LongTransfers.class.getName());
 
   @Resource private ManagedThreadFactory threads;
+  @Inject private PayaraConnections connections;
 
   /** Responds to a call whose resource method returns nothing. */
-  void respond(HttpServletRequest current, RequestContext.Responder transfer) {
+  public void respond(HttpServletRequest current, RequestContext.Responder transfer) {
     RequestContext call = RequestContext.of(current);
     call.setResponder(
         (request, response) -> {
@@ -41,6 +45,12 @@ public class LongTransfers {
           thread.start();
           call.suspend();
         });
+  }
+
+  /** Closes a transfer's connection, so that its client cannot take the response for whole. */
+  public void abort(HttpServletRequest request) {
+    UndertowConnection.of(request).abort();
+    connections.abort(request);
   }
 
   private static void complete(AsyncContext async, RequestContext call) {

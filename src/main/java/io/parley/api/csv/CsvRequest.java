@@ -1,0 +1,42 @@
+package io.parley.api.csv;
+
+import io.parley.api.http.AcceptHeader;
+import io.parley.api.http.MediaTypes;
+import io.parley.api.problem.RequestException;
+import io.parley.api.response.Download;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A request for a result as CSV. */
+public record CsvRequest(Separator separator) {
+  public static final String MEDIA_TYPE = "text/csv;charset=utf-8";
+
+  /** Its quote is never closed, so that a program that reads the saved file fails too. */
+  private static final String INCOMPLETE = "\"INCOMPLETE: the download failed here";
+
+  /** Writes a header and all rows. */
+  @FunctionalInterface
+  public interface Table {
+    void writeTo(CsvWriter csv) throws IOException;
+  }
+
+  /** Empty unless the client prefers CSV to JSON. */
+  public static Optional<CsvRequest> of(AcceptHeader accept, @Nullable String separator) {
+    if (accept.prefers(MEDIA_TYPE, MediaTypes.JSON)) {
+      return Optional.of(new CsvRequest(Separator.of(separator)));
+    }
+    if (separator != null) {
+      throw RequestException.invalid("separator: got one for JSON, want it with Accept: text/csv");
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * @param name of the file, without its extension
+   */
+  public Download download(String name, Table table) {
+    return new Download(
+        MEDIA_TYPE, name + ".csv", out -> table.writeTo(new CsvWriter(out, separator)), INCOMPLETE);
+  }
+}

@@ -1,0 +1,21 @@
+package io.parley.api.response;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A response of any length, which is sent while it is made.
+ *
+ * @param fileName needs no escapes. Null if a browser should show the response
+ * @param incomplete ends the body after a failure, for whoever keeps what has arrived
+ */
+@NullMarked
+public record Download(String mediaType, @Nullable String fileName, Body body, String incomplete) {
+  /** Writes the body. */
+  @FunctionalInterface
+  public interface Body {
+    void writeTo(OutputStream out) throws IOException;
+  }
+}

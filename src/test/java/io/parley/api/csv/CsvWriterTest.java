@@ -1,0 +1,156 @@
+package io.parley.api.csv;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.api.http.AcceptHeader;
+import io.parley.api.problem.RequestException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.Chars;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CsvWriterTest {
+  private static String written(Separator separator, CsvRequest.Table table) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    table.writeTo(new CsvWriter(out, separator));
+    return out.toString(UTF_8);
+  }
+
+  private static void sample(CsvWriter csv) throws IOException {
+    csv.header(List.of("key", "note", "none", "sum"));
+    csv.text("Müller; \"Sohn\"");
+    csv.text("a\nb");
+    csv.text(null);
+    csv.number("-12.50");
+    csv.endRow();
+  }
+
+  @Test
+  void aFileHasAByteOrderMarkAndTheDecimalSignOfItsSeparator() throws IOException {
+    assertEquals(
+        "\uFEFFkey,note,none,sum\r\n\"Müller; \"\"Sohn\"\"\",\"a\nb\",,-12.50\r\n",
+        written(Separator.COMMA, CsvWriterTest::sample));
+    assertEquals(
+        "\uFEFFkey;note;none;sum\r\n\"Müller; \"\"Sohn\"\"\";\"a\nb\";;-12,50\r\n",
+        written(Separator.SEMICOLON, CsvWriterTest::sample));
+  }
+
+  @Test
+  void aRowWithOneAbsentValueIsNoEmptyLine() throws IOException {
+    assertEquals(
+        "\"\"\r\n",
+        written(
+            Separator.TAB,
+            csv -> {
+              csv.number(null);
+              csv.endRow();
+            }));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "=1+1",
+        "+49 30 1234",
+        "-x",
+        "@SUM(A1)",
+        "\tx",
+        "\rx",
+        " =1",
+        "＝1",
+        "'x",
+        "007",
+        "1.10",
+        "1,5",
+        "123456789012",
+        "1e5",
+        "2027-01-31",
+        "2027-01-31T09:00Z",
+        "3/4",
+        "9:30 pm",
+        "MARCH1",
+        "Sept 2",
+        "5. Mär",
+        "5%",
+        "$5",
+        "(5)",
+        " 5",
+        "-0",
+        "TRUE",
+        "#N/A",
+        "#DIV/0!"
+      })
+  void whatASpreadsheetWouldChangeGetsAnApostrophe(String text) {
+    assertEquals("'" + text, SpreadsheetText.of(text));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "acme",
+        "doc-6",
+        "a1",
+        "May",
+        "0",
+        "-42",
+        "12345678901",
+        "a=b",
+        "3f2a",
+        "{\"a\":1}",
+        "ann@example.org",
+        "#general",
+        "5 apples"
+      })
+  void otherTextIsLeftAlone(String text) {
+    assertEquals(text, SpreadsheetText.of(text));
+  }
+
+  @Property(tries = 2000)
+  void aProgramGetsEveryTextBack(
+      @ForAll @Chars({'\'', '"', '=', '-', '0', '1', 'a', ',', ';', '\t', '\r', '\n', ' ', '#'})
+          String text,
+      @ForAll Separator separator)
+      throws IOException {
+    String file =
+        written(
+            separator,
+            csv -> {
+              csv.text(text);
+              csv.text(text);
+              csv.endRow();
+            });
+    CSVFormat format = CSVFormat.RFC4180.builder().setDelimiter(separator.delimiter).get();
+    try (CSVParser parser = CSVParser.parse(file, format)) {
+      assertEquals(
+          List.of(text, text),
+          parser.stream().flatMap(row -> row.stream()).map(c -> c.replaceFirst("^'", "")).toList());
+    }
+  }
+
+  private static AcceptHeader accept(String header) {
+    return AcceptHeader.parse(List.of(header)).orElseThrow();
+  }
+
+  @Test
+  void csvIsSentOnlyToThoseWhoPreferIt() {
+    assertTrue(CsvRequest.of(accept("text/csv"), null).isPresent());
+    assertTrue(CsvRequest.of(accept("text/csv; charset=UTF-8, */*"), "tab").isPresent());
+    for (String other : List.of("", "*/*", "application/json, text/csv", "text/html, */*;q=0.8")) {
+      assertFalse(CsvRequest.of(accept(other), null).isPresent(), other);
+    }
+    assertThrows(RequestException.class, () -> CsvRequest.of(accept("*/*"), "tab"));
+    assertThrows(RequestException.class, () -> CsvRequest.of(accept("text/csv"), ";"));
+  }
+}
