@@ -105,8 +105,8 @@ class ApiMisuseIT extends ApiTest {
             new Header("POST", entries, "Idempotency-Key", "", 400, invalid),
             new Header("POST", entries, "Idempotency-Key", "a b", 400, invalid),
             new Header("POST", entries, "Idempotency-Key", "k".repeat(256), 400, invalid),
-            new Header("POST", entries, "Content-Encoding", "gzip", 415, unsupported),
-            new Header("PUT", register, "Content-Encoding", "br", 415, unsupported),
+            new Header("POST", entries, "Content-Encoding", "br", 415, unsupported),
+            new Header("PUT", register, "Content-Encoding", "gzip", 415, unsupported),
             new Header("POST", entries, "Origin", "http://elsewhere.example", 403, "forbidden"),
             new Header("DELETE", register, "Origin", "null", 403, "forbidden"),
             new Header("PUT", register, "If-Match", "abc", 400, invalid),
@@ -172,16 +172,14 @@ class ApiMisuseIT extends ApiTest {
   void severalLinesOfAHeaderAreOneList() {
     long before = entries();
     for (String[] codings :
-        new String[][] {
-          {"identity", "gzip"}, {"gzip", "identity"}, {"identity, gzip"}, {"br", ""}
-        }) {
+        new String[][] {{"identity", "br"}, {"gzip", "gzip"}, {"gzip, br"}, {"br", ""}}) {
       List<String> headers = new ArrayList<>(List.of("Content-Type", "text/plain"));
       for (String coding : codings) {
         headers.addAll(List.of("Content-Encoding", coding));
       }
       Answer refused = api.call("POST", "/log/entries", bytes("x"), headers.toArray(String[]::new));
       assertNull(fault(refused, 415, "unsupported-media-type"));
-      assertEquals("identity", refused.header("Accept-Encoding"));
+      assertEquals("gzip, identity", refused.header("Accept-Encoding"));
     }
     Answer type = api.post("/log/entries", "foo", "x").is(415);
     assertNull(type.header("Accept-Encoding"), "which is not about its coding");

@@ -178,6 +178,39 @@ class RightsIT extends ApiTest {
   }
 
   @Test
+  void aViewShowsOnlyReadableStreams() {
+    String caller = Tokens.restricted("readStreams=" + own);
+    String view = "/views/" + id;
+    String other = "/views/" + hidden;
+    String definition = "{'streams':[%s],'values':{'n':{'sum':'/n'}}}";
+    try {
+      call(null, "PUT", view, definition.formatted("'" + own + "','" + hidden + "'")).is(201);
+      call(null, "PUT", other, definition.formatted("'" + hidden + "'")).is(201);
+      for (String stream : List.of(own, hidden)) {
+        call(null, "POST", "/streams/" + stream + "/entries", "{'n':2}").is(201);
+        call(null, "POST", "/streams/" + stream + "/entries", "{'n':'two'}").is(201);
+      }
+      eventually("the view is filled", () -> api.get(view + "/totals").is(200));
+      for (String result : List.of("/totals?by=stream", "/entries", "/rejected")) {
+        assertEquals(List.of(own), column(read(caller, view + result), "stream"), result);
+        String csv = call(caller, "GET", view + result, null, "Accept", "text/csv").is(200).text();
+        assertTrue(csv.contains(own) && !csv.contains(hidden), csv);
+        call(caller, "GET", other + result, null).is(404);
+      }
+      assertEquals(List.of(), items(read(caller, view + "/entries?stream=" + hidden)));
+      assertEquals(1, read(caller, view).getInt("entries"));
+      call(caller, "GET", other, null).is(404);
+      for (String path : List.of(view, "/views", "/metrics")) {
+        String text = call(caller, "GET", path, null).is(200).text();
+        assertTrue(text.contains(id) && !text.contains(hidden), path);
+      }
+    } finally {
+      call(null, "DELETE", view, null);
+      call(null, "DELETE", other, null);
+    }
+  }
+
+  @Test
   void rightsAreShownAuditedAndLiftedOnlyOnRequest() {
     String user = createUser("{'readNames':['a']}");
     JsonObject rights =

@@ -28,9 +28,11 @@ class ReleasedGroupsApiIT extends ApiTest {
       shapes.getOwn("/groups?limit=1000");
       shapes.next("/groups");
       administration(shapes);
+      stateValues(shapes);
     } finally {
       shapes.call("DELETE", "/groups/@.plain", null, null);
       shapes.call("DELETE", "/groups/@.state", null, null);
+      shapes.call("DELETE", "/groups/@.values", null, null);
     }
     shapes.assertCoverSince(Released.FORMAT_3, "responses-of-groups.txt");
   }
@@ -86,6 +88,23 @@ class ReleasedGroupsApiIT extends ApiTest {
     shapes.json("PUT", member + "#replay", "{'holding':[0]}");
     shapes.json("POST", "/groups/@.state/parked/discard", "{'all':true}");
     shapes.json("PUT", member + "#discard", "{'holding':[0]}");
+  }
+
+  private static void stateValues(ResponseShapes shapes) {
+    String partition = "/groups/@.values/partitions/0";
+    shapes.json("PUT", "/groups/@.values", GROUP);
+    shapes.json("PUT", "/groups/@.values/members/a", "{'holding':[]}");
+    JsonObject start = shapes.peek(partition + "/restore").json();
+    JsonObject state =
+        shapes.call("POST", partition + "/states", "application/octet-stream", "PKV1\2\1k7").json();
+    shapes.json(
+        "POST",
+        partition + "/checkpoints",
+        "{'epoch':'%s','member':'a','cursor':'%s','states':[{'name':'totals','size':8,'root':'%s'}]}"
+            .formatted(
+                start.getString("epoch"), start.getString("cursor"), state.getString("root")));
+    shapes.get("/groups/@.values/states/totals").is(200);
+    shapes.get("/groups/@.values/states/totals#csv", "Accept", "text/csv").is(200);
   }
 
   private static void administration(ResponseShapes shapes) {

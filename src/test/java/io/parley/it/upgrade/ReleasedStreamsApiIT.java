@@ -7,11 +7,12 @@ import io.parley.it.api.ApiTest;
 import io.parley.released.Released;
 import io.parley.tlog.Tile;
 import jakarta.json.JsonObject;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** As {@link ReleasedApiIT}, for streams, CloudEvents, signed logs, policies and erasure. */
+/** As {@link ReleasedApiIT}, for streams, CloudEvents, signed logs, policies, views and erasure. */
 @NullMarked
 @Tag(Tier.DEFAULT)
 class ReleasedStreamsApiIT extends ApiTest {
@@ -28,6 +29,7 @@ class ReleasedStreamsApiIT extends ApiTest {
     cloudEvents(shapes);
     signedLogs(shapes);
     policies(shapes);
+    views(shapes);
     erasures(shapes);
     shapes.assertCoverSince(Released.FORMAT_3, "responses-of-streams.txt");
   }
@@ -107,6 +109,36 @@ class ReleasedStreamsApiIT extends ApiTest {
     shapes.json("PATCH", "/streams/@.d#removed", "{'hardLimit':{'entries':1}}");
     shapes.call("DELETE", "/streams/@.d", null, null);
     shapes.json("POST", "/log/erasures", "{'key':'@','stream':'@.c','reason':'@'}");
+  }
+
+  private static void views(ResponseShapes shapes) {
+    String definition =
+        "{'streams':['@.v'],'fields':{'model':'/model'},'values':{'tokens':{'sum':'/tokens'}}}";
+    String counted = "{\"model\":\"x\",\"tokens\":2}\n";
+    shapes.call(
+        "POST", "/streams/@.v/entries", LINES, counted + counted + "{}\n", "Parley-Key", "k");
+    shapes.json("PUT", "/views/@?dryRun=true", definition);
+    try {
+      shapes.json("PUT", "/views/@", definition);
+      eventually("the view is filled", () -> shapes.peek("/views/@/totals").is(200));
+      shapes.json("PUT", "/views/@", definition);
+      shapes.get("/views/@");
+      shapes.getOwn("/views");
+      shapes.get("/views/@/totals?window=year&by=key,stream,model");
+      shapes.get("/views/@/entries?field.model=x&limit=1");
+      shapes.get("/views/@/rejected");
+      for (String path :
+          List.of(
+              "/views/@/totals?window=year&by=key,model",
+              "/views/@/entries",
+              "/views/@/rejected",
+              "/log/feed?stream=@.v&after={cursor}")) {
+        String csv = shapes.get(path + "#csv", "Accept", "text/csv").is(200).text();
+        shapes.value("the columns of " + path, csv.substring(1, csv.indexOf('\r')));
+      }
+    } finally {
+      shapes.call("DELETE", "/views/@", null, null);
+    }
   }
 
   private static void erasures(ResponseShapes shapes) {
