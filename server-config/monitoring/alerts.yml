@@ -207,6 +207,13 @@ groups:
         annotations:
           summary: "The archive is slow at {{ $labels.instance }}. GET /status says why."
 
+      - alert: ParleyViewFailing
+        expr: parley_views_failing > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "A view cannot follow the log at {{ $labels.instance }}. GET /views says why."
+
       - alert: ParleyBackupFailed
         expr: parley_backup_failure > 0
         labels: {severity: ticket}

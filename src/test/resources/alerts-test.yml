@@ -208,6 +208,19 @@ tests:
             exp_annotations: {summary: "The archive is slow at n3. GET /status says why."}
       - {eval_time: 21m, alertname: ParleyArchiveFailing, exp_alerts: []}
 
+  - name: a view fails, for long or briefly
+    interval: 1m
+    input_series:
+      - {series: 'parley_views_failing{instance="n1"}', values: 1x10 0}
+      - {series: 'parley_views_failing{instance="n2"}', values: 0x7 1x2 0}
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: ParleyViewFailing
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: "A view cannot follow the log at n1. GET /views says why."}
+      - {eval_time: 11m, alertname: ParleyViewFailing, exp_alerts: []}
+
   - name: backups fail and become overdue, until one succeeds
     interval: 1m
     input_series:
