@@ -1,5 +1,6 @@
 package io.parley.cli.log;
 
+import io.parley.cli.log.csv.CsvOptions;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.support.CommandException;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,7 +30,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "append",
     description = {
-      "Appends one entry for each line of some files or of standard input.",
+      "Appends one entry for each line, CSV record or CloudEvent of some files or of standard input, which may be compressed with gzip.",
       "Run it again, at any node, to continue after a failure or when a file has grown. Files are recognised by their content, also after a rotation.%n"
     })
 public final class AppendCommand extends NodeCommand {
@@ -41,7 +43,7 @@ public final class AppendCommand extends NodeCommand {
       index = "1",
       arity = "0..1",
       paramLabel = "FILE",
-      description = "One JSON value on each line (default: standard input).")
+      description = "One JSON value on each line, or CSV (default: standard input).")
   Path file = STANDARD_INPUT;
 
   @Parameters(index = "2..*", paramLabel = "MORE", description = "Further files.")
@@ -50,6 +52,9 @@ public final class AppendCommand extends NodeCommand {
   @Mixin LineFormat format = new LineFormat();
 
   @Mixin InputOptions reading = new InputOptions();
+
+  @ArgGroup(validate = false, heading = "%nCSV:%n")
+  CsvOptions csv = new CsvOptions();
 
   @Option(
       names = "--source",
@@ -81,6 +86,9 @@ public final class AppendCommand extends NodeCommand {
       description = "The most lines in a request (default: 1000).")
   int batch = 1000;
 
+  /** Whether the node has acknowledged a line of the current input. */
+  private boolean sent;
+
   @Override
   protected Exit run() {
     checkArguments();
@@ -107,7 +115,8 @@ public final class AppendCommand extends NodeCommand {
   }
 
   private void checkArguments() {
-    format.check();
+    format.check(csv.isGiven());
+    csv.check();
     reading.check();
     if (source != null && !more.isEmpty()) {
       throw CommandException.usage("--source identifies one input; give one file, or leave it out");
@@ -135,6 +144,7 @@ public final class AppendCommand extends NodeCommand {
   }
 
   private void append(Path path, Bookmarks bookmarks) {
+    sent = false;
     boolean piped = path.equals(STANDARD_INPUT);
     boolean regular =
         !piped
@@ -143,30 +153,58 @@ public final class AppendCommand extends NodeCommand {
     try (InputStream in = piped ? terminal().in() : UserFiles.open(path)) {
       long size = regular ? Files.size(path) : ProgressBar.UNKNOWN;
       Path behind = !piped ? path : in.equals(System.in) ? Path.of("/dev/stdin") : null;
-      Input input = new Input(in, behind, regular, format, reading);
+      Input input = open(in, behind, regular, path);
       // A wrong URL or login must fail before a pipe's lines are consumed.
       api().get("/status");
+      if (regular) {
+        input.verify();
+      }
       if (source != null || !regular || unchecked) {
         append(path, input, size, named(regular ? path : null, bookmarks));
         return;
       }
       Recognition.Result found =
           new Recognition(api(), bookmarks, stream, path.getFileName().toString(), newFile)
-              .recognise(input, format, note -> terminal().error(path + " " + note));
+              .recognise(input, input.format(), note -> terminal().error(path + " " + note));
       Resumption resumption = found.resumption();
       if (found.copied() == 0) {
         append(path, input, size, resumption);
       } else {
-        new BatchSender(api(), stream, resumption, nodes, batch).confirm(resumption.start());
+        new BatchSender(api(), stream, format, resumption, nodes, batch)
+            .confirm(resumption.start());
         report(path, input, resumption, 0, found.copied());
       }
+    } catch (BadLineException e) {
+      if (!sent) {
+        terminal().error(label(path) + "Nothing was appended.");
+      }
+      throw e;
     } catch (IOException e) {
       throw CommandException.file(path, e);
     }
   }
 
-  /** Null for a pipe without {@code --source}. */
+  private Input open(InputStream in, @Nullable Path behind, boolean regular, Path path)
+      throws IOException {
+    Input lines = new Input(in, behind, regular, format, reading);
+    if (!csv.isGiven()) {
+      if (!regular || !format.suggestsCsv(path)) {
+        return lines;
+      }
+      // Released commands read such a file as JSON Lines, and it must continue as that.
+      if (lines.beginsWithJson()) {
+        warn(path, "the lines are JSON values, and are appended as such; for CSV, add --csv");
+        return lines;
+      }
+    }
+    return new Input(in, behind, regular, format.asCsv(csv), reading);
+  }
+
+  /** Null for a pipe without {@code --source}, and if only the entries' ids tell a repeat. */
   private @Nullable Resumption named(@Nullable Path regular, Bookmarks bookmarks) {
+    if (unchecked && format.hasIds()) {
+      return null;
+    }
     String name = source;
     if (name == null && regular != null) {
       name = Recognition.source(stream, regular.getFileName().toString(), 1);
@@ -177,20 +215,22 @@ public final class AppendCommand extends NodeCommand {
 
   private void append(Path path, Input input, long size, @Nullable Resumption resumption)
       throws IOException {
-    BatchSender sender = new BatchSender(api(), stream, resumption, nodes, batch);
+    BatchSender sender = new BatchSender(api(), stream, format, resumption, nodes, batch);
     long total;
     try (ProgressBar bar = progress(stream, size)) {
-      input.rewind(bar::showBytes, sender::flush);
-      total = new Appending(input, format, sender, text -> warn(path, text)).run(resumption);
+      input.rewind(bar::showBytes, sender::flush, text -> warn(path, text));
+      total =
+          new Appending(input, input.format(), sender, text -> warn(path, text)).run(resumption);
     } catch (CommandException | IOException e) {
-      if (sender.lastPlace() != null) {
+      sent = sender.lastPlace() != null;
+      if (sent) {
         terminal()
             .error(
                 "Appended %s, up to %s. %s"
                     .formatted(
                         Units.entries(sender.appended()),
                         sender.lastPlace(),
-                        resumption == null
+                        resumption == null && !format.hasIds()
                             ? "Without --source, another run appends them again."
                             : "The same command continues from there."));
       }

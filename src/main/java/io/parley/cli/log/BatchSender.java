@@ -28,17 +28,24 @@ final class BatchSender {
   private final Api api;
   private final @Nullable Resumption resumption;
   private final @Nullable String nodes;
+  private final LineFormat format;
+  private final String stream;
   private final String opening;
+
+  /** What precedes a line's number in the member that identifies it. */
+  private final String numbering;
+
   private final List<Pending> pending = new ArrayList<>();
   private int maxLines;
   private int chars;
   private long appended;
   private @Nullable String lastPlace;
 
-  /** Without {@code resumption}, the entries get ids that only this run repeats. */
+  /** Without {@code resumption} or ids of their own, entries get ids that only this run repeats. */
   BatchSender(
       Api api,
       String stream,
+      LineFormat format,
       @Nullable Resumption resumption,
       @Nullable String nodes,
       int maxLines) {
@@ -46,12 +53,13 @@ final class BatchSender {
     this.resumption = resumption;
     this.nodes = nodes;
     this.maxLines = maxLines;
-    this.opening =
-        "{\"op\":\"append\",\"stream\":"
-            + new JsonPrimitive(stream)
-            + (resumption == null
-                ? ",\"id\":\"" + UUID.randomUUID() + "#"
-                : ",\"source\":" + new JsonPrimitive(resumption.source()) + ",\"sourceSequence\":");
+    this.format = format;
+    this.stream = stream;
+    this.opening = "{\"op\":\"append\",\"stream\":" + new JsonPrimitive(stream) + ",";
+    this.numbering =
+        resumption == null
+            ? "\"id\":\"" + UUID.randomUUID() + "#"
+            : "\"source\":" + new JsonPrimitive(resumption.source()) + ",\"sourceSequence\":";
   }
 
   /** How many entries were new to the node. */
@@ -65,8 +73,9 @@ final class BatchSender {
   }
 
   void add(Line line, Bookmark end) {
-    String json =
-        opening + end.entries() + (resumption == null ? "\"," : ",") + line.members() + "}\n";
+    String identity =
+        format.hasIds() ? "" : numbering + end.entries() + (resumption == null ? "\"," : ",");
+    String json = format.cloudEvents ? line.members() : opening + identity + line.members() + "}\n";
     pending.add(new Pending(line.place(), json, end));
     chars += json.length();
     if (pending.size() >= maxLines || chars >= MAX_CHARS) {
@@ -97,7 +106,8 @@ final class BatchSender {
       commit(batch);
     } catch (ApiException e) {
       String reason =
-          String.valueOf(e.getMessage()).replaceFirst("^line [0-9]+(, column [0-9]+)?: ", "");
+          String.valueOf(e.getMessage())
+              .replaceFirst("^(line|event) [0-9]+(, column [0-9]+)?: ", "");
       if (!CAUSED_BY_A_LINE.contains(e.status)) {
         throw new CommandException(e.exit, reason, e);
       }
@@ -113,7 +123,10 @@ final class BatchSender {
 
   private void commit(List<Pending> batch) {
     Pending last = batch.get(batch.size() - 1);
-    String entries = batch.stream().map(Pending::json).collect(Collectors.joining());
+    String entries =
+        batch.stream()
+            .map(Pending::json)
+            .collect(Collectors.joining(format.cloudEvents ? "," : ""));
     String bookmark = resumption == null ? "" : resumption.save(last.end());
     AtomicInteger attempts = new AtomicInteger();
     Api.Reply reply =
@@ -125,11 +138,14 @@ final class BatchSender {
                   attempts.getAndIncrement() > 0
                       && resumption != null
                       && resumption.has(last.end());
-              return post(stored ? bookmark : entries + bookmark);
+              if (stored) {
+                return post(bookmark);
+              }
+              return format.cloudEvents ? postEvents(entries, bookmark) : post(entries + bookmark);
             });
     long known =
         reply.body().objects("items").stream()
-            .filter(item -> item.object("body").flag("duplicate"))
+            .filter(item -> (format.cloudEvents ? item : item.object("body")).flag("duplicate"))
             .count();
     appended += batch.size() - (attempts.get() > 1 ? 0 : known);
     lastPlace = last.place();
@@ -144,8 +160,23 @@ final class BatchSender {
       // There is no write whose replication could be awaited.
       return new Api.Reply(nodes == null ? 200 : 202, Fields.of());
     }
-    HttpRequest.Builder request =
-        api.request("POST", "/batch?atomic=true", "application/x-ndjson", lines);
+    return post("/batch?atomic=true", "application/x-ndjson", lines);
+  }
+
+  /**
+   * Events have a route of their own, so their bookmark follows them. If it is lost, they are sent
+   * again and their ids make them duplicates.
+   */
+  private Api.Reply postEvents(String events, String bookmark) {
+    String path = "/streams/" + Api.encode(stream) + "/events";
+    Api.Reply reply = post(path, "application/cloudevents-batch+json", "[" + events + "]");
+    return reply.status() == 202 || bookmark.isEmpty()
+        ? reply
+        : new Api.Reply(post(bookmark).status(), reply.body());
+  }
+
+  private Api.Reply post(String path, String mediaType, String body) {
+    HttpRequest.Builder request = api.request("POST", path, mediaType, body);
     return api.send(nodes == null ? request : request.header("Parley-Nodes", nodes));
   }
 

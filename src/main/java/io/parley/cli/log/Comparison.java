@@ -113,7 +113,7 @@ final class Comparison {
   Optional<String> changeOf(Bookmark stored) {
     Bookmark same = positions.get(stored.lines());
     if (same != null && !stored.marks().isEmpty() && same.text() == stored.text()) {
-      return Optional.of("a key or --text differs");
+      return Optional.of("a key or an option such as --text differs");
     }
     boolean sameEnds =
         same != null

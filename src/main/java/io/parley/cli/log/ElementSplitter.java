@@ -42,7 +42,9 @@ final class ElementSplitter implements Splitter {
     while (isBlank(next) || next == 0xfeff) {
       next = text.read();
     }
-    if (next >= 0 && next != '[') {
+    if (next < 0) {
+      text.requireWhole(this);
+    } else if (next != '[') {
       throw new BadLineException(
           place(),
           "got %s outside an array, want [; --elements takes only JSON arrays"
@@ -102,6 +104,7 @@ final class ElementSplitter implements Splitter {
     }
     int next = text.read();
     if (next < 0) {
+      text.requireWhole(this);
       throw new BadLineException(place(), "the input ends before the array is closed");
     }
     return (char) next;

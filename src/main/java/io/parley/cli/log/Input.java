@@ -2,26 +2,34 @@ package io.parley.cli.log;
 
 import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
 
+import io.parley.cli.log.csv.CsvOptions;
+import io.parley.cli.remote.Fields;
 import io.parley.cli.support.Backoff;
 import io.parley.cli.support.CountingInput;
+import io.parley.cli.support.GzipInput;
+import io.parley.text.TextFile;
 import java.io.BufferedInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** The lines of a file or a pipe. A file stays open, so renaming it meanwhile changes nothing. */
 final class Input {
   /** How long a file must be unchanged to count as finished. */
   private static final Duration QUIET = Duration.ofSeconds(5);
+
+  /** So many JSON values make a file JSON Lines, whatever its name. */
+  private static final int JSON_LINES = 32;
 
   private final InputStream in;
   private final boolean rewindable;
@@ -61,27 +69,82 @@ final class Input {
     }
   }
 
+  LineFormat format() {
+    return format;
+  }
+
+  /** Whether a file has lines, and the first ones are all JSON values. */
+  boolean beginsWithJson() throws IOException {
+    Splitter lines =
+        new LineSplitter(new TextReader(bytes(count -> {}), options.encoding, () -> {}));
+    int count = 0;
+    try {
+      for (String line; count < JSON_LINES && (line = lines.next()) != null; count++) {
+        if (Fields.value(TextFile.trim(line)).isEmpty()) {
+          return false;
+        }
+      }
+      return count > 0;
+    } catch (BadLineException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Reads a file to its end if a late fault can show that earlier lines are wrong: a checksum of
+   * gzip, or in CSV a 13th month.
+   */
+  void verify() throws IOException {
+    if (bytes(count -> {}) instanceof GzipInput gzip) {
+      try (gzip) {
+        gzip.transferTo(OutputStream.nullOutputStream());
+      }
+      if (gzip.fault() == GzipInput.Fault.DAMAGED) {
+        throw new IOException(GzipInput.Fault.DAMAGED.reason + ". Nothing was appended");
+      }
+      if (gzip.fault() != null) {
+        // It is reported once the lines before it are appended.
+        return;
+      }
+    }
+    if (format.csv() != null) {
+      rewind();
+      while (next() != null) {}
+    }
+  }
+
   void rewind() throws IOException {
-    rewind(bytes -> {}, () -> {});
+    rewind(bytes -> {}, () -> {}, warning -> {});
   }
 
   /**
    * Begins to read. A pipe allows this once.
    *
    * @param idle runs before the reader waits for input
+   * @param warnings is told of the rows of CSV that are skipped
    */
-  void rewind(LongConsumer progress, Runnable idle) throws IOException {
-    InputStream bytes = new BufferedInputStream(new CountingInput(in, progress));
+  void rewind(LongConsumer progress, Runnable idle, Consumer<String> warnings) throws IOException {
+    TextReader text = new TextReader(bytes(progress), options.encoding, idle);
+    CsvOptions csv = format.csv();
+    if (csv != null) {
+      splitter = new CsvSplitter(text, csv, !rewindable, warnings);
+    } else if (format.elements || (format.cloudEvents && text.beginsWith('['))) {
+      splitter = new ElementSplitter(text);
+    } else {
+      splitter = new LineSplitter(text);
+    }
+    incomplete = null;
+  }
+
+  /** The content from its start, decompressed. */
+  private InputStream bytes(LongConsumer progress) throws IOException {
     if (rewindable) {
       ((FileInputStream) in).getChannel().position(0);
-      bytes.mark(2);
-      compressed = (bytes.read() | bytes.read() << 8) == GZIPInputStream.GZIP_MAGIC;
-      bytes.reset();
     }
-    TextReader text =
-        new TextReader(compressed ? new GZIPInputStream(bytes) : bytes, options.encoding, idle);
-    splitter = format.elements ? new ElementSplitter(text) : new LineSplitter(text);
-    incomplete = null;
+    InputStream bytes = new BufferedInputStream(new CountingInput(in, progress));
+    GzipInput gzip = GzipInput.of(bytes);
+    compressed = gzip != null;
+    return gzip == null ? bytes : gzip;
   }
 
   /** Null at the end, or at a last line that is invalid because it is not whole yet. */

@@ -3,11 +3,13 @@ package io.parley.cli.log;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.parley.cli.log.csv.CsvOptions;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.CommandException;
 import io.parley.replica.EntryAttributes;
 import io.parley.text.TextFile;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -15,6 +17,10 @@ import picocli.CommandLine.Option;
 /** How a line becomes an entry's payload and key. */
 final class LineFormat {
   private static final Pattern NUMBER_START = Pattern.compile("\\s*[-0-9]");
+  private static final Pattern CSV_NAME = Pattern.compile("(?is).*\\.[ct]sv(\\.[0-9]+)?(\\.gz)?");
+
+  /** How each record of CSV ends, since its values are strings. */
+  private static final String RECORD_END = "\"}";
 
   @Option(names = "--text", description = "The lines are plain text, not JSON.")
   boolean text;
@@ -25,15 +31,42 @@ final class LineFormat {
   @Option(
       names = "--key-field",
       paramLabel = "FIELD",
-      description = "Take each entry's key from this JSON field, such as customer or customer.id.")
+      description =
+          "Take each entry's key from this JSON field or CSV column, such as customer or customer.id.")
   @Nullable String keyField;
+
+  @Option(
+      names = "--id-field",
+      paramLabel = "FIELD",
+      description =
+          "Take each entry's id from this field or column, so that a repeat in another file counts once.")
+  @Nullable String idField;
 
   @Option(
       names = "--elements",
       description = "The input is a JSON array, in any layout: append each of its elements.")
   boolean elements;
 
-  void check() {
+  @Option(
+      names = "--cloudevents",
+      description =
+          "The input has CloudEvents, on a line each or in an array. Their source and id identify them.")
+  boolean cloudEvents;
+
+  private @Nullable CsvOptions csv;
+
+  void check(boolean csvGiven) {
+    if (csvGiven && (text || elements || cloudEvents)) {
+      throw CommandException.usage(
+          "--csv and its options cannot be combined with --text, --elements or --cloudevents");
+    }
+    if (cloudEvents && (text || key != null || keyField != null || idField != null)) {
+      throw CommandException.usage(
+          "--cloudevents cannot be combined with --text, --key, --key-field or --id-field; an event has its own id, and partitionkey is its key");
+    }
+    if (idField != null && text) {
+      throw CommandException.usage("give either --id-field or --text");
+    }
     if (keyField != null && (text || key != null)) {
       throw CommandException.usage("--key-field cannot be combined with --text or --key");
     }
@@ -42,42 +75,105 @@ final class LineFormat {
     }
   }
 
+  /** Whether no option names a format, and the file's name says CSV. */
+  boolean suggestsCsv(Path file) {
+    return !text && !elements && !cloudEvents && CSV_NAME.matcher(file.toString()).matches();
+  }
+
+  /** The same for the records of a CSV input. */
+  LineFormat asCsv(CsvOptions options) {
+    LineFormat copy = new LineFormat();
+    copy.key = key;
+    copy.keyField = keyField;
+    copy.idField = idField;
+    copy.csv = options;
+    return copy;
+  }
+
+  /** Null unless the input is CSV. */
+  @Nullable CsvOptions csv() {
+    return csv;
+  }
+
+  /** Whether the entries bring their own identities, and need no sequence numbers. */
+  boolean hasIds() {
+    return cloudEvents || idField != null;
+  }
+
   Line line(String place, String line, boolean unterminated) {
     boolean open = unterminated && mayContinue(line);
     if (text) {
       String members = hashedPart(line);
       return new Line(place, line, members, members, open, null);
     }
-    String json = TextFile.trim(line);
-    JsonElement value = Fields.value(json).orElseThrow(() -> notJson(place, json));
-    if (keyField == null) {
-      String members = members(key, json);
-      String warning =
-          value.isJsonArray() && !elements
-              ? "the whole array becomes one entry; for an entry for each element, add --elements"
-              : null;
-      return new Line(place, line, members, members, open, warning);
+    String trimmed = TextFile.trim(line);
+    JsonElement value = Fields.value(trimmed).orElseThrow(() -> notJson(place, trimmed));
+    if (cloudEvents) {
+      if (!value.isJsonObject()) {
+        throw new BadLineException(
+            place, "got %s, want a CloudEvent as a JSON object".formatted(shown(trimmed)));
+      }
+      return new Line(place, line, trimmed, "\"event\":" + trimmed, false, null);
     }
-    JsonPrimitive found = keyIn(value, keyField, place);
+    String json =
+        csv != null && csv.converts() ? converted(csv, value.getAsJsonObject(), place) : trimmed;
+    String id = idField == null ? "" : idMember(fieldIn(value, "id", idField, place));
+    if (keyField == null) {
+      String members = id + members(key, json);
+      return new Line(place, line, members, members, open, warning(value));
+    }
+    JsonPrimitive found = fieldIn(value, "key", keyField, place);
     String written = found.getAsString();
-    String hashed = members(written, json);
+    String hashed = id + members(written, json);
     String plain = found.isNumber() ? plain(written) : written;
     if (plain.equals(written)) {
-      return new Line(place, line, hashed, hashed, open, null);
+      return new Line(place, line, hashed, hashed, open, warning(value));
     }
     String warning =
         "the number %s gives the key %s. Entries that an older command appended have the key %s, so erase both"
             .formatted(written, plain, written);
-    return new Line(place, line, members(plain, json), hashed, open, warning);
+    return new Line(place, line, id + members(plain, json), hashed, open, warning);
+  }
+
+  private @Nullable String warning(JsonElement value) {
+    if (value.isJsonArray() && !elements) {
+      return "the whole array becomes one entry; for an entry for each element, add --elements";
+    }
+    return csv == null && value instanceof JsonObject object && object.has("specversion")
+        ? "this CloudEvent becomes a plain JSON entry; to identify events by source and id, add --cloudevents"
+        : null;
+  }
+
+  private static String converted(CsvOptions options, JsonObject record, String place) {
+    try {
+      options.convert(record);
+      return record.toString();
+    } catch (IllegalArgumentException e) {
+      throw new BadLineException(place, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static String idMember(JsonPrimitive id) {
+    String written = id.getAsString();
+    return "\"id\":" + new JsonPrimitive(id.isNumber() ? plain(written) : written) + ",";
   }
 
   /** Whether a valid line could be the beginning of another. In JSON, only a number can. */
   boolean mayContinue(String line) {
-    return text || NUMBER_START.matcher(line).lookingAt();
+    return text || csv != null || NUMBER_START.matcher(line).lookingAt();
   }
 
   /** {@link Line#hashed} for any part of a line that {@link #mayContinue}. */
   String hashedPart(String part) {
+    if (csv != null) {
+      // The record whose last value was cut off, and whose JSON is as long as this part.
+      String start = part.substring(0, Math.max(0, part.length() - RECORD_END.length()));
+      try {
+        return start.startsWith("{") ? line("", start + RECORD_END, false).hashed() : "";
+      } catch (CommandException e) {
+        return "";
+      }
+    }
     return text
         ? keyMember(key) + "\"text\":" + new JsonPrimitive(part)
         : members(key, TextFile.trim(part));
@@ -110,24 +206,43 @@ final class LineFormat {
   }
 
   private BadLineException notJson(String place, String line) {
-    String shown = line.length() > 60 ? line.substring(0, 60) + "..." : line;
     return new BadLineException(
-        place, "got %s, want one JSON value (%s)".formatted(shown, advice(line)));
+        place, "got %s, want one JSON value (%s)".formatted(shown(line), advice(line)));
+  }
+
+  private static String shown(String line) {
+    return line.length() > 60 ? line.substring(0, 60) + "..." : line;
   }
 
   private String advice(String line) {
     if (elements) {
       return "check quotes and commas; NaN and Infinity are not JSON";
     }
+    if (cloudEvents) {
+      return "check quotes and commas; put the events in one array, or on a line each with jq -c";
+    }
     if (line.matches("[\\[{ ]+") || line.startsWith("[") || line.endsWith("},")) {
       return "for an array, add --elements; put other values on a line each with jq -c";
     }
-    return line.startsWith("{")
-        ? "check quotes, commas and the line's end; NaN and Infinity are not JSON"
-        : "for plain lines, add --text";
+    if (line.startsWith("{")) {
+      return "check quotes, commas and the line's end; NaN and Infinity are not JSON";
+    }
+    return line.matches("(?s).*[,;\t].*")
+        ? "for CSV, add --csv; --text is only for plain lines, such as a log's"
+        : "for plain lines, add --text; for CSV, add --csv";
   }
 
-  private static JsonPrimitive keyIn(JsonElement value, String field, String place) {
+  /** {@code role} is "key" or "id". */
+  private JsonPrimitive fieldIn(JsonElement value, String role, String field, String place) {
+    if (csv != null && value instanceof JsonObject record) {
+      if (!record.has(field)) {
+        throw CommandException.usage(
+            CsvOptions.noSuchColumn("--" + role + "-field", field, record.keySet()));
+      }
+      if (record.get(field).getAsString().isBlank()) {
+        throw new BadLineException(place, "the %s column \"%s\" is empty".formatted(role, field));
+      }
+    }
     JsonElement found = value;
     boolean literal = value instanceof JsonObject top && top.has(field);
     for (String name : literal ? new String[] {field} : field.split("\\.", -1)) {
@@ -139,8 +254,9 @@ final class LineFormat {
     // An entry without its key would escape an erasure by key.
     throw new BadLineException(
         place,
-        "the key field \"%s\" is %s%s"
+        "the %s field \"%s\" is %s%s"
             .formatted(
+                role,
                 field,
                 found == null ? "missing" : "not a string or number",
                 value.isJsonArray() ? "; for the elements of an array, add --elements" : ""));

@@ -16,13 +16,18 @@ final class LineSplitter implements Splitter {
   @Override
   public @Nullable String next() throws IOException {
     while (!text.hasEnded()) {
-      number++;
-      String line = text.checked(Utf8.withoutBom(read()), this);
+      String line = nextOrBlank();
       if (!line.isBlank()) {
         return line;
       }
     }
     return null;
+  }
+
+  /** The next line, even if it is blank. */
+  String nextOrBlank() throws IOException {
+    number++;
+    return text.checked(Utf8.withoutBom(read()), this);
   }
 
   private String read() throws IOException {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.cli.support.GzipInput;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +14,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.util.Arrays;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /** Decodes text in bounded memory. CR LF and CR are read as LF. */
 final class TextReader {
@@ -23,12 +25,16 @@ final class TextReader {
   private static final char MALFORMED = 0xdc00;
 
   private final Reader reader;
+  private final @Nullable GzipInput gzip;
   private final Charset charset;
   private final Runnable idle;
   private final char[] buffer = new char[1 << 16];
   private int position;
   private int limit;
   private boolean afterReturn;
+
+  /** Line breaks that {@link #beginsWith} has passed, and {@link #read} still has to give. */
+  private long passedBreaks;
 
   /**
    * Reads the first bytes to find the encoding.
@@ -37,6 +43,7 @@ final class TextReader {
    * @param idle runs before the reader waits for input
    */
   TextReader(InputStream in, Charset fallback, Runnable idle) throws IOException {
+    this.gzip = in instanceof GzipInput compressed ? compressed : null;
     InputStream buffered = new BufferedInputStream(in);
     buffered.mark(4);
     this.charset = detect(buffered, fallback);
@@ -58,14 +65,38 @@ final class TextReader {
       case "feff" -> UTF_16BE;
       case "fffe" ->
           Arrays.equals(in.readNBytes(2), new byte[2]) ? Charset.forName("UTF-32LE") : UTF_16LE;
-      case "1f8b" ->
-          throw new IOException("got gzip, want text; name the file, or pipe it through zcat");
+      case "1f8b" -> throw new IOException("got gzip within gzip, want text; pipe it through zcat");
+      case "504b" -> {
+        if (Arrays.equals(in.readNBytes(2), new byte[] {3, 4})) {
+          throw new IOException(
+              "got a ZIP archive or a workbook, want text; unpack it, or save it as CSV");
+        }
+        yield fallback;
+      }
       default -> fallback;
     };
   }
 
+  /** Whether this is the first visible character. Blanks before it are dropped. */
+  boolean beginsWith(char wanted) throws IOException {
+    long breaks = 0;
+    int next = read();
+    for (; next == 0xfeff || Character.isWhitespace(next); next = read()) {
+      breaks += next == '\n' ? 1 : 0;
+    }
+    if (next >= 0) {
+      position--;
+      passedBreaks = breaks;
+    }
+    return next == wanted;
+  }
+
   /** The next character; -1 at the end. */
   int read() throws IOException {
+    if (passedBreaks > 0) {
+      passedBreaks--;
+      return '\n';
+    }
     while (position < limit || (!hasEnded() && fill())) {
       char next = buffer[position++];
       boolean secondHalf = afterReturn && next == '\n';
@@ -81,8 +112,23 @@ final class TextReader {
     return limit < 0;
   }
 
-  /** Returns the splitter's current piece, unless it shows that the encoding is wrong. */
+  /** Fails if the text has ended because its gzip data broke off. */
+  void requireWhole(Splitter splitter) {
+    GzipInput.Fault fault = hasEnded() && gzip != null ? gzip.fault() : null;
+    if (fault != null) {
+      throw new BadLineException(
+          splitter.place(),
+          fault.reason
+              + ". Nothing from here on was appended"
+              + (fault == GzipInput.Fault.DAMAGED
+                  ? ", and what was read before may be wrong"
+                  : ""));
+    }
+  }
+
+  /** Returns the splitter's current piece, unless it is cut off or its encoding is wrong. */
   String checked(String piece, Splitter splitter) {
+    requireWhole(splitter);
     if (piece.codePoints().anyMatch(point -> point == MALFORMED)) {
       throw new BadLineException(
           splitter.place(),
