@@ -6,6 +6,7 @@ import io.parley.cli.admin.EraseCommand;
 import io.parley.cli.admin.StatusCommand;
 import io.parley.cli.admin.StreamsCommand;
 import io.parley.cli.admin.UsersCommand;
+import io.parley.cli.group.GroupsCommand;
 import io.parley.cli.log.AppendCommand;
 import io.parley.cli.log.TailCommand;
 import io.parley.cli.support.CommandException;
@@ -13,6 +14,9 @@ import io.parley.cli.support.Exit;
 import io.parley.cli.support.Terminal;
 import io.parley.cli.transfer.ExportCommand;
 import io.parley.cli.transfer.ImportCommand;
+import io.parley.cli.view.SearchCommand;
+import io.parley.cli.view.TotalsCommand;
+import io.parley.cli.view.ViewsCommand;
 import io.parley.text.internal.DurationText;
 import io.parley.tlog.VerificationException;
 import java.io.PrintWriter;
@@ -44,12 +48,17 @@ import picocli.CommandLine.UnmatchedArgumentException;
       StreamsCommand.class,
       AppendCommand.class,
       TailCommand.class,
+      ViewsCommand.class,
+      TotalsCommand.class,
+      SearchCommand.class,
+      GroupsCommand.class,
       EraseCommand.class,
       ExportCommand.class,
       ImportCommand.class,
       BackupCommand.class,
       DrainCommand.class,
       UsersCommand.class,
+      ReceiptCommand.class,
       VerifyCommand.class,
       AuditCommand.class,
       CommandLine.HelpCommand.class

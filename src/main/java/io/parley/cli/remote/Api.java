@@ -79,6 +79,14 @@ public final class Api {
     return URLEncoder.encode(text, UTF_8).replace("+", "%20");
   }
 
+  /** Encodes a name as a segment of a path, and refuses one that would lead to another path. */
+  public static String segment(String what, String name) {
+    if (name.matches("\\.{0,2}")) {
+      throw CommandException.usage("%s: got \"%s\", want a name".formatted(what, name));
+    }
+    return encode(name);
+  }
+
   /** Begins a GET of a path below the API's root. */
   public HttpRequest.Builder request(String path) {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node + path));
@@ -172,6 +180,13 @@ public final class Api {
                         Exit.UNAVAILABLE,
                         response.uri()
                             + ": the response is not a JSON object; is this a Parley node?")));
+  }
+
+  /** Sends once, and reads text. */
+  public String text(HttpRequest.Builder request) {
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    stream(request, bytes -> collect(body, bytes));
+    return body.toString(UTF_8);
   }
 
   /**

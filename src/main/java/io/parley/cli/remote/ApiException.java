@@ -18,8 +18,10 @@ public final class ApiException extends CommandException {
   /** The problem document; may be empty. */
   public final transient Fields problem;
 
+  /** Zero if the response names no time. */
+  public final Duration retryAfter;
+
   final boolean temporary;
-  final Duration retryAfter;
 
   ApiException(URI node, IOException cause) {
     super(Exit.UNAVAILABLE, node + ": " + describe(cause), cause);

@@ -32,7 +32,11 @@ public enum Exit {
       case UNLINKED, BEHIND -> command.equals("audit");
       case FAILED -> Set.of("verify", "audit", "export", "import").contains(command);
       case REFUSED -> !Set.of("verify", "audit").contains(command);
-      case NOT_READY -> Set.of("status", "drain", "append", "audit", "erase").contains(command);
+      case NOT_READY ->
+          Set.of(
+                  "status", "drain", "append", "audit", "erase", "views", "totals", "search",
+                  "receipt")
+              .contains(command);
       default -> true;
     };
   }

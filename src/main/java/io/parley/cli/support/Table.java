@@ -1,14 +1,17 @@
 package io.parley.cli.support;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Aligned columns. An empty cell shows a dash. */
 public final class Table {
   private final List<List<String>> rows = new ArrayList<>();
   private final List<String> headings;
+  private int[] widths = {};
 
   /** A heading that starts with {@code >} aligns its column to the right. There may be none. */
   public Table(String... headings) {
@@ -23,8 +26,18 @@ public final class Table {
   }
 
   public void print(Terminal terminal) {
-    int[] widths = new int[rows.stream().mapToInt(List::size).max().orElse(0)];
+    lines(terminal::print);
+  }
+
+  /** Prints the rows that were added since the last call. Later ones can only widen a column. */
+  public void flush(Terminal terminal) {
+    lines(terminal::text);
+    rows.clear();
+  }
+
+  private void lines(Consumer<String> out) {
     for (List<String> row : rows) {
+      widths = Arrays.copyOf(widths, Math.max(widths.length, row.size()));
       for (int i = 0; i < row.size(); i++) {
         widths[i] = Math.max(widths[i], row.get(i).length());
       }
@@ -36,7 +49,7 @@ public final class Table {
         boolean right = i < headings.size() && headings.get(i).startsWith(">");
         line.add(right ? padding + row.get(i) : row.get(i) + padding);
       }
-      terminal.print(line.toString().stripTrailing());
+      out.accept(line.toString().stripTrailing());
     }
   }
 }

@@ -104,6 +104,22 @@ public record Terminal(
     out.println(escaped(line));
   }
 
+  /** Prints users' text, which a file or a pipe gets in UTF-8 whatever the locale. */
+  public void text(String line) {
+    if (interactive) {
+      print(line);
+    } else {
+      data(escaped(line));
+    }
+  }
+
+  /** Fails if something that was printed could not be written. */
+  public void requireOutput() {
+    if (out.checkError()) {
+      throw CommandException.usage("the output is closed or full");
+    }
+  }
+
   public void error(String line) {
     err.println(escaped(line));
   }

@@ -25,28 +25,44 @@ public final class UserFiles {
   /** Also reads pipes, such as {@code /dev/stdin}. */
   public static byte[] bytes(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-      if (bytes.length > MAX_BYTES) {
-        throw new IOException("larger than %s MiB".formatted(MAX_BYTES >> 20));
-      }
-      return bytes;
+      return bytes(in);
     } catch (IOException e) {
       throw CommandException.file(file, e);
     }
   }
 
+  private static byte[] bytes(InputStream in) throws IOException {
+    byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+    if (bytes.length > MAX_BYTES) {
+      throw new IOException("larger than %s MiB".formatted(MAX_BYTES >> 20));
+    }
+    return bytes;
+  }
+
   /** Parses a text file, whatever an editor or a mail program did to the ends of its lines. */
   public static <T> T parse(Path file, Function<String, T> parser) {
     try {
-      String text =
-          Utf8.decode(bytes(file)).lines().map(TextFile::trim).collect(Collectors.joining("\n"));
-      if (text.isBlank()) {
-        throw new IllegalArgumentException("the file is empty");
-      }
-      return parser.apply(text.stripTrailing() + "\n");
+      return parser.apply(text(bytes(file)));
     } catch (EncodingException | IllegalArgumentException e) {
       throw CommandException.file(file, e);
     }
+  }
+
+  /** The same for all of standard input. */
+  public static <T> T parseInput(Terminal terminal, Function<String, T> parser) {
+    try {
+      return parser.apply(text(bytes(terminal.in())));
+    } catch (IOException | IllegalArgumentException e) {
+      throw new CommandException(Exit.USAGE, "standard input: " + CommandException.reason(e), e);
+    }
+  }
+
+  private static String text(byte[] bytes) throws EncodingException {
+    String text = Utf8.decode(bytes).lines().map(TextFile::trim).collect(Collectors.joining("\n"));
+    if (text.isBlank()) {
+      throw new IllegalArgumentException("the file is empty");
+    }
+    return text.stripTrailing() + "\n";
   }
 
   /**

@@ -1,0 +1,47 @@
+package io.parley.cli.group;
+
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.Exit;
+import picocli.CommandLine.Command;
+
+/** Lists consumer groups, and shows one. */
+@Command(
+    name = "groups",
+    description = "Lists consumer groups with their lag, and handles their parked entries.",
+    subcommands = {
+      GroupsCommand.ListAll.class,
+      GroupsCommand.Show.class,
+      GroupsCommand.Parked.class,
+      ParkedChange.Replay.class,
+      ParkedChange.Discard.class
+    })
+public final class GroupsCommand extends GroupList {
+  @Command(name = "list", description = "Lists groups (the default).")
+  static final class ListAll extends GroupList {}
+
+  @Command(name = "show", description = "Shows a group's settings, members and partitions.")
+  static final class Show extends OneGroup {
+    @Override
+    protected Exit run() {
+      Fields group = api().get(path());
+      print(
+          group,
+          () -> {
+            GroupTables.facts(group).print(terminal());
+            terminal().print("");
+            GroupTables.partitions(group).print(terminal());
+          });
+      return Exit.OK;
+    }
+  }
+
+  @Command(name = "parked", description = "Lists a group's parked entries, with their errors.")
+  static final class Parked extends OneGroup {
+    @Override
+    protected Exit run() {
+      Fields parked = parked();
+      print(parked, () -> GroupTables.parked(parked).flush(terminal()));
+      return Exit.OK;
+    }
+  }
+}

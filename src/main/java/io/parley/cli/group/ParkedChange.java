@@ -1,0 +1,105 @@
+package io.parley.cli.group;
+
+import io.parley.cli.remote.EntryName;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.Units;
+import java.net.http.HttpRequest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Replays or discards parked entries. */
+abstract class ParkedChange extends OneGroup {
+  @Parameters(index = "1..*", paramLabel = "ENTRY", description = "As groups parked lists it.")
+  List<String> entries = new ArrayList<>();
+
+  @Option(names = "--all", description = "All parked entries of the group.")
+  boolean all;
+
+  @Command(name = "replay", description = "Delivers parked entries again.")
+  static final class Replay extends ParkedChange {
+    @Override
+    protected Exit run() {
+      Fields result = send("replay", selection());
+      print(result, "Requested the replay of " + Units.entries(result.number("count")));
+      return Exit.OK;
+    }
+  }
+
+  @Command(name = "discard", description = "Gives up parked entries. They stay in the log.")
+  static final class Discard extends ParkedChange {
+    @Option(
+        names = {"-y", "--yes"},
+        description = "Do not ask before discarding all.")
+    boolean yes;
+
+    @Override
+    protected Exit run() {
+      Fields selection = selection();
+      if (all && !yes) {
+        long count = api().get(path()).object("statistics").number("parked");
+        if (count == 0) {
+          // An entry that is parked just now must not go without a question.
+          selection = Fields.of("refs", List.of());
+        } else {
+          confirm(Units.entries(count) + " of " + name);
+        }
+      }
+      Fields result = send("discard", selection);
+      print(result, "Discarded " + Units.entries(result.number("count")));
+      return Exit.OK;
+    }
+
+    private void confirm(String loss) {
+      if (!terminal().confirm("Discard " + loss + " for good?")) {
+        throw new CommandException(
+            Exit.REFUSED, "nothing was changed; to discard " + loss + ", add --yes");
+      }
+    }
+  }
+
+  final Fields selection() {
+    if (all != entries.isEmpty()) {
+      throw CommandException.usage("give either entries or --all");
+    }
+    return all ? Fields.of("all", true) : Fields.of("refs", refs());
+  }
+
+  /** The API takes refs, which hold a version in place of the sequence. */
+  private List<String> refs() {
+    Map<String, String> known = new HashMap<>();
+    for (Fields entry : parked().objects("items")) {
+      known.put(entry.text("ref"), entry.text("ref"));
+      if (entry.has("sequence")) {
+        known.put(EntryName.textOf(entry), entry.text("ref"));
+      }
+    }
+    List<String> refs = new ArrayList<>();
+    for (String entry : entries) {
+      String ref = known.get(entry);
+      if (ref == null) {
+        throw new CommandException(
+            Exit.REFUSED,
+            "nothing was changed; \"%s\" is not parked in the group %s".formatted(entry, name));
+      }
+      refs.add(ref);
+    }
+    return refs;
+  }
+
+  final Fields send(String action, Fields selection) {
+    // Without the key, a retry would fail, or also take the entries that were parked in between.
+    HttpRequest.Builder request =
+        api()
+            .request("POST", path() + "/parked/" + action, "application/json", selection.toString())
+            .header("Idempotency-Key", UUID.randomUUID().toString());
+    return api().retrying(() -> api().send(request)).body();
+  }
+}

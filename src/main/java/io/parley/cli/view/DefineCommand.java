@@ -1,0 +1,144 @@
+package io.parley.cli.view;
+
+import com.google.gson.Strictness;
+import com.google.gson.stream.JsonReader;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Table;
+import io.parley.cli.support.Terminal;
+import io.parley.cli.support.UserFiles;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.StringReader;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Stores a view's definition, or tries it. */
+@Command(
+    name = "define",
+    description = {
+      "Creates or replaces a view, which then fills in the background.",
+      "A definition: {\"streams\":[\"sales\"], \"time\":\"/date\", \"zone\":\"Europe/Berlin\", \"fields\":{\"shop\":\"/shop\"}, \"values\":{\"total\":{\"sum\":\"/amount\"}}}%n"
+    })
+final class DefineCommand extends OneView {
+  private static final Path STANDARD_INPUT = Path.of("-");
+  private static final Pattern LINE = Pattern.compile(" at (line [0-9]+) ");
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "FILE",
+      description = "The definition in JSON (default: standard input).")
+  Path file = STANDARD_INPUT;
+
+  @Option(
+      names = "--dry-run",
+      description = "Store nothing, and show what the view would make of the latest entries.")
+  boolean dryRun;
+
+  @Option(
+      names = {"-n", "--lines"},
+      paramLabel = "N",
+      description = "How many entries a dry run shows (default: 20).")
+  @Nullable Integer count;
+
+  @Override
+  void execute() {
+    if (count != null && !dryRun) {
+      throw CommandException.usage("--lines needs --dry-run");
+    }
+    String path = path();
+    // The node gets the text itself, so that it alone decides what the definition means.
+    String text = read();
+    if (dryRun) {
+      Fields trial =
+          put(path + "?dryRun=true&limit=" + Objects.requireNonNullElse(count, 20), text);
+      print(trial, () -> showTrial(Fields.parse(text).orElseThrow(), trial.objects("items")));
+    } else {
+      Optional<Fields> before = api().find(path);
+      Fields view = put(path, text);
+      print(view, outcome(before, view));
+    }
+  }
+
+  private String read() {
+    if (!file.equals(STANDARD_INPUT)) {
+      return UserFiles.parse(file, DefineCommand::requireObject);
+    }
+    if (terminal().interactive() && Terminal.console().isPresent()) {
+      terminal().error("Type the definition in JSON. Ctrl+D ends.");
+    }
+    return UserFiles.parseInput(terminal(), DefineCommand::requireObject);
+  }
+
+  private static String requireObject(String text) {
+    if (Fields.parse(text).isPresent()) {
+      return text;
+    }
+    try (JsonReader reader = new JsonReader(new StringReader(text))) {
+      reader.setStrictness(Strictness.STRICT);
+      reader.skipValue();
+      // This fails if anything follows the value.
+      var unused = reader.peek();
+    } catch (EOFException e) {
+      throw new IllegalArgumentException("the JSON ends early; a } or ] is missing", e);
+    } catch (IOException e) {
+      Matcher line = LINE.matcher(CommandException.reason(e));
+      throw new IllegalArgumentException(
+          (line.find() ? line.group(1) + ": " : "")
+              + "not valid JSON; look for a missing or extra comma, a comment, or quotes other than \"",
+          e);
+    }
+    throw new IllegalArgumentException("want a JSON object, such as {\"streams\":[\"sales\"]}");
+  }
+
+  private Fields put(String path, String text) {
+    HttpRequest.Builder request = api().request("PUT", path, "application/json", text);
+    return api().retrying(() -> api().send(request)).body();
+  }
+
+  private String outcome(Optional<Fields> before, Fields view) {
+    if (before.isEmpty()) {
+      return "Created the view " + name;
+    }
+    return before.get().text("defined").equals(view.text("defined"))
+        ? "The view %s is unchanged".formatted(name)
+        : "Replaced the view %s, which fills again".formatted(name);
+  }
+
+  private void showTrial(Fields definition, List<Fields> entries) {
+    EntryColumns columns = new EntryColumns(definition);
+    Table table = new Table(columns.headings("OUTCOME", "REASON", "PAYLOAD"));
+    for (Fields entry : entries) {
+      table.row(
+          columns.cells(
+              entry, entry.text("outcome"), entry.text("reason"), EntryColumns.payload(entry)));
+    }
+    table.flush(terminal());
+    terminal().error("Nothing was stored. " + summary(entries));
+  }
+
+  private static String summary(List<Fields> entries) {
+    if (entries.isEmpty()) {
+      return "The node has no entries of these streams to try.";
+    }
+    return Stream.of("counted", "rejected", "skipped")
+        .map(
+            outcome ->
+                entries.stream().filter(entry -> entry.text("outcome").equals(outcome)).count()
+                    + " "
+                    + outcome)
+        .collect(Collectors.joining(", ", "Of the latest entries: ", "."));
+  }
+}

@@ -1,0 +1,68 @@
+package io.parley.cli.view;
+
+import io.parley.cli.remote.Api;
+import io.parley.cli.remote.ApiException;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.Backoff;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.Terminal;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Repeats a query while its view has not reached the end of the log, and shows the progress. */
+final class Filling {
+  private final Api api;
+  private final Terminal terminal;
+  private final String view;
+  private final Duration limit;
+  private String shown = "";
+
+  /**
+   * @param view the view's path
+   */
+  Filling(Api api, Terminal terminal, String view, Duration limit) {
+    this.api = api;
+    this.terminal = terminal;
+    this.view = view;
+    this.limit = limit;
+  }
+
+  /** Other temporary failures are retried for as long as {@code --retry} says. */
+  <T> T await(Supplier<T> query) {
+    Backoff backoff = new Backoff(limit);
+    Optional<T> result = Optional.empty();
+    while (result.isEmpty()) {
+      result = api.retrying(() -> attempt(query, backoff));
+    }
+    return result.get();
+  }
+
+  private <T> Optional<T> attempt(Supplier<T> query, Backoff backoff) {
+    try {
+      return Optional.of(query.get());
+    } catch (ApiException e) {
+      if (!e.is("behind")) {
+        throw e;
+      }
+      Fields status = api.send(api.request(view)).body();
+      // Waiting longer would hide the problem, which the response names.
+      if (status.text("state").equals("failing")) {
+        throw e;
+      }
+      String progress =
+          "the view %s has read %s of the log"
+              .formatted(status.text("name"), ViewTables.percent(status));
+      if (!progress.equals(shown) && !limit.isZero()) {
+        terminal.error("waiting: " + progress);
+        shown = progress;
+      }
+      if (!backoff.pause(e.retryAfter)) {
+        throw new CommandException(
+            Exit.NOT_READY, progress + "; try later, or with a longer --wait", e);
+      }
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,186 @@
+package io.parley.cli.view;
+
+import io.parley.cli.remote.Api;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.OutputFile;
+import io.parley.cli.support.OutputOptions;
+import io.parley.cli.support.ProgressBar;
+import io.parley.cli.support.Table;
+import io.parley.cli.support.Units;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Prints all pages of a view's query as a table, as lines of JSON or as CSV. */
+abstract class QueryCommand extends OneView {
+  static final int ENTRIES_PAGE = 1000;
+
+  /** How a table shows the items of a result. */
+  static final class Layout {
+    final Table table;
+    final Function<Fields, String[]> cells;
+
+    Layout(String[] headings, Function<Fields, String[]> cells) {
+      this.table = new Table(headings);
+      this.cells = cells;
+    }
+  }
+
+  @Option(
+      names = "--stream",
+      paramLabel = "PATTERN",
+      description = "Only entries of these streams. It can be repeated.")
+  List<String> streams = new ArrayList<>();
+
+  @Option(
+      names = {"-n", "--lines"},
+      paramLabel = "N",
+      description = "Stop after N rows (default: all).")
+  @Nullable Integer lines;
+
+  @Option(names = "--csv", description = "Print CSV for a spreadsheet.")
+  boolean csv;
+
+  @Option(
+      names = "--separator",
+      paramLabel = "NAME",
+      description = "For CSV: comma, tab, or semicolon, which also gives decimal commas.")
+  @Nullable String separator;
+
+  @Mixin OutputOptions output = new OutputOptions();
+
+  @Option(
+      names = "--wait",
+      paramLabel = "DURATION",
+      description = "How long to wait for a view that is filling (default: 1h).")
+  Duration limit = Duration.ofHours(1);
+
+  @Option(names = "--partial", description = "Do not wait, and use what the view has read so far.")
+  boolean partial;
+
+  private final String resource;
+  private final int pageSize;
+
+  /**
+   * @param resource the last segment of the path
+   */
+  QueryCommand(String resource, int pageSize) {
+    this.resource = resource;
+    this.pageSize = pageSize;
+  }
+
+  /** Adds the command's own parameters. */
+  abstract void addTo(Query query);
+
+  abstract Layout layout(Fields definition);
+
+  /** Whether the result leaves out rejected entries and conflicts. */
+  boolean omitsRejected() {
+    return true;
+  }
+
+  @Override
+  final void execute() {
+    checkArguments();
+    Optional<OutputFile> file = output.file();
+    Query query = new Query();
+    streams.forEach(stream -> query.add("stream", stream));
+    query.add("separator", separator);
+    query.add("partial", partial ? "true" : null);
+    addTo(query);
+    String path = path() + "/" + resource + "?" + query;
+    Fields before = api().get(path());
+    Filling filling = new Filling(api(), terminal(), path(), limit);
+    if (!csv) {
+      printPages(filling, path, layout(before.object("definition")));
+    } else if (file.isPresent()) {
+      try (ProgressBar bar = progress("downloading", ProgressBar.UNKNOWN)) {
+        new CsvDownload(api(), filling, path).save(file.get(), bar);
+      }
+    } else {
+      new CsvDownload(api(), filling, path).print(terminal());
+    }
+    // Only now has the view read all that the result covers.
+    Fields after = api().get(path());
+    if (!csv && !after.text("defined").equals(before.text("defined"))) {
+      throw new CommandException(
+          Exit.REFUSED, "the view was replaced while it was read; run the command again");
+    }
+    if (omitsRejected()) {
+      noteRejected(after);
+    }
+  }
+
+  private void checkArguments() {
+    if (csv && (wantsJson() || partial || lines != null)) {
+      throw CommandException.usage(
+          "--csv gives the whole result, and takes no --json, --lines or --partial");
+    }
+    if (!csv && (separator != null || output.path != null)) {
+      throw CommandException.usage("--separator and --output need --csv");
+    }
+    if (lines != null && lines < 1) {
+      throw CommandException.usage("--lines: got %s, want 1 or more".formatted(lines));
+    }
+  }
+
+  private void printPages(Filling filling, String path, Layout layout) {
+    long left = lines == null ? Long.MAX_VALUE : lines;
+    String after = "";
+    boolean incomplete = false;
+    do {
+      String url =
+          path
+              + (path.endsWith("?") ? "limit=" : "&limit=")
+              + Math.min(left, pageSize)
+              + (after.isEmpty() ? "" : "&after=" + Api.encode(after));
+      Fields page = filling.await(() -> api().send(api().request(url)).body());
+      List<Fields> items = page.objects("items");
+      left -= items.size();
+      after = page.text("next");
+      incomplete |= page.flag("partial");
+      // The first rows decide how wide the headings are.
+      if (!items.isEmpty() || after.isEmpty()) {
+        printItems(items, layout);
+      }
+    } while (!after.isEmpty() && left > 0);
+    if (incomplete) {
+      terminal().error("warning: the view has not read the whole log, so the result is partial");
+    }
+  }
+
+  private void printItems(List<Fields> items, Layout layout) {
+    if (wantsJson()) {
+      items.forEach(item -> terminal().json(item.toString()));
+    } else {
+      items.forEach(item -> layout.table.row(layout.cells.apply(item)));
+      layout.table.flush(terminal());
+    }
+    terminal().requireOutput();
+  }
+
+  private void noteRejected(Fields view) {
+    List<String> parts = new ArrayList<>();
+    long rejected = view.number("rejected");
+    long conflicts = view.number("conflicts");
+    if (rejected > 0) {
+      parts.add(Units.number(rejected) + (rejected == 1 ? " rejected entry" : " rejected entries"));
+    }
+    if (conflicts > 0) {
+      parts.add(Units.number(conflicts) + (conflicts == 1 ? " conflict" : " conflicts"));
+    }
+    if (!parts.isEmpty()) {
+      terminal()
+          .error(
+              "note: the view has %s, which no total or search includes; see parley views rejected %s"
+                  .formatted(String.join(" and ", parts), name));
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package io.parley.cli.view;
+
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.text.internal.DurationText;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that select the entries of a view. */
+final class SelectionOptions {
+  @Option(
+      names = "--from",
+      paramLabel = "TIME",
+      description =
+          "Only events from this time on: 2026-01-31T12:00:00Z, a day or a time in the view's zone, or an age such as 7d.")
+  @Nullable String from;
+
+  @Option(names = "--to", paramLabel = "TIME", description = "Only events before this time.")
+  @Nullable String to;
+
+  @Option(names = "--key", paramLabel = "KEY", description = "Only entries with this key.")
+  @Nullable String key;
+
+  @Option(
+      names = "--field",
+      paramLabel = "NAME=VALUE",
+      description = "Only entries whose field has this value. Repeat it for other fields.")
+  List<String> fields = new ArrayList<>();
+
+  @Option(
+      names = "--missing",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Only entries that lack these: key, or names of fields.")
+  List<String> missing = new ArrayList<>();
+
+  /** An age counts from now, so all pages must use the result of one call. */
+  void addTo(Query query) {
+    Instant now = Instant.now();
+    query.add("from", time("--from", from, now));
+    query.add("to", time("--to", to, now));
+    query.add("key", key);
+    for (String field : fields) {
+      String[] parts = field.split("=", 2);
+      if (parts.length < 2 || parts[0].isEmpty()) {
+        throw CommandException.usage("--field: got \"%s\", want NAME=VALUE".formatted(field));
+      }
+      if (parts[1].isEmpty()) {
+        throw CommandException.usage(
+            "--field: got no value for %s; for entries without one, use --missing %s"
+                .formatted(parts[0], parts[0]));
+      }
+      query.add("field." + parts[0], parts[1]);
+    }
+    query.addNames("missing", missing);
+  }
+
+  private static @Nullable String time(String option, @Nullable String text, Instant now) {
+    if (text == null) {
+      return null;
+    }
+    try {
+      // A negative age would be a time in the future.
+      if (text.contains("-")) {
+        throw new DateTimeException("not an age");
+      }
+      return DurationText.parse(text, DurationText.UNLIMITED).before(now).toString();
+    } catch (DateTimeException e) {
+      // The node reads all that may have a year, because it knows the view's zone.
+      if (text.matches(".*[0-9]{4}.*")) {
+        return text;
+      }
+      throw new CommandException(
+          Exit.USAGE,
+          "%s: got \"%s\", want %s"
+              .formatted(
+                  option,
+                  text,
+                  DurationText.want(e, "a form such as 2026-01-31T12:00:00Z, 2026-01-31 or 7d")),
+          e);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.parley.cli.view;
+
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.Table;
+import io.parley.cli.support.Units;
+import java.util.List;
+
+/** The state of views as people read it. */
+final class ViewTables {
+  private ViewTables() {}
+
+  static Table list(Fields views) {
+    Table table =
+        new Table(
+            "VIEW", "STREAMS", "STATE", ">LAG", ">ENTRIES", ">REJECTED", ">CONFLICTS", "PROBLEM");
+    for (Fields view : views.objects("items")) {
+      table.row(
+          view.text("name"),
+          String.join(",", view.object("definition").texts("streams")),
+          state(view),
+          Units.number(view.number("lag")),
+          Units.number(view.number("entries")),
+          Units.number(view.number("rejected")),
+          Units.number(view.number("conflicts")),
+          view.text("problem"));
+    }
+    return table;
+  }
+
+  static Table facts(Fields view) {
+    Table facts = new Table();
+    facts.row("view", view.text("name"));
+    facts.row("defined", Units.time(view.text("defined")));
+    facts.row("state", state(view));
+    if (view.has("problem")) {
+      facts.row("problem", view.text("problem"));
+    }
+    for (String count : List.of("lag", "entries", "duplicates", "conflicts", "rejected")) {
+      facts.row(count, Units.number(view.number(count)));
+    }
+    return facts;
+  }
+
+  private static String state(Fields view) {
+    String state = view.text("state");
+    return state.equals("filling") ? "filling, " + percent(view) : state;
+  }
+
+  /** Rounded down, so that 100% means all. */
+  static String percent(Fields view) {
+    return (view.has("progress")
+            ? view.json().get("progress").getAsBigDecimal().movePointRight(2).intValue()
+            : 0)
+        + "%";
+  }
+}

@@ -1,0 +1,57 @@
+package io.parley.cli.view;
+
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.Json;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Lists views, and shows or deletes one. */
+@Command(
+    name = "views",
+    description = "Lists and defines the views that totals and search read.",
+    subcommands = {
+      ViewsCommand.ListAll.class,
+      ViewsCommand.Show.class,
+      DefineCommand.class,
+      RejectedCommand.class,
+      ViewsCommand.Delete.class
+    })
+public final class ViewsCommand extends ViewList {
+  @Command(name = "list", description = "Lists views (the default).")
+  static final class ListAll extends ViewList {}
+
+  @Command(name = "show", description = "Shows a view's progress, counts and definition.")
+  static final class Show extends OneView {
+    @Option(
+        names = "--definition",
+        description = "Print only the definition, as views define reads it.")
+    boolean onlyDefinition;
+
+    @Override
+    void execute() {
+      Fields view = api().get(path());
+      Fields definition = view.object("definition");
+      print(
+          onlyDefinition ? definition : view,
+          () -> {
+            if (!onlyDefinition) {
+              ViewTables.facts(view).print(terminal());
+              terminal().print("");
+            }
+            Json.write(definition.json()).lines().forEach(terminal()::json);
+          });
+    }
+  }
+
+  @Command(
+      name = "delete",
+      aliases = "remove",
+      description = "Deletes a view on all nodes. Its entries stay in the log.")
+  static final class Delete extends OneView {
+    @Override
+    void execute() {
+      api().delete(path());
+      print(Fields.of("name", name), "Deleted the view " + name);
+    }
+  }
+}

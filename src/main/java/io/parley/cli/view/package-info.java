@@ -1,0 +1,5 @@
+/** The commands that define and query views. */
+@NullMarked
+package io.parley.cli.view;
+
+import org.jspecify.annotations.NullMarked;
