@@ -1,6 +1,7 @@
 /** Showing and appending one entry. */
 
 import {call, path} from './client.js';
+import {eventSummary} from './cloudevent.js';
 import {el} from './dom.js';
 import {eraseEntryButton} from './erase.js';
 import {download, highlighted, mediaTypeOf} from './payload.js';
@@ -45,7 +46,7 @@ export function absenceOf(row) {
 }
 
 /** @param {string} [text] */
-const abbreviated = text => text && el('span', {class: 'abbreviated', title: text}, text);
+export const abbreviated = text => text && el('span', {class: 'abbreviated', title: text}, text);
 
 /** @satisfies {Record<string, Column<Row>>} */
 export const COLUMNS = {
@@ -55,7 +56,7 @@ export const COLUMNS = {
   stream: ['Stream', row => abbreviated(row.stream), 'optional'],
   key: ['Key', row => abbreviated(row.key)],
   writer: ['Writer', row => abbreviated(row.writer), 'muted optional'],
-  payload: ['Payload', row => absenceOf(row) ?? (row.line === undefined ? hint('Binary data') : el('code', {}, row.line.slice(0, 200))), 'fill clip'],
+  payload: ['Payload', row => absenceOf(row) ?? eventSummary(row) ?? (row.line === undefined ? hint('Binary data') : el('code', {}, row.line.slice(0, 200))), 'fill clip'],
   type: ['Type', row => row.mediaType.split(';')[0], 'muted optional'],
   size: ['Size', row => size(row.size), 'number optional'],
 };
