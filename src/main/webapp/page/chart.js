@@ -1,11 +1,11 @@
 // @ts-expect-error The build copies uPlot here.
 import uPlot from './uplot/uPlot.esm.js';
+import {asBars} from './bars.js';
 import {el, show} from './dom.js';
 
-const HEIGHT = 140;
 const TICK_SECONDS = [5, 15, 30, 60, 120, 300, 600, 900, 1800, 3600];
 
-/** @typedef {{label: string, values: (number | null)[]}} Series */
+/** @typedef {{label: string, values: (number | null)[], texts?: (string | null)[]}} Series `texts` are the exact values, for the legend */
 
 /** @type {(at: number, seconds: boolean) => string} */
 const clock = (at, seconds) => new Date(at * 1000).toTimeString().slice(0, seconds ? 8 : 5);
@@ -15,6 +15,7 @@ export class Chart {
   #canvas = el('div', {class: 'plot'});
   #legend = el('ul', {class: 'legend'});
   #format;
+  #bars;
 
   /** @type {number[]} */
   #times = [];
@@ -26,14 +27,16 @@ export class Chart {
   #plot;
 
   /**
-   * @param {{title: string, description: string, format: (value: number) => string}} about
+   * @param {{title: string, description: string, format: (value: number) => string, bars?: (position: number) => string}} about
+   *     `bars` draws bars at positions in place of lines over time, and names each position
    * @param {AbortSignal} signal ends it
    */
-  constructor({title, description, format}, signal) {
+  constructor({title, description, format, bars}, signal) {
     this.#format = format;
+    this.#bars = bars;
     const caption = el('figcaption', {}, el('h3', {}, title), el('p', {class: 'hint'}, description));
     this.element = el('figure', {class: 'panel'}, caption, this.#canvas, this.#legend);
-    const size = new ResizeObserver(() => this.#plot?.setSize({width: this.#canvas.clientWidth, height: HEIGHT}));
+    const size = new ResizeObserver(() => this.#plot?.setSize({width: this.#canvas.clientWidth, height: this.#canvas.clientHeight}));
     size.observe(this.#canvas);
     const recolour = () => {
       this.#destroy();
@@ -52,7 +55,7 @@ export class Chart {
   }
 
   /**
-   * @param {number[]} times in seconds since the epoch
+   * @param {number[]} times in seconds since the epoch, or the positions of bars
    * @param {Series[]} series at most four
    */
   draw(times, series) {
@@ -68,7 +71,7 @@ export class Chart {
     if (this.#plot) {
       this.#plot.setData(data);
     } else {
-      this.#plot = new uPlot(this.#options(), data, this.#canvas);
+      this.#plot = new uPlot(this.#bars ? asBars(this.#options(), this.#bars) : this.#options(), data, this.#canvas);
     }
     this.#canvas.classList.toggle('no-data', series.every(one => one.values.every(value => value === null)));
     this.#drawLegend();
@@ -78,11 +81,14 @@ export class Chart {
     const index = this.#plot?.cursor.idx ?? null;
     show(
       this.#legend,
-      this.#series.map(({label, values}) => {
+      this.#series.map(({label, values, texts}) => {
+        if (texts) {
+          return el('li', {}, label, ' ', index !== null && el('strong', {}, texts[index] ?? '–'));
+        }
         const value = index === null ? values.filter(one => one !== null).at(-1) : values[index];
         return el('li', {}, label, ' ', el('strong', {}, typeof value === 'number' ? this.#format(value) : '–'));
       }),
-      index !== null && el('li', {class: 'at'}, clock(this.#times[index], true)),
+      index !== null && el('li', {class: 'at'}, this.#bars?.(this.#times[index]) ?? clock(this.#times[index], true)),
     );
   }
 
@@ -103,7 +109,7 @@ export class Chart {
     };
     return {
       width: this.#canvas.clientWidth,
-      height: HEIGHT,
+      height: this.#canvas.clientHeight,
       padding: [10, 16, 0, 0],
       legend: {show: false},
       cursor: {y: false, drag: {x: false, y: false}},

@@ -19,6 +19,8 @@ export class List {
   #draw;
   #pageSize;
   #parameters;
+  #read;
+  #gap;
   #loaded = false;
 
   /** @type {{prefix: string, cursors: string[]}} with the cursors of the pages up to this one */
@@ -34,14 +36,17 @@ export class List {
    * @param {View} view
    * @param {string} path such as "counters"
    * @param {() => void} draw is called after each load
-   * @param {{pageSize?: number, parameters?: string[][]}} [options] `parameters` go into each request's query
+   * @param {{pageSize?: number, parameters?: string[][], read?: typeof get, gap?: string}} [options]
+   *     `parameters` go into each request's query, `read` makes the request, and `gap` explains an empty page
    */
-  constructor(view, path, draw, {pageSize = PAGE_SIZE, parameters = []} = {}) {
+  constructor(view, path, draw, {pageSize = PAGE_SIZE, parameters = [], read = get, gap = 'The items in this range were deleted.'} = {}) {
     this.#view = view;
     this.#path = path;
     this.#draw = draw;
     this.#pageSize = pageSize;
     this.#parameters = parameters;
+    this.#read = read;
+    this.#gap = gap;
   }
 
   get isFirstPage() {
@@ -56,7 +61,7 @@ export class List {
     for (let i = 0; i < MAX_REQUESTS; i++) {
       const query = new URLSearchParams({limit: String(this.#pageSize - items.length), ...(prefix && {prefix}), ...(after && {after})});
       this.#parameters.forEach(([name, value]) => query.append(name, value));
-      const page = await get(`${this.#path}?${query}`, {signal: this.#view.signal});
+      const page = await this.#read(`${this.#path}?${query}`, {signal: this.#view.signal});
       if (position !== this.#position) {
         return;
       }
@@ -103,7 +108,7 @@ export class List {
       return this.items.length > 0 ? table : nothing;
     }
     return [
-      this.items.length > 0 ? table : empty('Nothing on this page', 'The items in this range were deleted.'),
+      this.items.length > 0 ? table : empty('Nothing on this page', this.#gap),
       footer(
         hint(`Page ${number(cursors.length + 1)}`),
         toolbar(

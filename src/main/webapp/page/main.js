@@ -15,6 +15,7 @@ import {storage} from './views/storage.js';
 import {streams} from './views/streams.js';
 import {signedLogs} from './views/tlog.js';
 import {ROLES} from './views/users.js';
+import {views as viewsTab} from './views/views/list.js';
 
 /** @import {User} from './view.js' */
 
@@ -28,6 +29,7 @@ const isForbidden = failure => failure instanceof Refusal && failure.status === 
 const VIEWS = [
   {id: 'cluster', title: 'Overview', open: cluster, outline: 'M3 3h5.5v7H3zM11.5 3H17v4h-5.5zM3 13h5.5v4H3zM11.5 10H17v7h-5.5z'},
   {id: 'streams', title: 'Streams', open: streams, outline: 'M3 5c5-4 9 4 14 0M3 10c5-4 9 4 14 0M3 15c5-4 9 4 14 0'},
+  {id: 'views', title: 'Views', open: viewsTab, outline: 'M3 17h14M5.5 14V9M10 14V3M14.5 14V6.5'},
   {id: 'groups', title: 'Groups', open: groups, outline: 'M2 10h12M14 4H8v12h6M14 2.5h3v3h-3zM14 8.5h3v3h-3zM14 14.5h3v3h-3z'},
   {id: 'log', title: 'Log', open: log, outline: 'M3 5h1M7 5h10M3 10h1M7 10h10M3 15h1M7 15h10'},
   {id: 'counters', title: 'Counters', open: counters, outline: 'M8 3 6 17M14 3l-2 14M3.5 7.5h14M2.5 12.5h14'},
@@ -101,7 +103,7 @@ function navigate() {
   show(
     header,
     el('div', {class: 'identity'}, brand(), el('span', {class: 'node', title: `Connected to node ${current.node}`}, current.node)),
-    el('nav', {'aria-label': 'Views'}, links),
+    el('nav', {'aria-label': 'Main'}, links),
     el('div', {class: 'user'}, el('span', {}, current.name), button('Log out', () => showLogin())),
   );
   view = new View(main, current, report);

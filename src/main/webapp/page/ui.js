@@ -33,6 +33,12 @@ export const badge = (tone, text, explanation) => el('span', {class: `badge ${to
 /** @type {(tone: Tone, ...content: unknown[]) => HTMLElement} */
 export const notice = (tone, ...content) => el('div', {class: `notice ${tone}`, role: 'status', 'data-key': '/notice'}, content);
 
+/** @type {(key: string, element: HTMLElement) => HTMLElement} siblings of one kind, such as notices, need keys of their own */
+export function keyed(key, element) {
+  element.dataset.key = key;
+  return element;
+}
+
 /** @type {(title: string, advice?: string) => HTMLElement} */
 export const empty = (title, advice) => el('div', {class: 'empty', 'data-key': '/empty'}, el('strong', {}, title), advice && hint(advice));
 
@@ -49,6 +55,10 @@ export const field = (label, control, help) => el('label', {class: 'field'}, el(
 
 /** @type {(name: string, attributes?: object) => HTMLElement} */
 export const input = (name, attributes) => el('input', {name, required: true, autocomplete: 'off', ...attributes});
+
+/** @type {(choices: string[][], chosen: string, attributes: object) => HTMLElement} each choice is a value and its label */
+export const select = (choices, chosen, attributes) =>
+  el('select', attributes, choices.map(([value, label]) => el('option', {value, selected: value === chosen}, label)));
 
 /** @type {(label: string, attributes: object) => HTMLElement} */
 export const checkbox = (label, attributes) => el('label', {class: 'checkbox'}, el('input', {type: 'checkbox', ...attributes}), label);

@@ -1,0 +1,37 @@
+/** Downloading a whole result as CSV. */
+
+import {call, path} from '../../client.js';
+import {save} from '../../payload.js';
+import {button, keyed, select, toolbar} from '../../ui.js';
+import {parametersOf, sectionOf} from './query.js';
+
+/** @import {View} from '../../view.js' */
+
+const SEPARATORS = Object.entries({comma: 'Commas', semicolon: 'Semicolons, decimal comma', tab: 'Tabs'});
+const TIMEOUT = 3_600_000;
+
+/** Spreadsheets expect semicolons where numbers have a decimal comma. */
+let separator = (0.5).toLocaleString().includes(',') ? 'semicolon' : 'comma';
+
+/** @type {(tab: View, query: URLSearchParams, enabled: boolean) => HTMLElement} */
+export function csvTools(tab, query, enabled) {
+  const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => (separator = event.target.value);
+  return keyed(
+    '/csv',
+    toolbar(select(SEPARATORS, separator, {'aria-label': 'CSV separator', onchange}), button('Download CSV', tab.action(() => download(query)), {disabled: !enabled})),
+  );
+}
+
+/** @param {URLSearchParams} query */
+async function download(query) {
+  const [name, section] = [query.get('view'), sectionOf(query)];
+  const parameters = new URLSearchParams([...parametersOf(query), ['separator', separator]]);
+  const response = await call('GET', `${path('views', name, section)}?${parameters}`, {headers: {Accept: 'text/csv'}, timeout: TIMEOUT});
+  // The status is sent before the rows, so a later failure shows only in the body.
+  const file = await response.blob().catch(() => undefined);
+  if (!file || !(await file.slice(-1).text()).endsWith('\n')) {
+    throw new Error('The download broke off, so no file was saved. Try again.');
+  }
+  save(file, `${name}-${section}.csv`);
+  return `Downloaded ${name}-${section}.csv.`;
+}

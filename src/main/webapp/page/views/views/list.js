@@ -1,0 +1,68 @@
+import {el} from '../../dom.js';
+import {List} from '../../list.js';
+import {table} from '../../table.js';
+import {number} from '../../text.js';
+import {badge, button, empty, heading, panel} from '../../ui.js';
+import {detail} from './detail.js';
+import {editor} from './editor.js';
+import {addressOf} from './query.js';
+import {stateOf} from './status.js';
+
+/** @import {View} from '../../view.js' */
+/** @import {Status} from './status.js' */
+
+/**
+ * The list of views, or the view or the editor that the address names.
+ * @param {View} tab
+ */
+export function views(tab) {
+  const query = new URLSearchParams(location.hash.replace(/^[^?]*/, ''));
+  const name = query.get('view');
+  if (query.get('show') === 'editor' && tab.user.may('parley-admin')) {
+    editor(tab, name);
+  } else if (name) {
+    detail(tab, name, query);
+  } else {
+    overview(tab);
+  }
+}
+
+/** @param {View} tab */
+function overview(tab) {
+  const isAdmin = tab.user.may('parley-admin');
+  /** @type {List<Status>} */
+  const list = new List(tab, 'views', draw);
+  const define = () => (location.hash = addressOf({show: 'editor'}));
+
+  function draw() {
+    const advice = isAdmin
+      ? 'Append some JSON entries to a stream, then press Define view and pick what to count from one of them.'
+      : 'Ask an administrator to define one.';
+    tab.show(
+      heading('Views', 'Totals and searches over the contents of entries', isAdmin && button('Define view', define, {class: 'primary'})),
+      panel({title: 'Views', description: `As seen from ${tab.user.node}`}, list.content(viewTable(list.items), empty('No views yet', advice))),
+    );
+  }
+
+  draw();
+  tab.every(2000, () => list.load());
+}
+
+/** @param {number} entries */
+const leftOut = entries => (entries > 0 ? badge('warning', number(entries)) : '0');
+
+/** @param {Status[]} all */
+const viewTable = all =>
+  table(all, {
+    label: 'Views',
+    key: one => one.name,
+    stacked: true,
+    columns: [
+      ['Name', one => el('a', {href: addressOf({view: one.name})}, one.name)],
+      ['Streams', one => one.definition.streams?.join(' '), 'fill wide'],
+      ['State', stateOf, 'state'],
+      ['Entries', one => number(one.entries), 'number'],
+      ['Rejected', one => leftOut(one.rejected), 'number'],
+      ['Conflicts', one => leftOut(one.conflicts), 'number'],
+    ],
+  });

@@ -1,0 +1,111 @@
+/** The tables of a view's entries: those that a search finds, and those that the view leaves out. */
+
+import {el} from '../../dom.js';
+import {COLUMNS, abbreviated, details, headerOf, rowOf} from '../../entry.js';
+import {table} from '../../table.js';
+import {capitalised} from '../../text.js';
+import {badge, panel} from '../../ui.js';
+import {csvTools} from './csv.js';
+import {sectionOf} from './query.js';
+import {Results} from './results.js';
+import {isBefore, readable} from './times.js';
+
+/** @import {Entry, Row} from '../../entry.js' */
+/** @import {OnErased} from '../../erase.js' */
+/** @import {Column} from '../../table.js' */
+/** @import {Tone} from '../../ui.js' */
+/** @import {Context, Section} from './detail.js' */
+/** @import {Definition} from './draft.js' */
+/** @typedef {Record<string, string | string[] | null>} Texts */
+/** @typedef {{eventTime?: string, viewKey?: string, fields?: Texts, values?: Texts, outcome?: string, reason?: string}} Reading */
+/** @typedef {Row & Reading} ViewRow */
+
+const PAGE_SIZE = 100;
+
+/** @type {Record<string, Tone>} */
+const TONES = {counted: 'good', skipped: 'neutral', rejected: 'bad', conflict: 'warning'};
+
+/** @type {Column<ViewRow>} */
+export const OUTCOME = ['Outcome', ({outcome}) => outcome && badge(TONES[outcome] ?? 'neutral', capitalised(outcome))];
+
+/** @type {Column<ViewRow>[]} */
+const REJECTED = [COLUMNS.time, OUTCOME, ['Reason', row => row.reason, 'reason'], COLUMNS.stream, COLUMNS.payload];
+
+/**
+ * What a definition reads from an entry.
+ * @param {Definition} definition
+ * @returns {Column<ViewRow>[]}
+ */
+export function readingColumns({fields = {}, values = {}}) {
+  /** @type {(part: 'fields' | 'values', name: string, classes?: string) => Column<ViewRow>} */
+  const column = (part, name, classes) => [name, row => (classes ? textOf(row[part]?.[name]) : abbreviated(textOf(row[part]?.[name]))), classes];
+  const measures = Object.entries(values ?? {}).filter(([, how]) => !how.count);
+  return [
+    ['Event time', ({eventTime}) => eventTime && el('time', {datetime: eventTime, title: eventTime}, readable(eventTime))],
+    ['Key', row => abbreviated(row.viewKey)],
+    ...Object.keys(fields ?? {}).map(name => column('fields', name)),
+    ...measures.map(([name, how]) => column('values', name, (how.sum ?? how.min ?? how.max) === undefined ? undefined : 'number')),
+  ];
+}
+
+/** @param {string | string[] | null} [texts] */
+const textOf = texts => [texts ?? []].flat().join(', ');
+
+/** @type {(context: Context) => Section} */
+export function rows({tab, query, definition, isReady, draw}) {
+  /** @type {Results<Entry & Reading>} */
+  const results = new Results(tab, query, {pageSize: PAGE_SIZE, isReady, draw});
+  const isSearch = sectionOf(query) === 'entries';
+  const columns = isSearch ? [...readingColumns(definition), COLUMNS.stream, COLUMNS.payload] : REJECTED;
+  const open = new Set();
+
+  /** @param {ViewRow} row */
+  function toggle(row) {
+    if (!open.delete(row.path)) {
+      open.add(row.path);
+    }
+    // New entries would push it out of sight.
+    const newest = results.items[0].eventTime;
+    results.until = isSearch && newest && open.size > 0 ? (results.until ?? endAfter(newest, query.get('to'))) : undefined;
+    draw();
+  }
+
+  /** @type {OnErased} */
+  function onErased(covers, erased) {
+    results.items.forEach((item, i, items) => {
+      const row = rowOf(item);
+      items[i] = covers(row) ? Object.assign(headerOf(row), {erased}) : item;
+    });
+    draw();
+  }
+
+  function render() {
+    /** @type {ViewRow[]} */
+    const found = results.items.map(rowOf);
+    if (!found.some(row => open.has(row.path))) {
+      open.clear();
+      results.until = undefined;
+    }
+    const title = isSearch ? 'Entries' : 'Rejected entries and conflicts';
+    const description = isSearch ? `Newest first, with times in ${definition.zone}` : 'A conflict has the identity of a counted entry, and other content';
+    const list = table(found, {label: title, key: row => row.path, details: {open, toggle, content: row => details(tab, row, onErased)}, columns});
+    return panel(
+      {title, description, tools: [results.mark(), csvTools(tab, query, isReady())]},
+      isSearch
+        ? results.content(list, 'No matching entries', 'Keys and fields must match exactly. The search covers the streams that you may read.')
+        : results.content(list, 'Nothing was left out', 'An entry appears here if the view cannot read its time or one of its values.'),
+    );
+  }
+
+  return {render, poll: () => results.poll()};
+}
+
+/**
+ * The end of a range that has nothing newer than this time, unless the query's own end comes first.
+ * @type {(time: string, to: string | null) => string}
+ */
+function endAfter(time, to) {
+  const offset = /(Z|[+-]\d\d:\d\d)$/.exec(time)?.[0] ?? 'Z';
+  const end = new Date(Date.parse(`${time.slice(0, -offset.length)}Z`) + 1).toISOString().replace('Z', offset);
+  return to && isBefore(to, end) ? to : end;
+}

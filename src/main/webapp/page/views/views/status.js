@@ -1,0 +1,41 @@
+/** A view's state at this node. */
+
+import {el} from '../../dom.js';
+import {count} from '../../text.js';
+import {badge, keyed, notice} from '../../ui.js';
+
+/** @import {Definition} from './draft.js' */
+/** @typedef {{entries: number, duplicates: number, conflicts: number, rejected: number}} Counts */
+/** @typedef {Counts & {name: string, definition: Definition, defined: string, state: string, lag: number, progress: number, problem?: string}} Status */
+
+/**
+ * Rounded down, so that an unfinished view never shows 100%.
+ * @param {Status} status
+ */
+const percent = ({progress}) => `${Math.min(99, Math.floor(100 * progress))}%`;
+
+/** @param {Status} status */
+export function stateOf(status) {
+  const {name, state, progress, problem} = status;
+  if (state === 'filling') {
+    return el('div', {class: 'gauge'}, badge('info', 'Filling'), el('progress', {value: progress, max: 1, 'aria-label': `Progress of ${name}`}), percent(status));
+  }
+  return state === 'ready' ? badge('good', 'Ready') : badge('bad', 'Failing', problem);
+}
+
+/**
+ * What makes the view's results incomplete.
+ * @param {Status} status
+ * @param {string} rejectedAddress
+ */
+export function warnings(status, rejectedAddress) {
+  const {state, problem, rejected, conflicts} = status;
+  const left = [rejected > 0 && count(rejected, 'rejected entry', 'rejected entries'), conflicts > 0 && count(conflicts, 'conflict')].filter(Boolean);
+  return [
+    state === 'filling' &&
+      keyed('/filling', notice('info', el('strong', {}, 'The view is filling'), el('p', {}, 'Results are partial, and CSV is not available, until it has read the whole log.'))),
+    state === 'failing' && keyed('/failing', notice('bad', el('strong', {}, 'The view does not advance'), el('p', {}, problem))),
+    left.length > 0 &&
+      keyed('/rejected', notice('warning', `Totals and searches leave out ${left.join(' and ')}. `, el('a', {href: rejectedAddress}, 'See the reasons'))),
+  ];
+}
