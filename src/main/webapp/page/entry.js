@@ -122,7 +122,7 @@ export function appendButton(view, initial) {
 }
 
 /** @param {FormData} form */
-export function streamName(form) {
+function streamName(form) {
   const stream = String(form.get('stream')).trim();
   if (!STREAM_NAME.test(stream)) {
     throw new Error(`“${stream}” is not a stream name. Use A-Z, a-z, 0-9, _ and - between dots, such as orders.berlin.`);

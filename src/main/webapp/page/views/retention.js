@@ -1,15 +1,18 @@
-/** Showing and changing a stream's retention, hard limit, archive policy and ban on erasure. */
+/** Showing and changing the retention, hard limit, archive policy and ban on erasure of a stream or a pattern. */
 
 import {Refusal, get, path, send} from '../client.js';
 import {el} from '../dom.js';
-import {streamName} from '../entry.js';
 import {count, seconds, size} from '../text.js';
 import {button, checkbox, field, hint, input, notice} from '../ui.js';
 
 /** @import {View} from '../view.js' */
 /** @typedef {{age?: string, entries?: number, bytes?: number}} Limits */
 /** @typedef {'retention' | 'hardLimit' | 'archive'} Group */
-/** @typedef {{name: string, retention?: Limits, hardLimit?: Limits, archive?: Limits, erasable: boolean}} Policy */
+/** @typedef {{policyFrom?: string, lockedBy?: string, inherit?: boolean}} Inheritance */
+/** @typedef {Inheritance & {name: string, retention?: Limits, hardLimit?: Limits, archive?: Limits, erasable: boolean}} Policy */
+
+/** Checked here, because a name such as ".." would change the request's path. */
+const NAME_OR_PATTERN = /^(([\w-]+|\*)\.)*([\w-]+|\*\*?)$/;
 
 const TIME_UNITS = {d: 86_400, h: 3600, m: 60, s: 1};
 const BINARY_UNITS = {TiB: 2 ** 40, GiB: 2 ** 30, MiB: 2 ** 20, KiB: 2 ** 10, B: 1};
@@ -51,6 +54,21 @@ const fieldValues = ({age, entries, bytes} = {}) => ({
 export const limitsText = ({age, entries, bytes} = {}) =>
   [age && ageText(age), entries !== undefined && count(entries, 'entry', 'entries'), bytes !== undefined && size(bytes)].filter(Boolean).join(' · ');
 
+/** @param {Policy} policy */
+export const hasOwnLimits = ({policyFrom, inherit, retention, hardLimit, archive}) => !policyFrom && Boolean(inherit === false || retention || hardLimit || archive);
+
+/**
+ * Which pattern's policy applies, if any.
+ * @param {Inheritance} policy
+ */
+export const policySource = ({policyFrom, inherit}) => (policyFrom ? hint(`Policy of ${policyFrom}`) : inherit === false && hint('Exempt from the limits of patterns'));
+
+/**
+ * The policies by pattern in a page of streams.
+ * @type {(page: {policies?: (Omit<Policy, 'name'> & {pattern: string})[]}) => Policy[]}
+ */
+export const patternsIn = ({policies = []}) => policies.map(one => ({...one, name: one.pattern}));
+
 /** @type {(policy: Policy, group: Group, title: string, help: string) => HTMLElement} */
 function limitFields(policy, group, title, help) {
   const values = fieldValues(policy[group]);
@@ -86,12 +104,16 @@ function limitChanges(form, policy, group) {
 
 /** @type {(view: View, policy: Policy, onSaved: () => void) => void} */
 export function editPolicy(view, policy, onSaved) {
-  const {name, erasable} = policy;
+  const {name, erasable, policyFrom} = policy;
+  const isPattern = name.includes('*');
   const content = [
     el('p', {}, 'A limit applies to the oldest entries, on all nodes. An empty field sets no limit.'),
+    isPattern && el('p', {}, 'These limits apply to each matching stream, also a future one, unless it or a more specific pattern has its own.'),
+    policyFrom && notice('info', `This is the policy of ${policyFrom}. If you change a limit, ${name} keeps its own copy of all of them.`),
     limitFields(policy, 'retention', 'Retention', 'Drops entries, archived ones too, unless a peer, a consumer group or a kept state still needs them.'),
     limitFields(policy, 'hardLimit', 'Hard limit', 'Drops entries even if they are still needed.'),
     limitFields(policy, 'archive', 'Archive after', 'Moves entries to the archive, where they stay readable.'),
+    !isPattern && hasOwnLimits(policy) && checkbox('Drop these limits, and follow the patterns', {name: 'inherit'}),
     checkbox('Forbid erasure permanently', {name: 'forbid', checked: !erasable, disabled: !erasable}),
   ];
   view.dialog({title: `Retention of ${name}`, verb: 'Save', content}, async form => {
@@ -100,6 +122,7 @@ export function editPolicy(view, policy, onSaved) {
       hardLimit: limitChanges(form, policy, 'hardLimit'),
       archive: limitChanges(form, policy, 'archive'),
       erasable: form.has('forbid') ? false : undefined,
+      inherit: form.has('inherit') || undefined,
     };
     if (Object.values(patch).every(change => change === undefined)) {
       return 'Nothing changed.';
@@ -107,7 +130,7 @@ export function editPolicy(view, policy, onSaved) {
     if (form.has('forbid')) {
       await view.confirm('Forbid erasure', warning(`Nobody will ever be able to erase entries of ${name}.`, 'Retention still applies.'));
     }
-    await save(view, name, patch);
+    await changePolicy(view, 'PATCH', name, patch);
     onSaved();
     return `Saved the retention of ${name}.`;
   });
@@ -116,22 +139,42 @@ export function editPolicy(view, policy, onSaved) {
 /** @type {(effect: string, detail: string) => HTMLElement} */
 const warning = (effect, detail) => notice('warning', el('strong', {}, effect), el('p', {}, `${detail} This cannot be undone.`));
 
-/** @type {(view: View, name: string, patch: object) => Promise<void>} */
-async function save(view, name, patch) {
+/**
+ * Asks first if the change drops entries.
+ * @type {(view: View, method: string, name: string, patch?: object) => Promise<void>}
+ */
+export async function changePolicy(view, method, name, patch) {
   const where = path('streams', name);
   try {
-    await send('PATCH', where, patch);
+    await send(method, where, patch);
   } catch (failure) {
     if (!(failure instanceof Refusal) || failure.problem.type !== 'urn:parley:problem:confirmation-required') {
       throw failure;
     }
-    const {entries, bytes, exact, archived} = failure.problem;
+    const {entries, bytes, exact, archived, streams} = failure.problem;
     const effect = `This drops ${exact === false ? 'at least ' : ''}${count(entries, 'entry', 'entries')} (${size(bytes)}) of ${name}.`;
     const cold = archived > 0 ? ` It drops up to ${count(archived, 'archived entry', 'archived entries')}.` : '';
-    await view.confirm('Drop entries', warning(effect + cold, `That is the count on ${view.user.node}; all nodes drop them.`));
-    await send('PATCH', `${where}?confirm=true`, patch);
+    const affected = streams ? `They are in streams such as ${streams.join(', ')}. ` : '';
+    await view.confirm('Drop entries', warning(effect + cold, `${affected}That is the count on ${view.user.node}; all nodes drop them.`));
+    await send(method, `${where}?confirm=true`, patch);
   }
 }
+
+/**
+ * What applies to a stream or a pattern that the node does not know yet. A change starts from these limits.
+ * @type {(view: View, name: string) => Promise<Policy>}
+ */
+async function inherited(view, name) {
+  const page = await get(`streams?${new URLSearchParams({stream: name, limit: '1'})}`, {signal: view.signal});
+  const wider = patternsIn(page).filter(one => covers(one.name.split('.'), name.split('.')));
+  const source = wider.find(hasOwnLimits);
+  return {...source, name, policyFrom: source?.name, erasable: wider.every(one => one.erasable)};
+}
+
+/** @type {(wider: string[], tokens: string[]) => boolean} */
+const covers = (wider, tokens) =>
+  (wider.at(-1) === '**' ? tokens.length >= wider.length : tokens.length === wider.length) &&
+  wider.every((token, i) => token === '**' || token === tokens[i] || (token === '*' && tokens[i] !== '**'));
 
 /**
  * Asks for the stream's name, since one without entries is not listed.
@@ -139,14 +182,17 @@ async function save(view, name, patch) {
  */
 export function policyButton(view, onSaved) {
   function open() {
-    const content = field('Stream', input('stream'), 'It need not have entries yet.');
+    const content = field('Stream or pattern', input('stream'), 'Such as orders or audit.*. The streams need not have entries yet.');
     view.dialog({title: 'Set retention', verb: 'Continue', content}, async form => {
-      const name = streamName(form);
+      const name = String(form.get('stream')).trim();
+      if (!NAME_OR_PATTERN.test(name)) {
+        throw new Error(`“${name}” is not a stream name or a pattern. Use A-Z, a-z, 0-9, _ and - between dots, * for one part, or a final ** for the rest.`);
+      }
       const policy = await get(path('streams', name), {signal: view.signal}).catch(failure =>
-        failure instanceof Refusal && failure.status === 404 ? {name, erasable: true} : Promise.reject(failure),
+        failure instanceof Refusal && failure.status === 404 ? inherited(view, name) : Promise.reject(failure),
       );
       // After this dialog has closed, so that the next one returns the focus to the button.
-      setTimeout(() => editPolicy(view, policy, onSaved));
+      setTimeout(() => editPolicy(view, {...policy, name}, onSaved));
     });
   }
   return button('Set retention', open, {class: 'primary'});

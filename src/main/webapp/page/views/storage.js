@@ -7,7 +7,8 @@ import {badge, button, empty, filter, footer, heading, hint, loading, notice, or
 import {archivePanel, totalsText} from './archive.js';
 import {erasurePanel, erasureState} from './erasures.js';
 import {holdPanel, keepsPayloads} from './holds.js';
-import {editPolicy, limitsText, policyButton} from './retention.js';
+import {erasureText, patternPanel} from './patterns.js';
+import {editPolicy, limitsText, patternsIn, policyButton, policySource} from './retention.js';
 
 /** @import {Column} from '../table.js' */
 /** @import {View} from '../view.js' */
@@ -32,6 +33,8 @@ export function storage(view) {
   const erasures = new List(view, 'log/erasures', draw, {pageSize: PAGE_SIZE});
   /** @type {Stream[]} */
   let streams = [];
+  /** @type {Policy[]} */
+  let patterns = [];
   /** @type {Status | undefined} */
   let status;
   /** @type {Archive | undefined} */
@@ -54,6 +57,7 @@ export function storage(view) {
       erasing && erasurePanel(erasing),
       archive && archivePanel(archive),
       streamPanel(),
+      patterns.length > 0 && patternPanel(view, patterns, poll),
       status.heldBy.length > 0 && holdPanel(status.heldBy),
       cut.length > 0 && panel({title: 'Cut logs', description: `Earlier entries are ${archive ? 'archived or ' : ''}gone; the rest remains provable`}, logTable(cut)),
       isAdmin && panel({title: 'Erasures'}, erasures.content(erasureTable(erasures.items, erasing), empty('No erasures', 'Erase an entry or a key in the Streams view.'))),
@@ -90,7 +94,7 @@ export function storage(view) {
     const {signal} = view;
     // The status is read after the list, so that it covers every listed erasure.
     const covering = Promise.resolve(isAdmin && erasures.load()).then(() => get('status', {signal}));
-    [streams, status, {archive, erasures: erasing}] = await Promise.all([streamsBySize(signal), get('retention', {signal}), covering]);
+    [{streams, patterns}, status, {archive, erasures: erasing}] = await Promise.all([streamsBySize(signal), get('retention', {signal}), covering]);
     draw();
   });
 }
@@ -109,29 +113,31 @@ function removeButton(view, {name, entries, erasable}, onRemoved) {
 
 /**
  * Reads all pages, because the API sorts by name.
- * @type {(signal: AbortSignal) => Promise<Stream[]>}
+ * @type {(signal: AbortSignal) => Promise<{streams: Stream[], patterns: Policy[]}>}
  */
 async function streamsBySize(signal) {
   const all = [];
+  let patterns;
   let after = '';
   do {
     const page = await get(`streams?${new URLSearchParams({limit: '1000', ...(after && {after})})}`, {signal});
     all.push(...page.items);
+    patterns = patternsIn(page);
     after = page.next;
   } while (after);
-  return all.sort((one, other) => other.bytes - one.bytes);
+  return {streams: all.sort((one, other) => other.bytes - one.bytes), patterns};
 }
 
 /** @type {(total: number) => Column<Stream>[]} */
 const streamColumns = total => [
-  ['Name', one => el('a', {href: `#streams?${new URLSearchParams({stream: one.name})}`}, one.name), 'stream-name wide'],
+  ['Name', one => [el('a', {href: `#streams?${new URLSearchParams({stream: one.name})}`}, one.name), policySource(one)], 'stream-name wide'],
   ['Entries', one => number(one.entries), 'number'],
   ['Size', one => size(one.bytes), 'number'],
   ['Share', one => share(one, total), 'share'],
   ['Retention', one => [limitsText(one.retention) || (one.hardLimit ? '–' : 'For ever'), one.heldBy.some(keepsPayloads) && [' ', badge('warning', 'Held up')]]],
   ['Hard limit', one => limitsText(one.hardLimit) || '–'],
   ['Archive after', one => [limitsText(one.archive) || '–', one.archived && hint(`${totalsText(one.archived)} archived`)]],
-  ['Erasure', one => (one.erasable ? 'Allowed' : 'Forbidden')],
+  ['Erasure', erasureText],
 ];
 
 /** @type {(stream: Stream, total: number) => HTMLElement} */

@@ -6,9 +6,11 @@ import {List} from '../list.js';
 import {table} from '../table.js';
 import {number, size} from '../text.js';
 import {button, empty, field, heading, input, panel, submit, timestamp, toolbar} from '../ui.js';
+import {policySource} from './retention.js';
 
 /** @import {View} from '../view.js' */
-/** @typedef {{name: string, entries: number, bytes: number, lastWrite?: string}} Stream */
+/** @import {Inheritance} from './retention.js' */
+/** @typedef {Inheritance & {name: string, entries: number, bytes: number, lastWrite?: string}} Stream */
 
 /** The address has the same parameters as the API. */
 const PARAMETERS = ['stream', 'key', 'from', 'to'];
@@ -100,7 +102,7 @@ function streamPanel(list, query) {
     key: one => one.name,
     stacked: true,
     columns: [
-      ['Name', link, 'stream-name'],
+      ['Name', one => [link(one), policySource(one)], 'stream-name'],
       ['Entries', one => number(one.entries), 'number'],
       ['Size', one => size(one.bytes), 'number'],
       ['Last write', one => (one.lastWrite ? timestamp(one.lastWrite) : '–'), 'number'],
