@@ -27,7 +27,7 @@ async function download(query) {
   const [name, section] = [query.get('view'), sectionOf(query)];
   const parameters = new URLSearchParams([...parametersOf(query), ['separator', separator]]);
   const response = await call('GET', `${path('views', name, section)}?${parameters}`, {headers: {Accept: 'text/csv'}, timeout: TIMEOUT});
-  // The status is sent before the rows, so a later failure shows only in the body.
+  // The status is sent before the rows. After a later failure the node ends in mid-line and hangs up, which a proxy may hide.
   const file = await response.blob().catch(() => undefined);
   if (!file || !(await file.slice(-1).text()).endsWith('\n')) {
     throw new Error('The download broke off, so no file was saved. Try again.');

@@ -1,6 +1,6 @@
 import {Refusal, call, exact, get, path} from '../../client.js';
 import {el} from '../../dom.js';
-import {COLUMNS, rowOf} from '../../entry.js';
+import {rowOf} from '../../entry.js';
 import {table} from '../../table.js';
 import {count, number} from '../../text.js';
 import {button, empty, field, footer, heading, hint, loading, notice, panel, toolbar} from '../../ui.js';
@@ -8,7 +8,7 @@ import {messageOf} from '../../view.js';
 import {draftOf, jsonOf, newDraft, patternsOf, repeatedName} from './draft.js';
 import {bound, partsForm} from './parts.js';
 import {addressOf} from './query.js';
-import {OUTCOME, readingColumns} from './rows.js';
+import {OUTCOME, PAYLOAD, REASON, readingColumns} from './rows.js';
 import {samplePanel} from './sample.js';
 
 /** @import {View} from '../../view.js' */
@@ -177,9 +177,7 @@ function verdict(rows) {
 }
 
 /** @type {(rows: ViewRow[], json: string) => HTMLElement} */
-const outcomes = (rows, json) =>
-  table(rows, {
-    label: 'Outcomes',
-    key: row => row.path,
-    columns: [OUTCOME, ...readingColumns(JSON.parse(json)), ['Reason', row => row.reason, rows.some(row => row.reason) ? 'reason' : undefined], COLUMNS.payload],
-  });
+function outcomes(rows, json) {
+  const reason = rows.some(row => row.reason) ? [REASON] : [];
+  return table(rows, {label: 'Outcomes', key: row => row.path, columns: [OUTCOME, ...reason, ...readingColumns(JSON.parse(json)), PAYLOAD]});
+}

@@ -1,8 +1,8 @@
+import {get} from '../../client.js';
 import {el} from '../../dom.js';
-import {List} from '../../list.js';
 import {table} from '../../table.js';
 import {number} from '../../text.js';
-import {badge, button, empty, heading, panel} from '../../ui.js';
+import {badge, button, empty, heading, loading, panel} from '../../ui.js';
 import {detail} from './detail.js';
 import {editor} from './editor.js';
 import {addressOf} from './query.js';
@@ -30,22 +30,21 @@ export function views(tab) {
 /** @param {View} tab */
 function overview(tab) {
   const isAdmin = tab.user.may('parley-admin');
-  /** @type {List<Status>} */
-  const list = new List(tab, 'views', draw);
   const define = () => (location.hash = addressOf({show: 'editor'}));
 
-  function draw() {
+  /** @param {Status[]} [all] */
+  function draw(all) {
     const advice = isAdmin
       ? 'Append some JSON entries to a stream, then press Define view and pick what to count from one of them.'
       : 'Ask an administrator to define one.';
     tab.show(
       heading('Views', 'Totals and searches over the contents of entries', isAdmin && button('Define view', define, {class: 'primary'})),
-      panel({title: 'Views', description: `As seen from ${tab.user.node}`}, list.content(viewTable(list.items), empty('No views yet', advice))),
+      panel({title: 'Views', description: `As seen from ${tab.user.node}`}, all ? (all.length > 0 ? viewTable(all) : empty('No views yet', advice)) : loading()),
     );
   }
 
   draw();
-  tab.every(2000, () => list.load());
+  tab.every(2000, async () => draw((await get('views', {signal: tab.signal})).items));
 }
 
 /** @param {number} entries */

@@ -28,8 +28,14 @@ const TONES = {counted: 'good', skipped: 'neutral', rejected: 'bad', conflict: '
 /** @type {Column<ViewRow>} */
 export const OUTCOME = ['Outcome', ({outcome}) => outcome && badge(TONES[outcome] ?? 'neutral', capitalised(outcome))];
 
+/** @type {Column<ViewRow>} */
+export const REASON = ['Reason', row => row.reason, 'reason'];
+
+/** @type {Column<ViewRow>} many other columns would leave it no room */
+export const PAYLOAD = ['Payload', COLUMNS.payload[1], 'fill clip wide'];
+
 /** @type {Column<ViewRow>[]} */
-const REJECTED = [COLUMNS.time, OUTCOME, ['Reason', row => row.reason, 'reason'], COLUMNS.stream, COLUMNS.payload];
+const REJECTED = [COLUMNS.time, OUTCOME, REASON, COLUMNS.stream, PAYLOAD];
 
 /**
  * What a definition reads from an entry.
@@ -56,7 +62,8 @@ export function rows({tab, query, definition, isReady, draw}) {
   /** @type {Results<Entry & Reading>} */
   const results = new Results(tab, query, {pageSize: PAGE_SIZE, isReady, draw});
   const isSearch = sectionOf(query) === 'entries';
-  const columns = isSearch ? [...readingColumns(definition), COLUMNS.stream, COLUMNS.payload] : REJECTED;
+  /** @type {Column<ViewRow>[]} */
+  const columns = isSearch ? [...readingColumns(definition), COLUMNS.stream, PAYLOAD] : REJECTED;
   const open = new Set();
 
   /** @param {ViewRow} row */
