@@ -36,6 +36,7 @@ class PageIT extends ClusterTest {
           Map.entry("cluster", "In sync"),
           Map.entry("events", "n2 joined"),
           Map.entry("streams", "for the page"),
+          Map.entry("views", "0-of-the-page"),
           Map.entry("groups", "0-of-the-page"),
           Map.entry("log", "for the page"),
           Map.entry("counters", "activity"),
@@ -321,6 +322,8 @@ class PageIT extends ClusterTest {
     node.append("{\"written\":\"for the page\"}");
     node.call("PUT", "/groups/0-of-the-page", NodeClient.JSON, "{\"streams\":[\"default\"]}")
         .expect(201);
+    node.call("PUT", "/views/0-of-the-page", NodeClient.JSON, "{\"streams\":[\"default\"]}")
+        .expect(201);
     node.call("PUT", "/registers/0-of-the-page", "text/plain", "x").expect(200);
     node.call("POST", "/checkpoints", NodeClient.JSON, "{\"id\":\"of-the-page\"}").expect(201);
     page.logIn(cluster.server(0));
@@ -339,5 +342,6 @@ class PageIT extends ClusterTest {
     page.press("Add user");
     assertEquals(List.of(), page.accessibilityViolations(), "a dialog");
     node.call("DELETE", "/groups/0-of-the-page", null, null).expect(204);
+    node.call("DELETE", "/views/0-of-the-page", null, null).expect(204);
   }
 }

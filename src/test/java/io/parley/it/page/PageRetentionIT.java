@@ -47,6 +47,42 @@ class PageRetentionIT extends ApiTest {
   }
 
   @Test
+  @Tag(Tier.FULL)
+  void aPatternsPolicyIsSetFollowedAndRemoved() throws IOException {
+    String pattern = name + ".*";
+    String member = name + ".berlin";
+    List.of("one", "two").forEach(text -> append(member, text));
+    page.logIn(server);
+    openFiltered("storage", "largest first");
+    page.press("Set retention");
+    page.fill("dialog", "Stream", pattern);
+    page.press("Continue");
+    page.fill(RETENTION, "Entries", "1");
+    page.press("Save");
+    page.see(CONFIRMATION, member);
+    page.press("Drop entries");
+    page.see(keyed(pattern), "1 entry");
+    page.seeMatch(keyed(member) + " [data-label=Size]", "3 B");
+    page.see(keyed(member), "Policy of " + pattern);
+    assertEquals(List.of(), page.accessibilityViolations());
+
+    page.press(keyed(member), "Edit");
+    page.fill(RETENTION, "Entries", "5");
+    page.press("Save");
+    page.see(keyed(member), "5 entries");
+    assertFalse(page.text(keyed(member)).contains("Policy of"));
+    page.press(keyed(member), "Edit");
+    page.click("[name=inherit]");
+    page.press("Save");
+    page.see(keyed(member), "Policy of " + pattern);
+
+    page.press(keyed(pattern), "Remove");
+    page.press("dialog", "Remove");
+    page.see(keyed(member), "For ever");
+    api.get("/streams/" + pattern).is(404);
+  }
+
+  @Test
   void erasingAndDroppingNeedAConfirmation() {
     List.of("one", "two", "three", "a secret").forEach(text -> append(name, text));
     page.logIn(server);

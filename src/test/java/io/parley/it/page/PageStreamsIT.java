@@ -84,6 +84,21 @@ class PageStreamsIT extends ApiTest {
   }
 
   @Test
+  void aCloudEventShowsItsTypeTimeAndData() {
+    String event =
+        """
+        {"specversion":"1.0","source":"/shop","id":"7","type":"order.placed",
+         "time":"2020-03-15T12:00:00Z","data":{"total":12.50}}
+        """;
+    api.post("/streams/" + berlin + "/events", "application/cloudevents+json", event).is(201);
+    page.logIn(server);
+    page.browser().get(server.url() + "/parley/#streams?stream=" + berlin);
+    page.seeMatch(NEWEST + " .event", "order.placed 1\\d Mar 2020.* \\{\"total\":12.50?}");
+    page.click(NEWEST);
+    page.see(".details", "specversion");
+  }
+
+  @Test
   @Tag(Tier.FULL)
   void aRestrictedUserSeesAndAppendsToTheirOwnStreamsOnly() {
     String password = "the password of the shop";
