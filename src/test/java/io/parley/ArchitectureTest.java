@@ -89,10 +89,10 @@ class ArchitectureTest {
   private static final List<List<String>> API_ROWS =
       List.of(
           List.of("api.admin", "api.export"),
-          List.of("api.group", "api.tlog", "api.view"),
-          List.of("api.batch", "api.checkpoint"),
+          List.of("api.group", "api.tlog"),
+          List.of("api.batch", "api.checkpoint", "api.view"),
           List.of("api.log"),
-          List.of("api.cloudevents", "api.data"),
+          List.of("api.cloudevents", "api.csv", "api.data", "api.definition"),
           List.of("api.guard", "api.response", "api.stream"),
           List.of("api.body", "api.session"),
           List.of("api.route", "api.server"),
@@ -187,7 +187,6 @@ class ArchitectureTest {
           "Holds",
           "KeptStates",
           // Erasure and expiry
-          "Erasures",
           "ExpiringCells",
           "LockedStreams",
           "MemoryNode",

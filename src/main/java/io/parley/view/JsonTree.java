@@ -57,7 +57,11 @@ final class JsonTree {
       throws UnreadableException {
     Map<String, @Nullable Object> members = new LinkedHashMap<>();
     while (parser.next() == JsonParser.Event.KEY_NAME) {
-      members.put(parser.getString(), value(parser, parser.next(), depth));
+      String name = parser.getString();
+      if (members.containsKey(name)) {
+        throw new UnreadableException("got the name " + shown(name) + " twice, want each once");
+      }
+      members.put(name, value(parser, parser.next(), depth));
     }
     return members;
   }

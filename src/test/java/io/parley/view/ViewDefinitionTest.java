@@ -36,6 +36,7 @@ class ViewDefinitionTest {
           """
           []                                                            | definition: got an empty array
           {}                                                            | streams: got nothing
+          {'streams':'a','streams':'b'}                                 | definition: got the name "streams" twice
           {'streams':[]}                                                | streams: got 0
           {'streams':['a b']}                                           | streams: got "a b"
           {'streams':'a','timezone':'UTC'}                              | field "timezone": unknown

@@ -46,7 +46,8 @@ public final class Migration {
           "V17__pruning.sql",
           "V18__expiry.sql",
           "V20__cut_identities.sql",
-          "V21__producers.sql");
+          "V21__producers.sql",
+          "V22__views.sql");
 
   private static final String FOLDER = "db/migration/";
 

@@ -29,11 +29,6 @@ final class RowScan {
     return at.compareTo(end) < 0;
   }
 
-  /** Where the next chunk begins. */
-  Key at() {
-    return at;
-  }
-
   List<ViewRow> next(int max) {
     if (terms.isEmpty()) {
       List<Row> chunk = read(keys.rows(), max);

@@ -102,16 +102,17 @@ public final class ViewReader {
             Keys.before(selection.from()));
     List<ViewRow> found = new ArrayList<>();
     int chunk = Math.min(limit + 1, MAX_CHUNK);
-    for (int examined = 0; scan.hasMore(); examined += chunk) {
-      if (examined >= MAX_EXAMINED) {
-        return new ResultPage<>(found, token(scan.at().bytes()));
-      }
+    for (long examined = 0; scan.hasMore(); examined += chunk) {
       for (ViewRow row : scan.next(chunk)) {
         if (wanted.test(row)) {
           if (found.size() == limit) {
             return new ResultPage<>(found, after(found.get(limit - 1)));
           }
           found.add(row);
+        }
+        // A token has its row's time, so it must be of a row that the caller may read.
+        if (examined >= MAX_EXAMINED && selection.streams().test(row.stream())) {
+          return new ResultPage<>(found, after(row));
         }
       }
       chunk = Math.min(2 * chunk, MAX_CHUNK);
