@@ -148,6 +148,20 @@ final class Calls {
     return inSession(request, forAll);
   }
 
+  /** As {@link #read(URI, String, String, Duration, Duration)}, with any method and body. */
+  CompletableFuture<HttpResponse<byte[]>> read(
+      URI node, SingleCall.Request call, Duration timeout) {
+    return inSession(request(node, call, timeout), timeout);
+  }
+
+  /** Appends entries with identities at whichever node responds, even one behind this session. */
+  CompletableFuture<HttpResponse<byte[]>> identified(
+      URI node, SingleCall.Request call, ReplicationLevel level, Duration timeout) {
+    HttpRequest.Builder request = request(node, call, timeout);
+    askFor(level, () -> timeout, request);
+    return within(timeout, send(request));
+  }
+
   /** Writes to a node that has what this application has seen. */
   CompletableFuture<HttpResponse<byte[]>> call(
       Route.Target target,
@@ -155,10 +169,7 @@ final class Calls {
       String key,
       ReplicationLevel level,
       Duration patience) {
-    HttpRequest.Builder request =
-        request(target.address(), call.path(), patience)
-            .header("Content-Type", call.mediaType())
-            .method(call.method(), call.body());
+    HttpRequest.Builder request = request(target.address(), call, patience);
     if (target.hasKeys()) {
       only(target.name(), request).header("Idempotency-Key", key);
     }
@@ -169,12 +180,7 @@ final class Calls {
   /** Sends a request that is safe to repeat to one node, even if that is behind this session. */
   CompletableFuture<HttpResponse<byte[]>> direct(
       Route.Target target, SingleCall.Request call, Duration timeout) {
-    return within(
-        timeout,
-        send(
-            only(target.name(), request(target.address(), call.path(), timeout))
-                .header("Content-Type", call.mediaType())
-                .method(call.method(), call.body())));
+    return within(timeout, send(only(target.name(), request(target.address(), call, timeout))));
   }
 
   private CompletableFuture<HttpResponse<byte[]>> inSession(
@@ -222,6 +228,12 @@ final class Calls {
   /** Resets the session cursor, because no reachable node has caught up with it. */
   void forget() {
     session.forget();
+  }
+
+  private HttpRequest.Builder request(URI node, SingleCall.Request call, Duration timeout) {
+    return request(node, call.path(), timeout)
+        .header("Content-Type", call.mediaType())
+        .method(call.method(), call.body());
   }
 
   private HttpRequest.Builder request(URI node, String path, Duration patience) {

@@ -1,5 +1,6 @@
 package io.parley.client;
 
+import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -77,6 +78,40 @@ public final class EventLog extends LogView {
     Nodes to = options.level().map(nodes::withLevel).orElse(nodes);
     return (atLeastOnce || options.isAtLeastOnce() ? to.writeAtLeastOnce(write) : to.write(write))
         .thenApply(response -> Appended.of(Json.members(response), options.identity().isPresent()));
+  }
+
+  /**
+   * Appends a CloudEvent. It fails over like any append with an identity, and each consumer gets it
+   * once.
+   *
+   * @throws RefusedException if it is invalid, or the node has other content for its source and id
+   */
+  public Appended appendEvent(OutgoingEvent event) {
+    return Outcome.of(appendEventAsync(event));
+  }
+
+  /** As {@link #appendEvent}, without waiting. Each call takes a request of its own. */
+  public CompletableFuture<Appended> appendEventAsync(OutgoingEvent event) {
+    return post("application/cloudevents+json", event.toString())
+        .thenApply(entry -> Appended.of(entry, true));
+  }
+
+  /** As {@link #appendEvent}, for all of these events or none. The results are in their order. */
+  public List<Appended> appendEvents(List<OutgoingEvent> events) {
+    return Outcome.of(appendEventsAsync(events));
+  }
+
+  /** As {@link #appendEvents}, without waiting. */
+  public CompletableFuture<List<Appended>> appendEventsAsync(List<OutgoingEvent> events) {
+    return post("application/cloudevents-batch+json", Json.array(events, OutgoingEvent::toString))
+        .thenApply(batch -> batch.objects("items", entry -> Appended.of(entry, true)));
+  }
+
+  private CompletableFuture<JsonObject> post(String mediaType, String events) {
+    return RepeatableCall.appendEvents(
+        nodes,
+        new SingleCall.Request(
+            "POST", "streams/" + stream + "/events", mediaType, BodyPublishers.ofString(events)));
   }
 
   /**

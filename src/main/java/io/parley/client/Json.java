@@ -95,6 +95,15 @@ final class Json {
         .collect(Collectors.joining(",", "{", "}"));
   }
 
+  /** Whether nothing follows the first value of any text. A node checks the value itself. */
+  static boolean isOneValue(String text) {
+    try {
+      return text.substring(end(text, space(text, 0))).isBlank();
+    } catch (IndexOutOfBoundsException unfinished) {
+      return false;
+    }
+  }
+
   /** The index after the value that starts at {@code begin}, however deeply it nests. */
   private static int end(String json, int begin) {
     int depth = 0;

@@ -55,6 +55,16 @@ final class JsonObject {
         .map(value -> value.startsWith("\"") ? Json.text(value) : value);
   }
 
+  /** The characters of a string, or of each in an array; none if the member is null or absent. */
+  List<String> texts(String name) {
+    String value = values.getOrDefault(name, "null");
+    if (value.equals("null")) {
+      return List.of();
+    }
+    return (value.startsWith("[") ? Json.items(value) : List.of(value))
+        .stream().map(Json::text).toList();
+  }
+
   /** A whole number, which may be in a string. */
   long number(String name) {
     return Long.parseLong(json(name).replace("\"", ""));

@@ -32,7 +32,7 @@ final class Nodes {
   private static final Duration READ = Duration.ofSeconds(5);
 
   /** How often the read timeout may double in later rounds. */
-  private static final int MAX_DOUBLINGS = 10;
+  static final int MAX_DOUBLINGS = 10;
 
   static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -92,6 +92,10 @@ final class Nodes {
 
   Calls calls() {
     return calls;
+  }
+
+  ReplicationLevel level() {
+    return lanes.level();
   }
 
   Duration timeout() {
@@ -202,18 +206,22 @@ final class Nodes {
 
   /** As {@link #read}; empty if there is nothing of this name. */
   CompletableFuture<Optional<HttpResponse<byte[]>>> find(String path) {
-    return read(path)
-        .handle(
-            (answer, failure) -> {
-              if (failure == null) {
-                return Optional.of(answer);
-              }
-              if (Calls.cause(failure) instanceof RefusedException refusal
-                  && refusal.type().equals(Calls.UNKNOWN_NAME)) {
-                return Optional.<HttpResponse<byte[]>>empty();
-              }
-              throw new CompletionException(Calls.cause(failure));
-            });
+    return ifKnown(read(path));
+  }
+
+  /** Empty if the read fails because there is nothing of its name. */
+  static <T> CompletableFuture<Optional<T>> ifKnown(CompletableFuture<T> read) {
+    return read.handle(
+        (answer, failure) -> {
+          if (failure == null) {
+            return Optional.of(answer);
+          }
+          if (Calls.cause(failure) instanceof RefusedException refusal
+              && refusal.type().equals(Calls.UNKNOWN_NAME)) {
+            return Optional.<T>empty();
+          }
+          throw new CompletionException(Calls.cause(failure));
+        });
   }
 
   /** Reads from the first node that answers. */

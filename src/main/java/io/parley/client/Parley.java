@@ -77,7 +77,26 @@ public final class Parley implements AutoCloseable {
         .thenApply(byName -> List.copyOf(byName.values()));
   }
 
-  /** How much a stream keeps, and whether it allows erasure. */
+  /** Totals and searches over some streams. It need not be defined yet. */
+  public View view(String name) {
+    return new View(nodes, name);
+  }
+
+  /** All views, ordered by name. */
+  public List<ViewStatus> listViews() {
+    return Outcome.of(listViewsAsync());
+  }
+
+  /** As {@link #listViews}, without waiting. */
+  public CompletableFuture<List<ViewStatus>> listViewsAsync() {
+    return RepeatableCall.readView(nodes, "views")
+        .thenApply(list -> list.objects("items", ViewStatus::of));
+  }
+
+  /**
+   * How much a stream keeps, and whether it allows erasure. The policy of a pattern, as in {@link
+   * #streams}, applies to all matching streams without one of their own, also to future ones.
+   */
   public StreamRetention retention(String stream) {
     return new StreamRetention(nodes, stream, false);
   }

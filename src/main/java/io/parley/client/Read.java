@@ -17,13 +17,14 @@ record Read(@Nullable HttpResponse<byte[]> answer, @Nullable Throwable failure) 
 
   /**
    * Whether the node has less than the application has seen. The feed has the same problem type for
-   * its own cursor, which is no reason to give up the session.
+   * its own cursor, and a view while it fills, which is no reason to give up the session.
    */
   boolean isBehind() {
     RefusedException refusal = refusal();
     return refusal != null
         && refusal.type().equals(Calls.BEHIND)
-        && !refusal.detail().startsWith("after:");
+        && !refusal.detail().startsWith("after:")
+        && !refusal.detail().startsWith("view ");
   }
 
   boolean isSuccess() {

@@ -81,7 +81,7 @@ record SingleCall(Calls calls, Request request, String key, Lanes nodes, long en
         .thenCompose(read -> read.isSuccess() ? outcome(read) : retry(lane, target, read));
   }
 
-  private static CompletableFuture<HttpResponse<byte[]>> outcome(Read read) {
+  static CompletableFuture<HttpResponse<byte[]>> outcome(Read read) {
     return Optional.ofNullable(read.answer())
         .flatMap(NotReplicatedException::of)
         .map(CompletableFuture::<HttpResponse<byte[]>>failedFuture)
@@ -92,7 +92,7 @@ record SingleCall(Calls calls, Request request, String key, Lanes nodes, long en
     return read.answer() != null && Calls.isWrongNode(read.answer());
   }
 
-  private static boolean mayBeTaken(Read read) {
+  static boolean mayBeTaken(Read read) {
     HttpResponse<byte[]> response = read.answer();
     return response == null
         ? !Calls.neverArrived(Objects.requireNonNull(read.failure()))

@@ -1,0 +1,192 @@
+package io.parley.client;
+
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request that any node may get again, and on which a healthy node may spend seconds. It moves on
+ * from a node that fails, stops responding to probes, or is too old to have the route. Its attempts
+ * run one after another.
+ */
+final class RepeatableCall {
+  /** A node works on a view for this long before it says that the view is behind. */
+  private static final Duration VIEW_WAIT = Duration.ofSeconds(5);
+
+  private static final Duration PROBE_AFTER = Duration.ofSeconds(1);
+
+  private final Nodes nodes;
+  private final Feature feature;
+  private final boolean writes;
+  private final Duration wait;
+  private final BiFunction<Lane, Duration, CompletableFuture<HttpResponse<byte[]>>> sender;
+  private final long end;
+  private final Set<Lane> tooOld = new HashSet<>();
+
+  /** The attempts that a timeout cuts short say nothing, so a node's own reason is kept. */
+  private @Nullable RefusedException refused;
+
+  private @Nullable UnconfirmedException doubt;
+
+  private RepeatableCall(
+      Nodes nodes,
+      Feature feature,
+      boolean writes,
+      Duration wait,
+      BiFunction<Lane, Duration, CompletableFuture<HttpResponse<byte[]>>> sender) {
+    this.nodes = nodes;
+    this.feature = feature;
+    this.writes = writes;
+    this.wait = wait;
+    this.sender = sender;
+    this.end = System.nanoTime() + nodes.timeout().toNanos();
+  }
+
+  /** Reads views, at a node that has what the application has seen. */
+  static CompletableFuture<JsonObject> readView(Nodes nodes, String path) {
+    return ofView(nodes, (lane, time) -> nodes.calls().read(lane.node(), path, "", time, time));
+  }
+
+  /** As {@link #readView(Nodes, String)}, by a request with a body that changes nothing. */
+  static CompletableFuture<JsonObject> readView(Nodes nodes, SingleCall.Request request) {
+    return ofView(nodes, (lane, time) -> nodes.calls().read(lane.node(), request, time));
+  }
+
+  private static CompletableFuture<JsonObject> ofView(
+      Nodes nodes, BiFunction<Lane, Duration, CompletableFuture<HttpResponse<byte[]>>> sender) {
+    return new RepeatableCall(nodes, Feature.VIEWS, false, VIEW_WAIT, sender).start();
+  }
+
+  /** Appends CloudEvents, whose identities let any node recognize a retry. */
+  static CompletableFuture<JsonObject> appendEvents(Nodes nodes, SingleCall.Request request) {
+    if (nodes.isClosed()) {
+      return CompletableFuture.failedFuture(new UnavailableException("it was closed", null));
+    }
+    ReplicationLevel level = nodes.level();
+    return new RepeatableCall(
+            nodes,
+            Feature.CLOUD_EVENTS,
+            true,
+            level.needsPeers() ? level.timeout() : Duration.ZERO,
+            (lane, time) -> nodes.calls().identified(lane.node(), request, level, time))
+        .start();
+  }
+
+  private CompletableFuture<JsonObject> start() {
+    return attempt(nodes.choice(), 0, false).thenApply(Calls::object);
+  }
+
+  /**
+   * @param lanes the rest of this round
+   * @param behind whether a node of this round lacked what the application has seen
+   */
+  private CompletableFuture<HttpResponse<byte[]>> attempt(
+      List<Lane> lanes, int round, boolean behind) {
+    Lane lane = lanes.get(0);
+    return send(lane, nodes.turn(Math.min(round, Nodes.MAX_DOUBLINGS)).plus(wait))
+        .thenCompose(
+            read -> {
+              if (read.isSuccess()) {
+                return SingleCall.outcome(read);
+              }
+              Optional<ParleyException> failure = note(lane, read);
+              return failure.isPresent()
+                  ? CompletableFuture.failedFuture(failure.get())
+                  : next(lanes.subList(1, lanes.size()), round, behind || read.isBehind());
+            });
+  }
+
+  private CompletableFuture<HttpResponse<byte[]>> next(List<Lane> rest, int round, boolean behind) {
+    if (!rest.isEmpty()) {
+      return attempt(rest, round, behind);
+    }
+    if (behind) {
+      nodes.calls().forget();
+    }
+    return nodes
+        .calls()
+        .after(Nodes.PAUSE)
+        .thenCompose(later -> attempt(nodes.choice(), round + 1, false));
+  }
+
+  private CompletableFuture<Read> send(Lane lane, Duration limit) {
+    long left = Math.max(1_000_000, end - System.nanoTime());
+    boolean cutShort = left < limit.toNanos();
+    CompletableFuture<HttpResponse<byte[]>> open =
+        sender.apply(lane, cutShort ? Duration.ofNanos(left) : limit);
+    abandonIfSilent(lane, open);
+    return open.handle(
+        (response, failure) -> {
+          if (response != null) {
+            nodes.calls().shown(response);
+            lane.hasRead();
+          } else if (!cutShort || hasTime()) {
+            lane.failedToAnswer();
+          }
+          return new Read(response, failure);
+        });
+  }
+
+  /** Only a probe tells a node that works or waits from one that is frozen. */
+  private void abandonIfSilent(Lane lane, CompletableFuture<HttpResponse<byte[]>> open) {
+    var unused =
+        nodes
+            .calls()
+            .after(PROBE_AFTER)
+            .thenCompose(
+                later ->
+                    open.isDone() || !hasAlternative(lane)
+                        ? CompletableFuture.completedFuture(true)
+                        : lane.route().probe())
+            .exceptionally(
+                failure ->
+                    open.completeExceptionally(
+                        new IOException(lane.node() + " has stopped responding", failure)));
+  }
+
+  private boolean hasAlternative(Lane lane) {
+    return nodes.lanes().stream().anyMatch(other -> !other.equals(lane) && other.isUp());
+  }
+
+  /** Takes note of a failed attempt, and returns the call's failure if none is to follow. */
+  private Optional<ParleyException> note(Lane lane, Read read) {
+    if (writes && SingleCall.mayBeTaken(read)) {
+      doubt = new UnconfirmedException(lane.node(), read.trouble());
+    }
+    RefusedException refusal = read.refusal();
+    boolean isFinal = read.isOver();
+    if (refusal != null && Feature.isMissing(refusal)) {
+      tooOld.add(lane);
+      refusal = feature.explain(refusal);
+      isFinal = tooOld.containsAll(nodes.choice());
+    }
+    if (refusal != null && (isFinal || refused == null || !Feature.isMissing(refusal))) {
+      refused = refusal;
+    }
+    if (!isFinal && hasTime()) {
+      return Optional.empty();
+    }
+    if (doubt != null) {
+      return Optional.of(doubt);
+    }
+    return Optional.of(isFinal && refusal != null ? refusal : late(read));
+  }
+
+  private UnavailableException late(Read last) {
+    return UnavailableException.of(
+        writes ? "no node has taken the write in time" : "no node has had the view ready in time",
+        nodes.lanes(),
+        refused == null ? last.trouble() : refused);
+  }
+
+  private boolean hasTime() {
+    return end - System.nanoTime() >= 2 * Nodes.PAUSE.toNanos();
+  }
+}

@@ -1,0 +1,165 @@
+package io.parley.client;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Totals and searches over all entries of a {@link View}, or over some of them. Times are the
+ * events' own. Immutable.
+ *
+ * <p>Results are lazy streams that need no closing. A stream is no snapshot: it requests further
+ * pages as it is consumed, each with its own timeout. If the view is still filling when that
+ * expires, it throws an {@link UnavailableException} that says how far the view is.
+ */
+public class ViewQuery {
+  /** A search often needs only the first few entries. */
+  private static final int FIRST_PAGE = 100;
+
+  private static final int PAGE = 1000;
+
+  final Nodes nodes;
+  final String path;
+  private final ViewSelection selection;
+  private final List<String> values;
+
+  ViewQuery(Nodes nodes, String path, ViewSelection selection, List<String> values) {
+    this.nodes = nodes;
+    this.path = path;
+    this.selection = selection;
+    this.values = values;
+  }
+
+  ViewSelection selection() {
+    return selection;
+  }
+
+  ViewQuery selecting(ViewSelection other) {
+    return new ViewQuery(nodes, path, other, values);
+  }
+
+  /** Only the entries of the streams that match any pattern, as in {@link Parley#streams}. */
+  public ViewQuery inStreams(String... patterns) {
+    return selecting(selection.with("stream", LogFilter.of(patterns).patterns()));
+  }
+
+  /** Only the entries with this key, which the view may take from a field. */
+  public ViewQuery ofKey(String key) {
+    return selecting(selection.with("key", List.of(notEmpty("key", key))));
+  }
+
+  /** Only the entries whose field has this value, or is an array that has it. */
+  public ViewQuery where(String field, String value) {
+    String parameter = "field." + Arguments.name("field", field);
+    return selecting(selection.with(parameter, List.of(notEmpty(field, value))));
+  }
+
+  /** A node would ignore the condition. */
+  private static String notEmpty(String name, String value) {
+    if (Objects.requireNonNull(value, name).isEmpty()) {
+      throw new IllegalArgumentException(
+          "%s: got \"\", want a value; whereMissing(\"%s\") finds the entries without one"
+              .formatted(name, name));
+    }
+    return value;
+  }
+
+  /** Only the entries that have no value in this field, or for {@code "key"}, no key. */
+  public ViewQuery whereMissing(String field) {
+    return selecting(selection.missing(Arguments.name("field", field)));
+  }
+
+  /** Only the entries at or after this time. */
+  public ViewQuery from(Instant time) {
+    return selecting(selection.startingAt(Objects.requireNonNull(time, "from")));
+  }
+
+  /** Only the entries of this day or later, in the view's time zone. */
+  public ViewQuery from(LocalDate day) {
+    return selecting(selection.startingAt(Objects.requireNonNull(day, "from")));
+  }
+
+  /** Only the entries before this time. */
+  public ViewQuery to(Instant time) {
+    return selecting(selection.endingAt(Objects.requireNonNull(time, "to")));
+  }
+
+  /** Only the entries before this day, in the view's time zone. */
+  public ViewQuery to(LocalDate day) {
+    return selecting(selection.endingAt(Objects.requireNonNull(day, "to")));
+  }
+
+  /** Totals have only these of the view's values. Leaving out a {@code unique} one saves time. */
+  public ViewQuery withValues(String... names) {
+    return new ViewQuery(nodes, path, selection, names("value", names));
+  }
+
+  /**
+   * One total for each group that has entries, ordered by group.
+   *
+   * @param by {@code "key"}, {@code "stream"} or names of fields; without any, there is one group
+   */
+  public Stream<ViewTotal> totals(String... by) {
+    return totalsPer("", by);
+  }
+
+  /**
+   * As {@link #totals(String...)}, for each calendar unit of the view's time zone, oldest first.
+   *
+   * @param window {@code HOURS}, {@code DAYS}, {@code MONTHS} or {@code YEARS}
+   */
+  public Stream<ViewTotal> totals(ChronoUnit window, String... by) {
+    return totalsPer(
+        switch (window) {
+          case HOURS -> "hour";
+          case DAYS -> "day";
+          case MONTHS -> "month";
+          case YEARS -> "year";
+          default ->
+              throw new IllegalArgumentException(
+                  "window: got " + window.name() + ", want HOURS, DAYS, MONTHS or YEARS");
+        },
+        by);
+  }
+
+  private Stream<ViewTotal> totalsPer(String window, String[] by) {
+    String query =
+        selection
+            .with("window", List.of(window))
+            .with("by", List.of(String.join(",", names("by", by))))
+            .with("values", List.of(String.join(",", values)))
+            .addTo(path + "/totals");
+    return pages(query, PAGE, total -> new ViewTotal(total, this));
+  }
+
+  private static List<String> names(String what, String[] names) {
+    return Stream.of(names).map(name -> Arguments.name(what, name)).toList();
+  }
+
+  /** The entries that the view counts, newest first. An identity occurs once. */
+  public Stream<ViewEntry> entries() {
+    return entries(selection.addTo(path + "/entries"));
+  }
+
+  Stream<ViewEntry> entries(String query) {
+    return pages(query, FIRST_PAGE, ViewEntry::of);
+  }
+
+  private <T> Stream<T> pages(String query, int first, Function<JsonObject, T> item) {
+    return Stream.iterate(
+            Optional.of(page(query, first, "")),
+            Optional::isPresent,
+            last -> last.orElseThrow().find("next").map(after -> page(query, PAGE, after)))
+        .flatMap(page -> page.orElseThrow().objects("items", item).stream());
+  }
+
+  private JsonObject page(String query, int limit, String after) {
+    String limited = Nodes.withParameter(query, "limit", Integer.toString(limit));
+    return Outcome.of(RepeatableCall.readView(nodes, Nodes.withParameter(limited, "after", after)));
+  }
+}

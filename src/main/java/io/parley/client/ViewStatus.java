@@ -1,0 +1,47 @@
+package io.parley.client;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A view, as the responding node has it. The counts cover the streams that the user may read.
+ *
+ * @param name its name
+ * @param definition in JSON, with the defaults filled in
+ * @param defined when the definition was written
+ * @param state {@code filling}, {@code ready} or {@code failing}
+ * @param lag how many writes, of all kinds and streams, the view has yet to pass
+ * @param progress the share of all writes that it has passed, from 0 to 1
+ * @param entries how many it counts
+ * @param duplicates how many are equal copies of those
+ * @param conflicts how many have the identity of a counted entry, but other content
+ * @param rejected how many have a time or a value that it cannot read
+ * @param problem why it is failing
+ */
+public record ViewStatus(
+    String name,
+    String definition,
+    Instant defined,
+    String state,
+    long lag,
+    double progress,
+    long entries,
+    long duplicates,
+    long conflicts,
+    long rejected,
+    Optional<String> problem) {
+  static ViewStatus of(JsonObject view) {
+    return new ViewStatus(
+        view.text("name"),
+        view.json("definition"),
+        Instant.parse(view.text("defined")),
+        view.text("state"),
+        view.number("lag"),
+        Double.parseDouble(view.json("progress")),
+        view.number("entries"),
+        view.number("duplicates"),
+        view.number("conflicts"),
+        view.number("rejected"),
+        view.find("problem"));
+  }
+}

@@ -1,0 +1,133 @@
+package io.parley.client;
+
+import java.math.BigDecimal;
+import java.time.OffsetDateTime;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values of one group of a view's entries, in one window. Two are equal if their windows,
+ * groups and values are, whichever nodes computed them. Immutable.
+ */
+public final class ViewTotal {
+  private final JsonObject total;
+  private final ViewQuery query;
+
+  ViewTotal(JsonObject total, ViewQuery query) {
+    this.total = total;
+    this.query = query;
+  }
+
+  /** The start of its window, even if the query begins later; empty without a window. */
+  public Optional<OffsetDateTime> start() {
+    return text("start").map(OffsetDateTime::parse);
+  }
+
+  /** The start of the next window; empty without a window. */
+  public Optional<OffsetDateTime> end() {
+    return text("end").map(OffsetDateTime::parse);
+  }
+
+  /** Empty unless the totals are by key and this group's entries have one. */
+  public Optional<String> key() {
+    return text("key");
+  }
+
+  /** Empty unless the totals are by stream. */
+  public Optional<String> stream() {
+    return text("stream");
+  }
+
+  /** The fields that the totals are by, except those that this group's entries lack. */
+  public Map<String, String> fields() {
+    return present(total.object("fields"));
+  }
+
+  /** The values as text, except optional ones that none of its entries has. */
+  public Map<String, String> values() {
+    return present(total.object("values"));
+  }
+
+  /**
+   * A value as an exact number; empty if it is optional and none of the entries has it.
+   *
+   * @throws IllegalArgumentException if the total has no such value, or it is a {@code latest} one
+   *     that is not a number
+   */
+  public Optional<BigDecimal> number(String value) {
+    JsonObject all = total.object("values");
+    if (!all.has(value)) {
+      throw new IllegalArgumentException(
+          "value: got \"%s\", want one of %s".formatted(value, all.names()));
+    }
+    List<String> text = all.texts(value);
+    try {
+      return text.stream().findFirst().map(BigDecimal::new);
+    } catch (NumberFormatException e) {
+      throw new IllegalArgumentException(
+          "%s: got \"%s\", want a number".formatted(value, text.get(0)), e);
+    }
+  }
+
+  /** The entries behind it, newest first, as the view has them now. */
+  public Stream<ViewEntry> entries() {
+    ViewSelection selection = query.selection();
+    if (total.has("start")) {
+      selection = selection.within(start().orElseThrow(), end().orElseThrow());
+    }
+    for (String name : List.of("key", "stream")) {
+      if (total.has(name)) {
+        selection = narrowed(selection, name, name, total.texts(name));
+      }
+    }
+    JsonObject fields = total.object("fields");
+    for (String name : fields.names()) {
+      selection = narrowed(selection, name, "field." + name, fields.texts(name));
+    }
+    return query.selecting(selection).entries();
+  }
+
+  private static ViewSelection narrowed(
+      ViewSelection selection, String name, String parameter, List<String> value) {
+    return value.isEmpty() ? selection.missing(name) : selection.with(parameter, value);
+  }
+
+  private Optional<String> text(String name) {
+    return total.texts(name).stream().findFirst();
+  }
+
+  private static Map<String, String> present(JsonObject members) {
+    Map<String, String> all = new LinkedHashMap<>();
+    members.names().forEach(name -> members.texts(name).forEach(text -> all.put(name, text)));
+    return Collections.unmodifiableMap(all);
+  }
+
+  private List<Object> content() {
+    return List.of(start(), end(), key(), stream(), fields(), values());
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof ViewTotal that && content().equals(that.content());
+  }
+
+  @Override
+  public int hashCode() {
+    return content().hashCode();
+  }
+
+  @Override
+  public String toString() {
+    StringJoiner text = new StringJoiner(", ", "ViewTotal[", "]");
+    for (String name : List.of("start", "key", "stream")) {
+      text(name).ifPresent(value -> text.add(name + "=" + value));
+    }
+    return text.add("fields=" + fields()).add("values=" + values()).toString();
+  }
+}
