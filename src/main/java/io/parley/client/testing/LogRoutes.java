@@ -66,6 +66,14 @@ final class LogRoutes {
     return new LogPage(rest.subList(0, Math.min(max, rest.size())), rest.size() > max);
   }
 
+  /** The latest selected entries, newest first. */
+  static List<Entry> newest(MemoryNode node, EntryFilter filter, int max) {
+    return stored(node, VersionVector.EMPTY, filter)
+        .sorted(Comparator.comparing(LogPosition::of, Comparator.reverseOrder()))
+        .limit(max)
+        .toList();
+  }
+
   static Reply entry(MemoryNode node, Call call) {
     Origin origin = Origin.parse(call.segment(2));
     long sequence = EntryAccess.sequence(call.segment(3));

@@ -13,14 +13,18 @@ import io.parley.node.config.ArchiveSettings;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.state.EventLog;
+import io.parley.node.view.DefinitionService;
+import io.parley.node.view.Views;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.Writes;
+import io.parley.replica.CellKinds;
+import io.parley.replica.Changes;
 import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RegisterCell;
 import io.parley.replica.ReplicaState;
-import io.parley.replica.RetentionCell;
+import io.parley.view.index.MemoryRows;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +32,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** A node's services on a replica in memory. */
 final class MemoryNode implements NodeStatus {
@@ -46,16 +51,18 @@ final class MemoryNode implements NodeStatus {
   private final LocalNode local;
   private final Writes writer;
   private final DataServices data;
+  private final Views views;
   private boolean needsCleaner;
 
   MemoryNode(String id, LocalNetwork network) {
     this.network = network;
-    store.afterCommit(
+    Consumer<Changes> committed =
         changes -> {
           keys.committed(changes);
           keptStates.committed(changes);
           needsCleaner |= changes.put().stream().anyMatch(MemoryNode::causesCleaning);
-        });
+        };
+    store.afterCommit(committed);
     Objects.requireNonNull(store.index().identities())
         .policy()
         .retain(
@@ -65,10 +72,17 @@ final class MemoryNode implements NodeStatus {
     this.local = network.join(id, store);
     this.writer = new DirectWrites(local, network);
     this.data = DataServices.of(DEFAULTS, writer, store, store.index(), keys, network::time);
+    MemoryRows rows = new MemoryRows();
+    DefinitionService definitions =
+        new DefinitionService(data.cells(), store, store.index()::generation);
+    this.views = new Views(definitions, writer, store, data.wholeLog(), rows);
+    // The views have read nothing yet, so they do not need the commits of joining.
+    store.afterCommit(committed.andThen(rows::committed).andThen(views::committed));
   }
 
   private static boolean causesCleaning(NamedCell cell) {
-    return cell instanceof RetentionCell
+    // The policies of streams and of patterns are different kinds with this label.
+    return CellKinds.traits(cell.kind()).label().equals("retention")
         || cell instanceof ErasureCell
         || (cell instanceof RegisterCell register && register.expires() != 0);
   }
@@ -105,6 +119,18 @@ final class MemoryNode implements NodeStatus {
 
   CheckpointService checkpointService() {
     return new CheckpointService(writer, store, new NodeClock(network::time, network::time));
+  }
+
+  Views views() {
+    return views;
+  }
+
+  /** Does all the work that a server's views would do in the background. */
+  void advanceViews() {
+    boolean more = true;
+    while (more) {
+      more = views.advance();
+    }
   }
 
   DataServices data() {

@@ -166,6 +166,7 @@ final class MemoryNodes {
   private synchronized void replicate() {
     network.settle();
     cleanIfDue();
+    byHost.values().forEach(MemoryNode::advanceViews);
     states.settle();
     streams.removeIf(OpenStream::isClosed);
     streams.forEach(OpenStream::send);
@@ -182,6 +183,7 @@ final class MemoryNodes {
 
   private void clean() {
     network.clean();
+    byHost.values().forEach(MemoryNode::advanceViews);
     cleanedVersions = versions();
     nextCleaning = network.time() + TimeUnit.MILLISECONDS.toMicros(CLEANER_TICK_MILLIS);
   }

@@ -36,6 +36,7 @@ final class Routes {
     routes.put("GET log/entries", LogRoutes::list);
     routes.put("GET streams", LogRoutes::streams);
     routes.put("GET streams/*", LogRoutes::stream);
+    routes.put("POST streams/*/events", CloudEventRoutes::append);
     routes.put("GET sources/*", LogRoutes::source);
     routes.put("PATCH streams/*", RetentionRoutes::policy);
     routes.put("DELETE log/entries/*/*/payload", RetentionRoutes::eraseEntry);
@@ -54,6 +55,7 @@ final class Routes {
     routes.put("GET checkpoints/*/nodes/*/state", checkpoints::state);
     routes.put("POST groups/*/members/*/poll", PollRoutes::poll);
     GroupRoutes.addTo(routes);
+    ViewRoutes.addTo(routes);
     new StateRoutes(states).addTo(routes);
     new TlogRoutes(heads).addTo(routes);
   }

@@ -37,7 +37,12 @@ import org.junit.jupiter.api.Test;
 
 /** The contract without any waiting, and what only the cluster in memory promises. */
 class InMemoryClusterTest
-    implements StreamsContract, ProcessorsContract, ReceiptsContract, RetentionContract {
+    implements StreamsContract,
+        ProcessorsContract,
+        ReceiptsContract,
+        RetentionContract,
+        ViewsContract,
+        CloudEventsContract {
   private final InMemoryCluster cluster = InMemoryCluster.start(3);
 
   @AfterEach

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -33,7 +34,7 @@ class TestJarDependenciesTest {
       thread.setContextClassLoader(loader);
       assertThrows(ClassNotFoundException.class, () -> loader.loadClass("jakarta.inject.Inject"));
       Class<?> type = loader.loadClass(InMemoryClusterTest.class.getName());
-      for (Method method : RetentionContract.class.getMethods()) {
+      for (Method method : methods()) {
         if (method.isAnnotationPresent(Test.class)) {
           Object test = ReflectionSupport.newInstance(type);
           try {
@@ -46,6 +47,13 @@ class TestJarDependenciesTest {
     } finally {
       thread.setContextClassLoader(before);
     }
+  }
+
+  private static List<Method> methods() {
+    return Stream.of(RetentionContract.class, ViewsContract.class, CloudEventsContract.class)
+        .flatMap(contract -> Stream.of(contract.getMethods()))
+        .distinct()
+        .toList();
   }
 
   private static URL[] classPath() throws IOException {

@@ -4,10 +4,12 @@ import static io.parley.it.support.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.parley.client.Parley;
+import io.parley.client.testing.CloudEventsContract;
 import io.parley.client.testing.ProcessorsContract;
 import io.parley.client.testing.ReceiptsContract;
 import io.parley.client.testing.RetentionContract;
 import io.parley.client.testing.StreamsContract;
+import io.parley.client.testing.ViewsContract;
 import io.parley.it.Tier;
 import io.parley.it.cluster.ClusterTest;
 import io.parley.it.server.Server;
@@ -24,7 +26,12 @@ import org.junit.jupiter.api.Tag;
 /** Real nodes pass the same tests as the in-memory cluster. */
 @Tag(Tier.DEFAULT)
 class ClientContractIT extends ClusterTest
-    implements StreamsContract, ProcessorsContract, ReceiptsContract, RetentionContract {
+    implements StreamsContract,
+        ProcessorsContract,
+        ReceiptsContract,
+        RetentionContract,
+        ViewsContract,
+        CloudEventsContract {
   private final String prefix = "contract-" + UUID.randomUUID() + ".";
   private final Map<String, Parley> clients = new HashMap<>();
 
@@ -33,6 +40,7 @@ class ClientContractIT extends ClusterTest
     clients.values().forEach(Parley::close);
     // Its logical time would make the states of later tests stale.
     cluster.client(0).call("DELETE", "/checkpoints/" + name("checkpoint"), null, null);
+    cluster.client(0).call("DELETE", "/views/" + name("view"), null, null);
   }
 
   @Override
