@@ -2,6 +2,7 @@ package io.parley.client;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a stream keeps, as the responding node has it.
@@ -11,13 +12,15 @@ import java.util.List;
  * @param archive entries beyond these limits move to the archive
  * @param erasable whether its entries may be erased
  * @param heldBy who keeps entries beyond the retention
+ * @param policyFrom the pattern whose policy applies, if the stream has no limits of its own
  */
 public record StreamPolicy(
     RetentionLimits retention,
     RetentionLimits hardLimit,
     RetentionLimits archive,
     boolean erasable,
-    List<Hold> heldBy) {
+    List<Hold> heldBy,
+    Optional<String> policyFrom) {
   static final StreamPolicy DEFAULT =
       new StreamPolicy(
           RetentionLimits.NONE, RetentionLimits.NONE, RetentionLimits.NONE, true, List.of());
@@ -37,6 +40,16 @@ public record StreamPolicy(
     heldBy = List.copyOf(heldBy);
   }
 
+  /** A policy that comes from no pattern. */
+  public StreamPolicy(
+      RetentionLimits retention,
+      RetentionLimits hardLimit,
+      RetentionLimits archive,
+      boolean erasable,
+      List<Hold> heldBy) {
+    this(retention, hardLimit, archive, erasable, heldBy, Optional.empty());
+  }
+
   static StreamPolicy of(JsonObject stream) {
     return new StreamPolicy(
         RetentionLimits.of(stream.object("retention")),
@@ -49,6 +62,7 @@ public record StreamPolicy(
                 new Hold(
                     hold.text("kind"),
                     hold.find("name").orElse(""),
-                    Instant.parse(hold.text("since")))));
+                    Instant.parse(hold.text("since")))),
+        stream.find("policyFrom"));
   }
 }

@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Reads and changes a stream's policy, also before its first entry. Changes need the role {@code
- * parley-admin}, and return the new policy. One that would drop data at once throws {@link
- * ConfirmationRequiredException}. Immutable.
+ * Reads and changes the policy of a stream, also before its first entry, or of a pattern. Changes
+ * need the role {@code parley-admin}, and return the new policy. One that would drop data at once
+ * throws {@link ConfirmationRequiredException}. Immutable.
  */
 public final class StreamRetention {
   private final Nodes nodes;
@@ -15,7 +15,7 @@ public final class StreamRetention {
 
   StreamRetention(Nodes nodes, String stream, boolean confirmed) {
     this.nodes = nodes;
-    this.stream = Arguments.stream(stream);
+    this.stream = Arguments.pattern(stream);
     this.confirmed = confirmed;
   }
 
@@ -76,6 +76,16 @@ public final class StreamRetention {
   /** As {@link #archive}, without waiting. */
   public CompletableFuture<StreamPolicy> archiveAsync(RetentionLimits limits) {
     return patch("archive", limits.patch());
+  }
+
+  /** Drops its own limits, so that those of the most specific matching pattern apply, if any. */
+  public StreamPolicy inherit() {
+    return Outcome.of(inheritAsync());
+  }
+
+  /** As {@link #inherit}, without waiting. */
+  public CompletableFuture<StreamPolicy> inheritAsync() {
+    return patch("inherit", "true");
   }
 
   /** Forbids erasure in this stream. This cannot be undone. */

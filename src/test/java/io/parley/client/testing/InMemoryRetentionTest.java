@@ -26,6 +26,7 @@ import io.parley.client.ProcessorBuilder;
 import io.parley.client.Receipts;
 import io.parley.client.Register;
 import io.parley.client.RetentionLimits;
+import io.parley.client.View;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
@@ -48,6 +49,18 @@ class InMemoryRetentionTest {
   @AfterEach
   void close() {
     cluster.close();
+  }
+
+  @Test
+  void aViewsStatusFollowsWritesAndExpiryWithoutAQuery() {
+    parley.view("v").define("{\"streams\":[\"s\"]}");
+    parley.retention("s").keep(A_DAY);
+    stream.append("a", TEXT);
+    View elsewhere = cluster.client("n3").view("v");
+    assertEquals(1, elsewhere.status().orElseThrow().entries());
+    cluster.advance(TWO_DAYS);
+    assertEquals(0, elsewhere.status().orElseThrow().entries());
+    assertEquals(List.of(), elsewhere.totals().toList());
   }
 
   private List<Appended> append(String node, int count) {

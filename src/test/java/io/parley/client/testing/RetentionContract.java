@@ -75,6 +75,40 @@ public interface RetentionContract extends ClientContract {
   }
 
   @Test
+  default void aPatternsPolicyAppliesToStreamsWithoutTheirOwn() {
+    String pattern = name("audit.*");
+    RetentionLimits one = RetentionLimits.ofEntries(1);
+    RetentionLimits five = RetentionLimits.ofEntries(5);
+    StreamRetention all = client("n1").retention(pattern).withLevel(ReplicationLevel.ALL);
+    assertEquals(one, all.hardLimit(one).hardLimit());
+    assertEquals(one, client("n2").retention(pattern).policy().hardLimit());
+
+    StreamRetention future = client("n3").retention(name("audit.a"));
+    assertEquals(one, future.policy().hardLimit());
+    assertEquals(Optional.of(pattern), future.policy().policyFrom());
+    assertEquals(Optional.empty(), future.hardLimit(five).policyFrom());
+    assertEquals(Optional.of(pattern), future.inherit().policyFrom());
+
+    all.inherit();
+    assertEquals(RetentionLimits.NONE, future.policy().hardLimit());
+    assertEquals(Optional.empty(), future.policy().policyFrom());
+  }
+
+  @Test
+  default void aPatternAloneExpiresTheEntriesOfALaterStream() {
+    client("n1").retention(name("audit.*")).hardLimit(RetentionLimits.ofEntries(1));
+    Appended old = client("n1").stream(name("audit.a")).append("old", TEXT);
+    Appended kept = client("n1").stream(name("audit.a")).append("kept", TEXT);
+    advance(Duration.ofSeconds(1));
+    awaitReplication();
+    for (String node : NODES) {
+      eventually(node + " drops the payload", () -> assertFalse(entry(node, old).hasPayload()));
+      assertEquals("kept", entry(node, kept).as(TEXT));
+    }
+    client("n1").retention(name("audit.*")).inherit();
+  }
+
+  @Test
   default void aConfirmedPolicyWaitsForAGroupUntilTheHardLimit() {
     Parley parley = client("n1");
     parley
