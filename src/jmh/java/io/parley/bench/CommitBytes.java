@@ -2,6 +2,7 @@ package io.parley.bench;
 
 import io.parley.persistence.Address;
 import io.parley.persistence.Database;
+import io.parley.persistence.JpaStore;
 import io.parley.postgres.PostgresServer;
 import io.parley.replica.Replica;
 import io.parley.replica.Replicas;
@@ -51,7 +52,8 @@ final class CommitBytes implements Measurement {
   }
 
   private static long written(Database database, String counter, int entries) throws SQLException {
-    Replica replica = Replica.open("n1", database.store(), 1, Replicas.MAX_AHEAD, new Random(1));
+    JpaStore store = database.store();
+    Replica replica = Replica.open("n1", store, 1, Replicas.MAX_AHEAD, new Random(1));
     long before = read(database, counter);
     for (int i = 0; i < COMMITS; i++) {
       Replicas.write(
@@ -59,6 +61,7 @@ final class CommitBytes implements Measurement {
           batch ->
               IntStream.range(0, entries).forEach(n -> batch.append("text/plain", new byte[200])));
     }
+    store.reads().deferred().flush();
     database.execute("checkpoint");
     return (read(database, counter) - before) / COMMITS;
   }

@@ -8,6 +8,7 @@ import io.parley.persistence.h2.EmbeddedDatabase;
 import io.parley.persistence.h2.H2Transactions;
 import io.parley.persistence.head.JpaHeadStore;
 import io.parley.persistence.schema.Migration;
+import io.parley.persistence.transaction.Deferred;
 import jakarta.persistence.EntityManagerFactory;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -22,6 +23,7 @@ final class Database implements AutoCloseable {
   private final ScheduledExecutorService upkeep = Executors.newSingleThreadScheduledExecutor();
   private EntityManagerFactory factory;
   private H2Transactions transactions;
+  private Deferred deferred = Deferred.NONE;
 
   /** Opens a database with a node's settings. */
   static Database ours(Path folder) {
@@ -47,6 +49,7 @@ final class Database implements AutoCloseable {
   /** Returns the store. Use at most one per database. */
   JpaStore store() {
     JpaStore store = new JpaStore(factory(), transactions());
+    deferred = store.reads().deferred();
     var unused = upkeep.scheduleWithFixedDelay(store::relieve, 1, 1, TimeUnit.SECONDS);
     return store;
   }
@@ -83,6 +86,7 @@ final class Database implements AutoCloseable {
 
   /** The rows of the log, counted by the database. */
   long entries() throws SQLException {
+    deferred.flush();
     try (Connection connection = connection();
         var statement = connection.createStatement();
         var result = statement.executeQuery("select count(*) from parley_entry")) {
