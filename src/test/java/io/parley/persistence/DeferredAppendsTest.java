@@ -163,6 +163,25 @@ class DeferredAppendsTest {
   }
 
   @Test
+  void aDatabaseThatRefusesTheReplayDoesNotOpenAndTheRedoLogIsKept() {
+    append(1);
+    database.execute("alter table parley_entry add constraint refuse check (version < 5)");
+    database.settings().put(Map.of("fanout", "5"));
+    append(10);
+    ReplicaState before = replica.state();
+    database.crash();
+    for (int start = 0; start < 2; start++) {
+      database.close();
+      assertThrows(StoreException.class, this::open);
+    }
+    database.execute("alter table parley_entry drop constraint refuse");
+    database.close();
+    open();
+    assertEquals(before, replica.state());
+    assertNothingIsLost();
+  }
+
+  @Test
   void aFlushThatCannotBeginFailsOnlyItsRead() throws SQLException {
     append(10);
     try (Connection other = database.connection();
