@@ -437,6 +437,6 @@ final class RunningNode implements AutoCloseable {
   }
 
   boolean isWipePending() {
-    return WipeMark.pending(store.reads());
+    return erasures.report().heldBy().contains("views") || WipeMark.pending(store.reads());
   }
 }

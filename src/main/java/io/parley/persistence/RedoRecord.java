@@ -168,6 +168,7 @@ final class RedoRecord {
             });
       }
       all(rows.deleted(), key -> bytes(key.bytes()));
+      out.writeBoolean(rows.erases());
     }
 
     private void entry(Entry entry) throws IOException {
@@ -250,7 +251,13 @@ final class RedoRecord {
       }
       if (form > FORM_WITHOUT_VIEWS) {
         attachments.addAll(
-            all(() -> new RowChanges(all(this::viewRow), all(this::viewRow), all(this::viewKey))));
+            all(
+                () ->
+                    new RowChanges(
+                        all(this::viewRow),
+                        all(this::viewRow),
+                        all(this::viewKey),
+                        in.readBoolean())));
       }
       return attachments;
     }

@@ -29,5 +29,8 @@ public final class ViewLimits {
   /** The distinct values that one page of totals can count in one window. */
   public static final int DISTINCT = 250_000;
 
+  /** The entries and sums that one page may read. */
+  public static final int ROWS_READ = 10_000_000;
+
   private ViewLimits() {}
 }

@@ -41,7 +41,6 @@ public final class View {
   private final Indexer.Source source;
   private final @Nullable Served served;
   private final Lock stepping = new ReentrantLock(true);
-  private volatile boolean filled;
   private volatile @Nullable String problem;
 
   /** Where the background work is going. A moving target would let one busy log starve others. */
@@ -100,10 +99,12 @@ public final class View {
     Indexer indexer = served().indexer();
     VersionVector target = source.state().get().version();
     RemovalSet.Erasures erasures = source.removals().get().erasures();
-    boolean complete = catchUp(target, partial && !filled ? Duration.ofSeconds(1) : CATCH_UP);
+    boolean complete =
+        catchUp(target, partial && !indexer.isFilled() ? Duration.ofSeconds(1) : CATCH_UP);
     // A partial result may lack entries, but must not show erased ones.
     if (complete || (partial && indexer.hasApplied(erasures))) {
-      ViewReader reader = indexer.reader().orElseThrow(this::behind);
+      ViewReader reader =
+          indexer.reader(complete ? target : VersionVector.EMPTY).orElseThrow(this::behind);
       T value = query.apply(reader);
       if (reader.isCurrent()) {
         return new Result<>(value, !complete);
@@ -152,7 +153,6 @@ public final class View {
     }
     try {
       Indexer.Step step = served.indexer().step(target);
-      filled |= step == Indexer.Step.DONE;
       problem = null;
       return step;
     } catch (RuntimeException e) {
@@ -166,7 +166,7 @@ public final class View {
   private void failed(RuntimeException e) {
     String cause = e.getMessage() == null ? e.toString() : e.getMessage();
     if (problem == null) {
-      // A node that is joining or stopping takes no commit, which is no fault.
+      // A node that is stopping takes no commit, and readiness reports a failing store.
       LOG.log(
           e instanceof ReplicationException
               ? System.Logger.Level.DEBUG
@@ -203,7 +203,10 @@ public final class View {
     long all = VersionVector.EMPTY.lacks(log);
     long lag = served == null ? all : served.indexer().cursor().lacks(log);
     String failure = problem;
-    ViewStatus.State working = filled ? ViewStatus.State.READY : ViewStatus.State.FILLING;
+    ViewStatus.State working =
+        served != null && served.indexer().isFilled()
+            ? ViewStatus.State.READY
+            : ViewStatus.State.FILLING;
     return new ViewStatus(
         failure == null ? working : ViewStatus.State.FAILING,
         lag,

@@ -2,6 +2,7 @@ package io.parley.node.view;
 
 import io.parley.concurrent.CachedCells;
 import io.parley.node.state.WholeLog;
+import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
 import io.parley.node.writer.Writes;
 import io.parley.replica.Changes;
@@ -79,13 +80,14 @@ public final class Views {
     try {
       return writer
           .submit(
-              batch -> {
-                if (generation.getAsLong() != readIn) {
-                  return false;
-                }
-                batch.attach(changes);
-                return true;
-              },
+              Operation.local(
+                  batch -> {
+                    if (generation.getAsLong() != readIn) {
+                      return false;
+                    }
+                    batch.attach(changes);
+                    return true;
+                  }),
               changes.weight())
           .join();
     } catch (CompletionException e) {

@@ -201,10 +201,11 @@ public final class GroupCommit {
                 gossip.duplicate()
                     ? duplicateId(batch.current().node())
                     : notJoined(gossip.incompatible()));
-    if (unable.isPresent()) {
+    boolean replicated = !write.operation().isLocal();
+    if (replicated && unable.isPresent()) {
       return write.failing(new ReplicationException(unable.get()));
     }
-    if (status.get().hasNoRoomFor(batch.current())) {
+    if (replicated && status.get().hasNoRoomFor(batch.current())) {
       return write.failing(new LimitReachedException(NO_ROOM));
     }
     try {

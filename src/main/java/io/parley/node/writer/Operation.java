@@ -16,6 +16,26 @@ public interface Operation<T> {
     return List.of();
   }
 
+  /** Whether it only attaches records, and so may run at a node that accepts no writes. */
+  default boolean isLocal() {
+    return false;
+  }
+
+  /** Makes an operation {@link #isLocal}. */
+  static <T> Operation<T> local(Operation<T> operation) {
+    return new Operation<>() {
+      @Override
+      public T stage(WriteBatch batch) {
+        return operation.stage(batch);
+      }
+
+      @Override
+      public boolean isLocal() {
+        return true;
+      }
+    };
+  }
+
   /** The operation with these {@link #identities}. */
   static <T> Operation<T> appending(List<Hash> identities, Operation<T> operation) {
     if (identities.isEmpty()) {

@@ -31,7 +31,8 @@ public record PostgresDatabase(
       "select relname from pg_class where reloptions is null and pg_has_role(relowner, 'usage')"
           + " and relnamespace = quote_ident(current_schema())::regnamespace and relname in"
           + " ('parley_entry', 'parley_entry_key', 'parley_identity', 'parley_stream_run',"
-          + " 'parley_tile', 'parley_cell', 'parley_idempotent_answer', 'parley_cut_identity')";
+          + " 'parley_tile', 'parley_cell', 'parley_idempotent_answer', 'parley_cut_identity',"
+          + " 'parley_view_row')";
 
   /**
    * By default, autovacuum waits for a fifth of a table to die, and is throttled below our rate.

@@ -1,9 +1,9 @@
 package io.parley.view.index;
 
 import io.parley.view.index.SortedRows.Row;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -32,7 +32,7 @@ public final class Directory {
   private final Committer committer;
 
   /** The builds that may be written, and the generation in which they were opened. */
-  private final Set<Keys> opened = new HashSet<>();
+  private final Set<Keys> opened = ConcurrentHashMap.newKeySet();
 
   private long openedIn = -1;
 
@@ -96,8 +96,8 @@ public final class Directory {
     draft.insert(GARBAGE.plus(keys.all()), new byte[0]);
   }
 
-  /** Whether a build's rows are still whole. */
-  synchronized boolean isOpen(Keys keys) {
+  /** Whether a build's rows are still whole. It does not wait for a commit. */
+  boolean isOpen(Keys keys) {
     return opened.contains(keys);
   }
 

@@ -20,6 +20,7 @@ final class Draft {
 
   private final SortedRows rows;
   private final Map<Key, Slot> slots = new HashMap<>();
+  private boolean erases;
 
   Draft(SortedRows rows) {
     this.rows = rows;
@@ -63,6 +64,11 @@ final class Draft {
     change(key, null, true);
   }
 
+  /** See {@link RowChanges#erases}. */
+  void erases() {
+    erases = true;
+  }
+
   private void change(Key key, byte @Nullable [] content, boolean storedIfUnknown) {
     Slot slot = slots.get(key);
     if (slot == null) {
@@ -76,7 +82,8 @@ final class Draft {
 
   /** In the order of the keys, so that a database visits each page once. */
   RowChanges changes() {
-    RowChanges changes = new RowChanges(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    RowChanges changes =
+        new RowChanges(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), erases);
     new TreeMap<>(slots)
         .forEach(
             (key, slot) -> {

@@ -7,6 +7,7 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.LogIndex;
 import io.parley.replica.ReplicaState;
 import io.parley.view.EntryReader;
+import io.parley.view.Reading;
 import io.parley.view.ViewDefinition;
 import io.parley.view.index.RemovalSet.Erasures;
 import io.parley.view.index.SortedRows.Row;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -29,7 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Indexer {
   /** The writer commits a step, so this limits how long appends wait for it. */
-  private static final int STEP_ROWS = 1024;
+  private static final int STEP_ROWS = 8192;
+
+  private static final int PAGE_ENTRIES = 1024;
 
   private static final long STEP_BYTES = 1 << 20;
 
@@ -83,6 +87,7 @@ public final class Indexer {
   private final Source source;
   private volatile @Nullable Build build;
   private volatile Erasures applied = Erasures.NONE;
+  private volatile @Nullable Keys filled;
   private volatile boolean retired;
   private boolean doubtful;
 
@@ -137,7 +142,7 @@ public final class Indexer {
             .fixed(defined)
             .fixed(view.zone().getRules().hashCode())
             .natural(rows.rewrites())
-            .natural(erasures.narrowed)
+            .fixed(erasures.narrowed)
             .toHash(Keys.LONG_HASH);
     Keys keys = source.directory().open(name, fingerprint, generation, () -> retired);
     if (keys == null) {
@@ -171,7 +176,12 @@ public final class Indexer {
   private Step remove(Build now) {
     Draft draft = new Draft(source.rows());
     RowWriter writer = new RowWriter(view, now.keys, draft);
-    writer.remove(now.removals.next(now.counts.keySet(), STEP_ROWS));
+    boolean erasing = now.removals.isErasing();
+    Set<Key> positions = now.removals.next(now.counts.keySet(), STEP_ROWS);
+    writer.remove(positions);
+    if (erasing && !positions.isEmpty()) {
+      draft.erases();
+    }
     commit(now, draft, writer, now.cursor);
     return Step.MORE;
   }
@@ -191,13 +201,12 @@ public final class Indexer {
       if (rowsLeft <= 0 || bytesLeft <= 0) {
         break;
       }
-      long upTo = state.version(origin);
+      int max = Math.min(PAGE_ENTRIES, rowsLeft--);
       List<Entry> page =
-          source.log().search(filter, origin, start.get(origin), upTo, rowsLeft, bytesLeft);
+          source.log().search(filter, origin, start.get(origin), end.get(origin), max, bytesLeft);
       if (page.isEmpty()) {
-        passed.put(origin, upTo);
+        passed.put(origin, end.get(origin));
       }
-      rowsLeft -= Math.max(1, page.size());
       for (Entry entry : page) {
         if (!entry.hasBody()
             && filter.matches(entry)
@@ -207,8 +216,14 @@ public final class Indexer {
         }
         passed.put(origin, entry.version());
         bytesLeft -= entry.weight();
-        if (entry.hasBody() && !removals.covers(entry)) {
-          reader.read(entry).ifPresent(reading -> added.add(RowWriter.Added.of(entry, reading)));
+        Reading reading =
+            entry.hasBody() && !removals.covers(entry) ? reader.read(entry).orElse(null) : null;
+        if (reading != null) {
+          added.add(RowWriter.Added.of(entry, reading));
+          rowsLeft -= RowWriter.rowsOf(reading);
+        }
+        if (rowsLeft <= 0) {
+          break;
         }
       }
     }
@@ -222,6 +237,7 @@ public final class Indexer {
       commit(now, draft, writer, cursor);
     }
     if (now.cursor.covers(end)) {
+      filled = now.keys;
       return Step.DONE;
     }
     return waiting && passed.isEmpty() ? Step.WAITING : Step.MORE;
@@ -277,9 +293,16 @@ public final class Indexer {
             .reduce(Counts.NONE, Counts::plus);
   }
 
-  /** Reads the current build; empty before the first step. */
-  public Optional<ViewReader> reader() {
+  /** Whether the current build has ever reached the end of the log since the node's start. */
+  public boolean isFilled() {
+    Build now = build;
+    return now != null && now.keys.equals(filled);
+  }
+
+  /** Reads the current build; empty unless that has read the log this far. */
+  public Optional<ViewReader> reader(VersionVector reached) {
     return Optional.ofNullable(build)
+        .filter(now -> now.cursor.covers(reached.minimum(source.state().get().version())))
         .map(now -> new ViewReader(view, now.keys, source.rows(), source.directory()));
   }
 }

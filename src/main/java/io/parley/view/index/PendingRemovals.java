@@ -20,14 +20,21 @@ import org.jspecify.annotations.Nullable;
  * replace it after a failure.
  */
 final class PendingRemovals {
+  private static final int CHUNK = 64;
+
+  /** What a chunk counts as, even if it has nothing to remove. */
+  private static final int QUERY_ROWS = 16;
+
   private final SortedRows rows;
   private final Keys keys;
   private final Deque<ErasureCell> erasures = new ArrayDeque<>();
   private final Deque<Map.Entry<Part, ExpiryCell>> expiries = new ArrayDeque<>();
   private RemovalSet taken;
 
-  /** Where the first erasure goes on. Earlier postings of its key are of rows that stay. */
-  private @Nullable Key resume;
+  /** Where the first erasure and the first expiry go on. */
+  private @Nullable Key erasing;
+
+  private @Nullable Key expiring;
 
   /**
    * @param applied the erasures that cover no row
@@ -64,16 +71,24 @@ final class PendingRemovals {
     }
   }
 
-  /** The positions of the next rows to remove, after reading about {@code max} rows. */
+  boolean isErasing() {
+    return !erasures.isEmpty();
+  }
+
+  /** The positions of the next entries to remove, which have about {@code max} stored rows. */
   Set<Key> next(Set<Part> parts, int max) {
     Set<Key> found = new LinkedHashSet<>();
-    for (int left = max; left > 0 && !isEmpty(); left--) {
-      left -= erasures.isEmpty() ? expire(found, left) : erase(found, parts, left);
+    for (int left = max; left > 0 && !isEmpty(); left -= QUERY_ROWS) {
+      List<ViewRow> covered = isErasing() ? erase(parts) : expire();
+      for (ViewRow row : covered) {
+        found.add(row.position());
+        left -= RowWriter.rowsOf(row.reading());
+      }
     }
     return found;
   }
 
-  private int erase(Set<Key> found, Set<Part> parts, int max) {
+  private List<ViewRow> erase(Set<Part> parts) {
     ErasureCell erasure = erasures.getFirst();
     EntryRef entry = erasure.entry();
     List<Key> positions;
@@ -84,44 +99,40 @@ final class PendingRemovals {
               .map(part -> keys.ref(part, entry.version()))
               .toList();
       positions = contents(rows.get(refs));
-      resume = null;
     } else {
       Key term = keys.keyed(erasure.target());
-      List<Row> postings = rows.range(resume == null ? term : resume, term.end(), max);
+      List<Row> postings = rows.range(erasing == null ? term : erasing, term.end(), CHUNK);
       positions = postings.stream().map(row -> row.key().without(term)).toList();
-      resume = postings.size() < max ? null : postings.get(max - 1).key().next();
+      erasing = postings.size() < CHUNK ? null : postings.get(CHUNK - 1).key().next();
     }
-    if (resume == null) {
+    if (erasing == null) {
       erasures.removeFirst();
     }
-    collect(positions, row -> row.isErasedBy(erasure), found);
-    return positions.size();
+    return read(positions, row -> row.isErasedBy(erasure));
   }
 
-  private int expire(Set<Key> found, int max) {
+  private List<ViewRow> expire() {
     Part part = expiries.getFirst().getKey();
     ExpiryCell expiry = expiries.getFirst().getValue();
-    List<Row> refs = rows.range(keys.refs(part), keys.ref(part, expiry.upTo().version() + 1), max);
+    Key end = keys.ref(part, expiry.upTo().version() + 1);
+    List<Row> refs = rows.range(expiring == null ? keys.refs(part) : expiring, end, CHUNK);
+    List<ViewRow> covered = read(contents(refs), row -> expiry.covers(row.stamp()));
     // Timestamps grow with versions, so no row is covered after one that is not.
-    if (collect(contents(refs), row -> expiry.covers(row.stamp()), found) < max) {
+    expiring = covered.size() < CHUNK ? null : refs.get(CHUNK - 1).key().next();
+    if (expiring == null) {
       expiries.removeFirst();
     }
-    return refs.size();
+    return covered;
   }
 
   private static List<Key> contents(List<Row> refs) {
     return refs.stream().map(row -> new Key(row.content())).toList();
   }
 
-  /** Returns how many of these rows are covered. */
-  private int collect(List<Key> positions, Predicate<ViewRow> covered, Set<Key> found) {
-    List<Key> matches =
-        rows.get(positions.stream().map(keys.rows()::plus).toList()).stream()
-            .map(row -> ViewRow.decode(row.content()))
-            .filter(covered)
-            .map(ViewRow::position)
-            .toList();
-    found.addAll(matches);
-    return matches.size();
+  private List<ViewRow> read(List<Key> positions, Predicate<ViewRow> covered) {
+    return rows.get(positions.stream().map(keys.rows()::plus).toList()).stream()
+        .map(row -> ViewRow.decode(row.content()))
+        .filter(covered)
+        .toList();
   }
 }

@@ -29,7 +29,7 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
     private final Map<String, List<ErasureCell>> byName;
     final long hash;
 
-    /** Each of these can bring bodies back. */
+    /** A hash of the narrowed ones, each of which can bring bodies back. */
     final long narrowed;
 
     public Erasures(List<ErasureCell> all) {
@@ -37,7 +37,8 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
       this.stamps = all.stream().map(ErasureCell::stamp).collect(Collectors.toSet());
       this.byName = all.stream().collect(Collectors.groupingBy(ErasureCell::name));
       this.hash = stamps.stream().mapToLong(Erasures::hash).sum();
-      this.narrowed = all.stream().filter(ErasureCell::narrowed).count();
+      this.narrowed =
+          all.stream().filter(ErasureCell::narrowed).mapToLong(one -> hash(one.stamp())).sum();
     }
 
     private static long hash(Stamp stamp) {

@@ -4,8 +4,12 @@ import io.parley.replica.Attachment;
 import io.parley.view.index.SortedRows.Row;
 import java.util.List;
 
-/** What one commit changes in the {@link SortedRows}. No key occurs twice. */
-public record RowChanges(List<Row> inserted, List<Row> updated, List<Key> deleted)
+/**
+ * What one commit changes in the {@link SortedRows}. No key occurs twice.
+ *
+ * @param erases whether it removes erased data, so that the database's files need a wipe
+ */
+public record RowChanges(List<Row> inserted, List<Row> updated, List<Key> deleted, boolean erases)
     implements Attachment {
 
   /** A commit has only one, because each builds on the rows that the last one left. */

@@ -46,6 +46,11 @@ final class RowWriter {
     this.draft = draft;
   }
 
+  /** At most about how many stored rows change with one entry. */
+  static int rowsOf(Reading reading) {
+    return 7 + reading.fields().stream().mapToInt(List::size).sum();
+  }
+
   void add(List<Added> added) {
     draft.load(identities(added.stream().map(Added::row)));
     for (Added one : added) {

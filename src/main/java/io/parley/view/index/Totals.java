@@ -131,10 +131,15 @@ final class Totals {
   }
 
   private OptionalLong firstWindow(Grain grain, long from, long to) {
-    work += WORK_OF_A_QUERY;
+    count(0);
     return reader.rows.range(keys.cells(grain, from), keys.cells(grain, to), 1).stream()
         .mapToLong(row -> startOf(grain, row))
         .findFirst();
+  }
+
+  private void count(int rowsOfQuery) {
+    work += WORK_OF_A_QUERY + rowsOfQuery;
+    ViewReader.requireWithinLimit(work);
   }
 
   private long startOf(Grain grain, Row cell) {
@@ -196,7 +201,7 @@ final class Totals {
   private void forEach(Key from, Key to, Consumer<Row> action) {
     for (Key at = from; ; ) {
       List<Row> chunk = reader.rows.range(at, to, CHUNK);
-      work += WORK_OF_A_QUERY + chunk.size();
+      count(chunk.size());
       chunk.forEach(action);
       if (chunk.size() < CHUNK) {
         return;
@@ -225,7 +230,7 @@ final class Totals {
     RowScan scan = new RowScan(reader.rows, keys, terms, Keys.before(to), Keys.before(from));
     while (scan.hasMore()) {
       List<ViewRow> chunk = scan.next(CHUNK);
-      work += WORK_OF_A_QUERY + chunk.size();
+      count(chunk.size());
       for (ViewRow row : chunk) {
         if (ViewReader.counts(selection, row) && wanted.test(row)) {
           groups.add(row);

@@ -103,6 +103,7 @@ public final class ViewReader {
     List<ViewRow> found = new ArrayList<>();
     int chunk = Math.min(limit + 1, MAX_CHUNK);
     for (long examined = 0; scan.hasMore(); examined += chunk) {
+      requireWithinLimit(examined);
       for (ViewRow row : scan.next(chunk)) {
         if (wanted.test(row)) {
           if (found.size() == limit) {
@@ -118,6 +119,14 @@ public final class ViewReader {
       chunk = Math.min(2 * chunk, MAX_CHUNK);
     }
     return new ResultPage<>(found, null);
+  }
+
+  static void requireWithinLimit(long rowsRead) {
+    if (rowsRead > ViewLimits.ROWS_READ) {
+      throw new InvalidInputException(
+          "The query reads more than %s rows, which is the limit. Narrow it with from and to"
+              .formatted(ViewLimits.ROWS_READ));
+    }
   }
 
   static String token(byte[] bytes) {

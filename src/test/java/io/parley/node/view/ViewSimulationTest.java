@@ -102,11 +102,11 @@ class ViewSimulationTest {
 
   private void retain(ViewNode node) {
     RetentionLimits limits = new RetentionLimits(0, 60 + random.nextInt(100), 0);
-    node.write(
-        node.data
-            .retention()
-            .changing(
-                "use.a", old -> new StreamPolicy("use.a", limits, RetentionLimits.NONE, true)));
+    node.local.write(
+        batch -> {
+          new StreamPolicy("use.a", limits, RetentionLimits.NONE, true).write(batch);
+          return true;
+        });
   }
 
   private static void advance(ViewNode node) {

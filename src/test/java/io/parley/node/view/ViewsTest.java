@@ -2,6 +2,7 @@ package io.parley.node.view;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,6 +17,7 @@ import io.parley.replica.StreamPattern;
 import io.parley.view.query.Total;
 import io.parley.view.query.TotalsQuery;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ViewsTest {
@@ -130,6 +132,37 @@ class ViewsTest {
     assertEquals(List.of(List.of("new")), values(""));
     assertFalse(node.stores("old"));
     assertThrows(ViewBehindException.class, () -> first.read(true, reader -> 0));
+  }
+
+  @Test
+  void eachNarrowingOfAnErasureBeginsABuildBecauseBodiesMayReturn() {
+    node.define("v", LATEST);
+    node.append("s.a", "bob", null, "{'v':1}");
+    erase("ann");
+    for (String spared : List.of("s.x", "s.y")) {
+      node.finishViews();
+      var before = node.storedRows().get(0).key();
+      ErasureCell present = node.data.retention().erasures().get(0);
+      node.local.write(batch -> batch.write(stamp -> present.sparing(List.of(spared), stamp)));
+      assertEquals(List.of(List.of("1")), values(""));
+      assertNotEquals(before, node.storedRows().get(0).key());
+    }
+  }
+
+  @Test
+  void i8AStepTakesFewerEntriesIfEachHasManyRows() {
+    node.define("v", LATEST);
+    String wide = IntStream.range(0, 256).boxed().toList().toString();
+    for (int i = 0; i < 100; i++) {
+      node.append("s.a", "ann", null, "{'v':1,'f':" + wide + "}");
+    }
+    assertTrue(node.views.advance());
+    assertTrue(node.storedRows().size() < 10_000);
+    node.finishViews();
+    int all = node.storedRows().size();
+    erase("ann");
+    assertTrue(node.views.advance());
+    assertTrue(all - node.storedRows().size() < 20_000);
   }
 
   @Test
