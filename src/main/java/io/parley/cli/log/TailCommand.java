@@ -7,6 +7,10 @@ import io.parley.cli.remote.NodeCommand;
 import io.parley.cli.support.Backoff;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
+import io.parley.cli.support.OutputFile;
+import io.parley.cli.support.OutputOptions;
+import io.parley.cli.support.ProgressBar;
+import io.parley.cli.view.CsvDownload;
 import io.parley.text.internal.DurationText;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
@@ -19,9 +23,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -85,6 +91,19 @@ public final class TailCommand extends NodeCommand {
   @Option(names = "--raw", description = "Print only payloads, and leave out entries without one.")
   boolean raw;
 
+  @Option(
+      names = "--csv",
+      description = "Print CSV of all entries, or of those that --from or --after selects.")
+  boolean csv;
+
+  @Option(
+      names = "--separator",
+      paramLabel = "NAME",
+      description = "For CSV: comma, tab, or semicolon.")
+  @Nullable String separator;
+
+  @Mixin OutputOptions output = new OutputOptions();
+
   private @Nullable CursorFile saved;
   private @Nullable OutputPipe pipe;
 
@@ -100,6 +119,10 @@ public final class TailCommand extends NodeCommand {
     Selection selection =
         new Selection(
             streams, Objects.requireNonNullElse(key, ""), api().user(), time("--from", from));
+    if (csv) {
+      download(selection.query() + before(end));
+      return Exit.OK;
+    }
     String cursor = after;
     if (cursorFile != null) {
       saved = new CursorFile(cursorFile, terminal());
@@ -127,6 +150,23 @@ public final class TailCommand extends NodeCommand {
     }
     printFeed(cursor, selection, end, printer);
     return Exit.OK;
+  }
+
+  private void download(String filter) {
+    String path =
+        "/log/feed?separator="
+            + Api.encode(Objects.requireNonNullElse(separator, "comma"))
+            + filter
+            + (after == null ? "" : "&after=" + Api.encode(after));
+    CsvDownload download = new CsvDownload(api(), path);
+    Optional<OutputFile> file = output.file();
+    if (file.isEmpty()) {
+      download.print(terminal());
+      return;
+    }
+    try (ProgressBar bar = progress("downloading", ProgressBar.UNKNOWN)) {
+      download.save(file.get(), bar);
+    }
   }
 
   private void printFeed(
@@ -165,6 +205,13 @@ public final class TailCommand extends NodeCommand {
   private void checkArguments() {
     if (Collections.frequency(List.of(last != null, fromBeginning, after != null), true) > 1) {
       throw CommandException.usage("give only one of --lines, --from-beginning and --after");
+    }
+    if (csv && (raw || wantsJson() || follow || last != null || cursorFile != null)) {
+      throw CommandException.usage(
+          "--csv takes no --raw, --json, --follow, --lines or --cursor-file");
+    }
+    if (!csv && (separator != null || output.path != null)) {
+      throw CommandException.usage("--separator and --output need --csv");
     }
     if (raw && wantsJson()) {
       throw CommandException.usage("give either --raw or --json");

@@ -10,22 +10,39 @@ import io.parley.cli.support.Terminal;
 import java.net.http.HttpResponse;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Fetches the whole result of a query as the node's CSV.
- *
- * @param path with the query
- */
-record CsvDownload(Api api, Filling filling, String path) {
+/** Fetches the whole result of a query as the node's CSV. */
+public final class CsvDownload {
   private static final String CSV = "text/csv";
 
-  /** Starts again after a broken transfer. */
-  void save(OutputFile file, ProgressBar bar) {
-    file.save(part -> filling.await(() -> file.write(part, bar, this::transfer)));
+  private final Api api;
+  private final @Nullable Filling filling;
+  private final String path;
+
+  /** {@code path} has the query. */
+  public CsvDownload(Api api, String path) {
+    this(api, null, path);
   }
 
-  void print(Terminal terminal) {
-    filling.await(() -> printOnce(new CsvPrinter(terminal)));
+  CsvDownload(Api api, @Nullable Filling filling, String path) {
+    this.api = api;
+    this.filling = filling;
+    this.path = path;
+  }
+
+  /** Starts again after a broken transfer. */
+  public void save(OutputFile file, ProgressBar bar) {
+    file.save(part -> retrying(() -> file.write(part, bar, this::transfer)));
+  }
+
+  public void print(Terminal terminal) {
+    retrying(() -> printOnce(new CsvPrinter(terminal)));
+  }
+
+  private <T> T retrying(Supplier<T> attempt) {
+    return filling == null ? api.retrying(attempt) : filling.await(attempt);
   }
 
   private HttpResponse<Void> printOnce(CsvPrinter printer) {
