@@ -1326,7 +1326,7 @@ paths:
       operationId: removeStream
       tags: [streams]
       summary: Remove a stream that has no entries left, and its policy
-      description: Needs `parley-admin`, and is audited. The stream then counts towards no limit, and the next entry creates it again. The response is 409 if it has entries, forbids erasure or is `default`, and 503 while a registered peer is too old for this. For a pattern, it deletes the pattern's limits, and the body is a PatternPolicy.
+      description: Needs `parley-admin`, and is audited. The stream then counts towards no limit, and the next entry creates it again. The response is 409 if it has entries, forbids erasure, would inherit lower limits or is `default`, and 503 while a registered peer is too old for this. For a pattern, it deletes the pattern's limits, and the body is a PatternPolicy.
       parameters:
       - $ref: '#/components/parameters/streamOrPattern'
       - {name: confirm, in: query, description: 'For a pattern: accepts that another pattern then drops entries at once', schema: {type: boolean}}
@@ -6290,6 +6290,7 @@ components:
         bytes: {type: integer, format: int64, description: 'With `confirmation-required`: the size of their payloads'}
         exact: {type: boolean, description: 'With `confirmation-required`: false if the numbers are lower bounds'}
         archived: {type: integer, format: int64, description: 'With `confirmation-required`: at most this many archived entries would be dropped'}
+        patterns: {type: array, items: {type: string}, description: 'With `confirmation-required` for a new pattern: those whose higher limits it would override with inherited ones'}
         streams: {type: array, items: {type: string}, description: 'With `confirmation-required` for a pattern: the first 20 streams that would lose entries'}
         entry: {$ref: '#/components/schemas/Entry'}
         firstSequence: {type: integer, format: int64, description: 'With `expired`, below the cut: the first entry that this node has of the log'}
@@ -6598,7 +6599,8 @@ components:
         reason: {$ref: '#/components/schemas/ErasureReason'}
         entries: {type: integer, format: int64, description: The entries that this request erased at this node}
         more: {type: boolean, description: Whether this node erases more in the background}
-        skippedStreams: {type: array, items: {$ref: '#/components/schemas/StreamOrPattern'}, description: Those that forbid erasure}
+        skippedStreams: {type: array, items: {$ref: '#/components/schemas/StreamName'}, description: Those that forbid erasure}
+        skippedPatterns: {type: array, items: {$ref: '#/components/schemas/StreamOrPattern'}, description: 'The patterns that forbid erasure, if there are any'}
     Erasure:
       type: object
       description: Of one entry (`ref`, `origin` and, until it is cut, `sequence` and `stream`), or of a key (`keyHash`, optionally `stream`)
@@ -6610,7 +6612,8 @@ components:
         sequence: {type: integer, format: int64}
         ref: {type: string, description: Opaque}
         keyHash: {$ref: '#/components/schemas/Hash'}
-        skippedStreams: {type: array, items: {$ref: '#/components/schemas/StreamOrPattern'}, description: 'Of an imported erasure: the streams that it leaves alone because they forbid erasure'}
+        skippedStreams: {type: array, items: {$ref: '#/components/schemas/StreamName'}, description: 'Of an imported erasure: the streams that it leaves alone because they forbid erasure'}
+        skippedPatterns: {type: array, items: {$ref: '#/components/schemas/StreamOrPattern'}, description: The same for patterns}
         stream: {$ref: '#/components/schemas/StreamName'}
         time: {$ref: '#/components/schemas/Time'}
         reason: {$ref: '#/components/schemas/ErasureReason'}
@@ -7273,9 +7276,17 @@ components:
       description: What an import has not applied to a stream that forbids erasure
       required: [stream, skippedErasures, skippedPolicy]
       properties:
-        stream: {$ref: '#/components/schemas/StreamOrPattern'}
+        stream: {$ref: '#/components/schemas/StreamName'}
         skippedErasures: {type: integer, format: int64, description: Whether or not the stream has their keys}
         skippedPolicy: {type: boolean, description: Whether the stream kept its policy in place of a stricter one}
+    LockedPattern:
+      type: object
+      description: As a LockedStream, for all streams that match a pattern
+      required: [pattern, skippedErasures, skippedPolicy]
+      properties:
+        pattern: {$ref: '#/components/schemas/StreamOrPattern'}
+        skippedErasures: {type: integer, format: int64}
+        skippedPolicy: {type: boolean}
     ImportResult:
       type: object
       required: [node, bytes, entries, cells, states, skipped, removed, unsignedEntries, archivedEntries, missingStates, cursor]
@@ -7288,6 +7299,7 @@ components:
         skipped: {type: integer, format: int64, description: Entries and cells that were here already}
         removed: {type: integer, format: int64, description: Values that the exporting node had deleted}
         lockedStreams: {type: array, items: {$ref: '#/components/schemas/LockedStream'}}
+        lockedPatterns: {type: array, items: {$ref: '#/components/schemas/LockedPattern'}}
         unsignedEntries: {type: integer, format: int64, description: New entries that no head by their writer's key covered}
         archivedEntries: {type: integer, format: int64, description: Entries that need the exporting cluster's archive}
         missingStates: {type: integer, format: int64, description: States whose bytes the exporting node did not have}

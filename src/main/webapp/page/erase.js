@@ -7,7 +7,7 @@ import {button, checkbox, facts, field, input, originName} from './ui.js';
 
 /** @import {Absence, Row} from './entry.js' */
 /** @import {View} from './view.js' */
-/** @typedef {Absence & {entries: number, more: boolean, skippedStreams: string[]}} Result */
+/** @typedef {Absence & {entries: number, more: boolean, skippedStreams: string[], skippedPatterns?: string[]}} Result */
 /** @typedef {(covers: (row: Row) => boolean, erased: Absence) => void} OnErased */
 
 const confirmation = () => [
@@ -47,14 +47,15 @@ export function eraseKeyButton(view, initial, onErased) {
       const stream = String(form.get('stream')).trim() || undefined;
       /** @type {Result} */
       const result = await send('POST', 'log/erasures', {key, stream, reason: String(form.get('reason')).trim()});
-      const {entries, more, skippedStreams} = result;
+      const {entries, more, skippedStreams, skippedPatterns = []} = result;
+      const skipped = [...skippedPatterns, ...skippedStreams];
       onErased(row => row.key === key && row.timestamp < result.time && (!stream || row.stream === stream) && !skippedStreams.includes(row.stream), result);
       const sentences = [
         `Erased ${count(entries, 'entry', 'entries')} on ${view.user.node}.`,
         more && 'The rest follows in the background.',
-        skippedStreams.length > 0 && `Skipped streams that forbid erasure: ${skippedStreams.join(', ')}.`,
+        skipped.length > 0 && `Skipped streams that forbid erasure: ${skipped.join(', ')}.`,
       ];
-      view.toast(entries === 0 || skippedStreams.length > 0 ? 'warning' : 'good', sentences.filter(Boolean).join(' '));
+      view.toast(entries === 0 || skipped.length > 0 ? 'warning' : 'good', sentences.filter(Boolean).join(' '));
     });
   }
   return view.user.may('parley-admin') && button('Erase by key', open, {class: 'danger'});

@@ -151,11 +151,16 @@ export async function changePolicy(view, method, name, patch) {
     if (!(failure instanceof Refusal) || failure.problem.type !== 'urn:parley:problem:confirmation-required') {
       throw failure;
     }
-    const {entries, bytes, exact, archived, streams} = failure.problem;
+    const {entries, bytes, exact, archived, streams, patterns} = failure.problem;
+    if (patterns) {
+      await view.confirm('Lower limits', notice('warning', `${name} copies the limits of a wider pattern, and they override the higher ones of ${patterns.join(', ')}.`));
+    }
     const effect = `This drops ${exact === false ? 'at least ' : ''}${count(entries, 'entry', 'entries')} (${size(bytes)}) of ${name}.`;
     const cold = archived > 0 ? ` It drops up to ${count(archived, 'archived entry', 'archived entries')}.` : '';
     const affected = streams ? `They are in streams such as ${streams.join(', ')}. ` : '';
-    await view.confirm('Drop entries', warning(effect + cold, `${affected}That is the count on ${view.user.node}; all nodes drop them.`));
+    if (!patterns || streams.length > 0) {
+      await view.confirm('Drop entries', warning(effect + cold, `${affected}That is the count on ${view.user.node}; all nodes drop them.`));
+    }
     await send(method, `${where}?confirm=true`, patch);
   }
 }

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Applies a stream's retention to its archived and local entries together. */
@@ -33,7 +34,13 @@ final class ArchiveRetention {
     run.each(
         List.copyOf(run.tallies.keySet()),
         part -> run.tallies.put(part, withoutExpired(run, part)));
-    run.each(run.input.policies(), policy -> plan(run, policy));
+    Map<String, List<Part>> parts =
+        run.tallies.keySet().stream()
+            .filter(part -> !run.tally(part).isEmpty())
+            .collect(Collectors.groupingBy(Part::stream));
+    run.each(
+        run.input.policies(),
+        policy -> plan(run, policy, parts.getOrDefault(policy.name(), List.of())));
   }
 
   private Tally withoutExpired(Run run, Part part) {
@@ -80,17 +87,13 @@ final class ArchiveRetention {
         .iterator();
   }
 
-  private void plan(Run run, RetentionCell policy) {
+  private void plan(Run run, RetentionCell policy, List<Part> parts) {
     String stream = policy.name();
     List<RetentionLimits> limits = List.of(policy.retention(), policy.hardLimit());
     if (limits.stream().allMatch(RetentionLimits.NONE::equals)
         || run.input.busy().contains(stream)) {
       return;
     }
-    List<Part> parts =
-        run.tallies.keySet().stream()
-            .filter(part -> part.stream().equals(stream) && !run.tally(part).isEmpty())
-            .toList();
     if (parts.isEmpty() || !parts.stream().allMatch(part -> isCountedOnce(run, part))) {
       return;
     }

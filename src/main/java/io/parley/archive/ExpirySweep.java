@@ -81,11 +81,9 @@ final class ExpirySweep {
     BodiesSwept last = sweptBodies.get(part);
     boolean archived =
         now.uploaded() > 0
-            || run.input.policies().stream()
-                .anyMatch(
-                    one ->
-                        one.name().equals(part.stream())
-                            && !one.archive().equals(RetentionLimits.NONE));
+            || run.policy(part.stream())
+                .filter(policy -> !policy.archive().equals(RetentionLimits.NONE))
+                .isPresent();
     if (now.equals(last) || (last != null && !archived)) {
       return;
     }
@@ -191,12 +189,10 @@ final class ExpirySweep {
       if (block.size() < Tile.WIDTH
           || !block.stream()
               .allMatch(
-                  entry ->
-                      now.expiries().stream()
-                          .anyMatch(
-                              one ->
-                                  one.name().equals(entry.stream())
-                                      && one.covers(entry.stamp())))) {
+                  entry -> {
+                    ExpiryCell expiry = run.expiries.get(new Part(origin, entry.stream()));
+                    return expiry != null && expiry.covers(entry.stamp());
+                  })) {
         break;
       }
       start = LogMark.after(WholeLogs.last(block));

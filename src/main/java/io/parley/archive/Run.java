@@ -6,6 +6,7 @@ import io.parley.replica.EntrySummary;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.LocalRecord;
 import io.parley.replica.NamedCell;
+import io.parley.replica.RetentionCell;
 import io.parley.replica.Stamp;
 import io.parley.replica.StoreException;
 import io.parley.retention.ArchiveProgress;
@@ -19,6 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -50,6 +52,7 @@ final class Run {
   boolean more;
 
   private final Map<Part, Tally> committed;
+  private final Map<String, RetentionCell> policies = new HashMap<>();
   private final Map<String, LocalRecord> records = new LinkedHashMap<>();
 
   /** Only the writer sees records that match the input's totals. */
@@ -59,11 +62,16 @@ final class Run {
     this.expiries = removals.expiries();
     removals.archived().forEach((part, cell) -> tallies.put(part, Tally.of(cell)));
     this.committed = new TreeMap<>(tallies);
+    input.policies().forEach(policy -> policies.put(policy.name(), policy));
     input.blocked().forEach(origin -> wanted.put(origin, new HashSet<>()));
   }
 
   boolean isStable(Cell cell) {
     return cell.version() <= input.stable().get(cell.origin());
+  }
+
+  Optional<RetentionCell> policy(String stream) {
+    return Optional.ofNullable(policies.get(stream));
   }
 
   Tally tally(Part part) {

@@ -108,8 +108,7 @@ final class StartMarker {
 
   /** Entries that were lost with the restore may have exceeded any count. */
   private static boolean mayHaveExpired(Run run, Part part) {
-    return run.input.policies().stream()
-        .filter(policy -> policy.name().equals(part.stream()))
+    return run.policy(part.stream()).stream()
         .flatMap(policy -> Stream.of(policy.retention(), policy.hardLimit()))
         .anyMatch(
             limits ->

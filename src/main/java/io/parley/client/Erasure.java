@@ -11,12 +11,25 @@ import java.util.List;
  * @param entries how many payloads that node has dropped at once
  * @param more whether it drops more in the background
  * @param skippedStreams the streams that forbid erasure, and so keep their entries
+ * @param skippedPatterns the patterns that forbid erasure, also in streams that the node lacks
  */
 public record Erasure(
-    Instant time, String reason, long entries, boolean more, List<String> skippedStreams) {
-  /** Copies the list. */
+    Instant time,
+    String reason,
+    long entries,
+    boolean more,
+    List<String> skippedStreams,
+    List<String> skippedPatterns) {
+  /** Copies the lists. */
   public Erasure {
     skippedStreams = List.copyOf(skippedStreams);
+    skippedPatterns = List.copyOf(skippedPatterns);
+  }
+
+  /** An erasure that has skipped no pattern. */
+  public Erasure(
+      Instant time, String reason, long entries, boolean more, List<String> skippedStreams) {
+    this(time, reason, entries, more, skippedStreams, List.of());
   }
 
   static Erasure of(JsonObject erasure) {
@@ -25,6 +38,7 @@ public record Erasure(
         erasure.text("reason"),
         erasure.number("entries"),
         erasure.isTrue("more"),
-        erasure.items("skippedStreams").stream().map(Json::text).toList());
+        erasure.items("skippedStreams").stream().map(Json::text).toList(),
+        erasure.items("skippedPatterns").stream().map(Json::text).toList());
   }
 }

@@ -70,6 +70,14 @@ public final class ExportCheck {
     return header;
   }
 
+  /** The version of a log that the exporting node had at least. */
+  long known(Origin origin) {
+    return header.logs().stream()
+        .filter(log -> log.origin().equals(origin))
+        .mapToLong(Frame.Log::version)
+        .reduce(version.get(origin), Math::max);
+  }
+
   /** An exception at the last frame. */
   ExportException refusal(ExportException.Kind kind, String cause) {
     return new ExportException(kind, frames.start(), cause);

@@ -10,11 +10,12 @@ import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.Policies;
 import io.parley.replica.internal.PolicyRule;
 import io.parley.replica.internal.PolicyWrites;
-import java.util.List;
+import java.util.Comparator;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,50 +44,73 @@ final class LockedPolicies {
    * @param streams the locked streams that this node knows
    */
   Set<String> restore(Set<String> streams) {
-    Policies<RetentionCell, RetentionLimits> after = read();
+    Policies<RetentionCell, RetentionLimits> imported = read();
+    Policies<RetentionCell, RetentionLimits> staged = imported;
+    Set<String> met = intersections(intersections(locked, patterns(before)), patterns(imported));
+    // The widest come first, because restoring one may settle the narrower ones.
+    NavigableSet<String> open =
+        new TreeSet<>(
+            Comparator.comparing((String name) -> !Patterns.hasWildcard(name))
+                .thenComparing(Patterns.BY_SPECIFICITY.reversed()));
+    open.addAll(met);
+    open.addAll(streams);
+    Stream.concat(before.names().stream(), imported.names().stream())
+        .filter(name -> Patterns.anyCovers(locked, name))
+        .forEach(open::add);
     Set<String> restored = new TreeSet<>();
-    for (String name : candidates(after, streams)) {
-      PolicyRule<RetentionLimits> kept = limits(before.rule(name), name);
-      if (isStricter(limits(after.rule(name), name), kept)) {
-        restore(kept, after);
-        restored.add(name);
+    for (String name = open.pollFirst(); name != null; name = open.pollFirst()) {
+      boolean stricter = isStricter(limits(imported, name), limits(before, name));
+      PolicyRule<RetentionLimits> wanted = limits(stricter ? before : imported, name);
+      if (!wanted.equals(limits(staged, name))) {
+        restore(wanted, staged);
+        if (stricter) {
+          restored.add(name);
+        }
         if (Patterns.hasWildcard(name)) {
-          after = read();
+          staged = read();
+          // It may now outrank the patterns that it overlaps.
+          open.addAll(intersections(Set.of(name), met));
+          open.remove(name);
         }
       }
     }
     return restored;
   }
 
-  private void restore(PolicyRule<RetentionLimits> kept, Policies<?, RetentionLimits> after) {
-    String name = kept.name();
+  private void restore(PolicyRule<RetentionLimits> wanted, Policies<?, RetentionLimits> staged) {
+    String name = wanted.name();
     PolicyWrites<RetentionLimits> writes = CellKinds.policyWrites(batch);
-    if (before.own(name) == null && limits(after.ruleIf(name, name, null), name).equals(kept)) {
+    if (before.own(name) == null
+        && limits(staged.ruleIf(name, name, null), name).equals(wanted)
+        && patterns(staged).stream().noneMatch(other -> overlapsPartly(name, other))) {
       writes.delete(name);
     } else {
-      writes.put(kept, false);
+      writes.put(wanted, false);
     }
   }
 
-  /**
-   * Where a lock meets a policy. The widest come first, because restoring one may settle the
-   * narrower ones, and covers future streams too. The streams come last.
-   */
-  private List<String> candidates(Policies<?, ?> after, Set<String> streams) {
-    SortedSet<String> names = new TreeSet<>(before.names());
-    names.addAll(after.names());
-    SortedSet<String> met = new TreeSet<>(Patterns.BY_SPECIFICITY.reversed());
-    met.addAll(streams);
-    for (String lock : locked.stream().filter(Patterns::hasWildcard).toList()) {
-      names.stream()
-          .flatMap(name -> Patterns.intersection(lock, name).stream())
-          .filter(name -> name.length() <= StreamPattern.MAX_CHARS)
-          .forEach(met::add);
-    }
-    return Stream.concat(
-            met.stream().filter(Patterns::hasWildcard),
-            met.stream().filter(name -> !Patterns.hasWildcard(name)))
-        .toList();
+  private static boolean overlapsPartly(String one, String other) {
+    return !Patterns.covers(one, other)
+        && !Patterns.covers(other, one)
+        && Patterns.intersection(one, other).isPresent();
+  }
+
+  /** With {@code **}, which stands for the streams that no pattern matches. */
+  private static Set<String> patterns(Policies<?, ?> policies) {
+    return Stream.concat(Stream.of("**"), policies.names().stream().filter(Patterns::hasWildcard))
+        .collect(Collectors.toSet());
+  }
+
+  private static Set<String> intersections(Set<String> some, Set<String> others) {
+    return some.stream()
+        .flatMap(
+            one -> others.stream().flatMap(other -> Patterns.intersection(one, other).stream()))
+        .filter(name -> name.length() <= StreamPattern.MAX_CHARS)
+        .collect(Collectors.toSet());
+  }
+
+  static PolicyRule<RetentionLimits> limits(Policies<?, RetentionLimits> policies, String name) {
+    return limits(policies.rule(name), name);
   }
 
   private static PolicyRule<RetentionLimits> limits(
@@ -95,8 +119,7 @@ final class LockedPolicies {
     return Objects.requireNonNullElse(rule, new PolicyRule<>(name, none, none, none)).named(name);
   }
 
-  private static boolean isStricter(
-      PolicyRule<RetentionLimits> next, PolicyRule<RetentionLimits> before) {
+  static boolean isStricter(PolicyRule<RetentionLimits> next, PolicyRule<RetentionLimits> before) {
     return isStricter(next.retention(), before.retention())
         || isStricter(next.hardLimit(), before.hardLimit());
   }

@@ -12,7 +12,6 @@ import io.parley.replica.ExpiryCell;
 import io.parley.replica.LogStart;
 import io.parley.replica.NamedCell;
 import io.parley.replica.RefusedException;
-import io.parley.replica.Removals;
 import io.parley.replica.RetentionCell;
 import io.parley.replica.RetentionLimits;
 import io.parley.replica.WriteBatch;
@@ -28,7 +27,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Keeps a file from removing bodies in the streams that forbid erasure here. Only the writer may
@@ -55,7 +53,7 @@ final class LockedStreams {
 
   /** Streams and patterns. */
   private SortedSet<String> locked() {
-    SortedSet<String> locked = CellKinds.policies(host.replica().store(), List.of()).locks();
+    SortedSet<String> locked = CellKinds.locks(host.replica().store(), List.of()).locks();
     locked.removeAll(imported);
     return locked;
   }
@@ -66,11 +64,7 @@ final class LockedStreams {
     SortedSet<String> streams = new TreeSet<>(locked);
     if (!patterns.isEmpty()) {
       patterns.forEach(streams::remove);
-      Removals removals = host.replica().removals();
-      Stream.concat(
-              host.replica().store().streamNames().stream(),
-              removals.archiving().stream()
-                  .flatMap(log -> removals.archived(log).keySet().stream()))
+      KnownStreams.of(host.replica()).stream()
           .filter(stream -> Patterns.anyCovers(patterns, stream))
           .forEach(streams::add);
     }
@@ -158,6 +152,7 @@ final class LockedStreams {
     if (policies != null) {
       skippedPolicies.addAll(policies.restore(streams(locked)));
     }
+    new ImportedPatterns(host.replica(), file, batch).check(arriving);
     return applied;
   }
 

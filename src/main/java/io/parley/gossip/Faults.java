@@ -102,6 +102,10 @@ final class Faults {
     resolving = progress;
   }
 
+  boolean isResolving() {
+    return resolving != null;
+  }
+
   /** Forgets the forks of an origin whose history has changed here. */
   void resolved(Origin origin) {
     for (Map<String, ? extends Map<Origin, ?>> byPeer : List.of(forks, claims, suspects)) {

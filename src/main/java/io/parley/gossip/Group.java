@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,9 @@ final class Group {
 
   /** Passed from the repairs to the cleaner. */
   final Map<Origin, CutDamage> cutDamage = new TreeMap<>();
+
+  /** Whether the repairs know of damaged or missing named cells. */
+  BooleanSupplier cellDamage = () -> false;
 
   /** The cuts that come from a file, and so prove no fork with a peer. */
   final Set<RetentionPeers.Cut> importedCuts = new HashSet<>();

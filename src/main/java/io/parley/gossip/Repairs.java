@@ -89,6 +89,8 @@ public final class Repairs {
     this.transport = transport;
     this.random = random;
     this.passwords = new MissingPasswords(replica);
+    gossip.group().cellDamage =
+        () -> known.stream().anyMatch(damage -> damage.part() != Damage.Part.ENTRY);
   }
 
   /** The confirmed damage that is not repaired yet. */

@@ -104,6 +104,13 @@ public final class RetentionPeers {
         .allMatch(node -> group.stability.reached(node).isPresent());
   }
 
+  /**
+   * Whether cells that the node's version covers may be absent, until a repair or resolution ends.
+   */
+  public boolean mayLackCells() {
+    return group.faults.isResolving() || group.cellDamage.getAsBoolean();
+  }
+
   /** Tells the policy which peers are silent, and whether the records of all cuts have arrived. */
   public void inform(IdentityPolicy policy, long now) {
     SortedMap<String, VersionVector> silent = new TreeMap<>();

@@ -38,6 +38,7 @@ import io.parley.replica.Restamping;
 import io.parley.replica.Store;
 import io.parley.replica.StoreException;
 import io.parley.replica.Truncation;
+import io.parley.replica.internal.StreamNames;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.util.List;
@@ -53,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Any thread may read. Only one thread at a time may write, and no other process writes to the
  * same database.
  */
-public final class JpaStore implements Store {
+public final class JpaStore implements Store, StreamNames {
   private final Reads reads;
   private final Reads cellReads;
   private final Origins origins = new Origins();

@@ -3,6 +3,7 @@ package io.parley.replica;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.PolicyRule;
 import io.parley.replica.internal.PolicyWrites;
+import java.util.Objects;
 
 /** The {@link PolicyWrites} of a batch. */
 record BatchPolicies(WriteBatch batch) implements PolicyWrites<RetentionLimits> {
@@ -14,22 +15,24 @@ record BatchPolicies(WriteBatch batch) implements PolicyWrites<RetentionLimits> 
   public void put(PolicyRule<RetentionLimits> rule, boolean exempt) {
     String name = rule.name();
     PolicyTable present = present(name);
-    if (rule.equals(present.own(name))) {
-      return;
-    }
     if (Patterns.hasWildcard(name)) {
-      batch.write(stamp -> PatternPolicyCell.of(stamp, rule));
+      if (!rule.equals(present.own(name))) {
+        batch.write(stamp -> PatternPolicyCell.of(stamp, rule));
+      }
       return;
     }
+    PolicyRule<RetentionLimits> none = PolicyTable.none(name);
+    // A pattern, or the deletion of an earlier exemption, may not have arrived here yet.
     boolean exempts =
-        rule.equals(PolicyTable.none(name))
-            && !present.isExempt(name)
-            && (exempt || present.ruleIf(name, name, null) != null);
+        exempt
+            || (rule.equals(none)
+                && (batch.supports(Patterns.SINCE)
+                    || (!present.isExempt(name) && present.ruleIf(name, name, null) != null)));
     if (exempts) {
-      batch.write(stamp -> PatternPolicyCell.of(stamp, rule));
+      batch.write(stamp -> PatternPolicyCell.of(stamp, none));
     }
     // An exemption must also replace earlier limits that have not arrived here yet.
-    if (exempts || present.limits(name) != null || !rule.equals(PolicyTable.none(name))) {
+    if (exempts || !rule.equals(Objects.requireNonNullElse(present.limits(name), none))) {
       write(rule);
     }
   }

@@ -94,6 +94,16 @@ public final class CellKinds {
     return PolicyTable.of(named, name);
   }
 
+  /** As {@link #policies(Store, List)}, but only the result's locks are complete. */
+  public static Policies<?, ?> locks(Store store, List<NamedCell> staged) {
+    return PolicyTable.ofLocks(store, staged);
+  }
+
+  /** The locks that can concern one stream, for Parley's other packages. */
+  public static Policies<?, ?> locks(WriteBatch batch, String stream) {
+    return PolicyTable.ofLocks(batch, StreamPattern.requireName(stream));
+  }
+
   /** For Parley's other packages. Programs cannot use the result's type. */
   public static PolicyWrites<RetentionLimits> policyWrites(WriteBatch batch) {
     return new BatchPolicies(batch);

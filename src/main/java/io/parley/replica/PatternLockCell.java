@@ -16,7 +16,8 @@ record PatternLockCell(Stamp stamp, String pattern) implements NamedCell {
           (stamp, in) -> new PatternLockCell(stamp, in.name()));
 
   static final PolicyBehavior<PatternLockCell> BEHAVIOR =
-      new PolicyBehavior<>(KIND, (table, cell) -> table.addLock(cell.pattern));
+      new PolicyBehavior<>(
+          KIND, (table, cell) -> table.addLock(cell.pattern), PatternLockCell::pattern);
 
   PatternLockCell {
     if (!Patterns.hasWildcard(new StreamPattern(pattern).text())) {

@@ -27,7 +27,7 @@ record PatternPolicyCell(
       new CellKind<>(33, Patterns.SINCE, PatternPolicyCell.class, false, PatternPolicyCell::read);
 
   static final PolicyBehavior<PatternPolicyCell> BEHAVIOR =
-      new PolicyBehavior<>(KIND, PolicyTable::add);
+      new PolicyBehavior<>(KIND, PolicyTable::add, PatternPolicyCell::pattern);
 
   PatternPolicyCell {
     pattern = new StreamPattern(pattern).text();

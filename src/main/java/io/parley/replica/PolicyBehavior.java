@@ -1,14 +1,26 @@
 package io.parley.replica;
 
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** The behavior of a kind whose cells make up a {@link PolicyTable}. */
 final class PolicyBehavior<C extends NamedCell> extends RetentionBehavior<C> {
   private final BiConsumer<PolicyTable, C> add;
+  private final Function<C, String> subject;
 
   PolicyBehavior(CellKind<C> kind, BiConsumer<PolicyTable, C> add) {
+    this(kind, add, NamedCell::name);
+  }
+
+  PolicyBehavior(CellKind<C> kind, BiConsumer<PolicyTable, C> add, Function<C, String> subject) {
     super(kind, "retention");
     this.add = add;
+    this.subject = subject;
+  }
+
+  @Override
+  public String subject(C cell) {
+    return subject.apply(cell);
   }
 
   void addTo(PolicyTable table, C cell) {

@@ -38,17 +38,38 @@ final class PolicyTable implements Policies<RetentionCell, RetentionLimits> {
   /** Most callers need no locks, so these are read on demand. */
   private @Nullable Supplier<Stream<? extends NamedCell>> unreadLocks;
 
+  private boolean complete = true;
+
   /** All policies in a store, and in the cells that are about to be committed to it. */
   static PolicyTable of(Store store, List<NamedCell> staged) {
     PolicyTable table = new PolicyTable();
     store.all(RetentionCell.KIND).forEach(table::add);
     store.all(PatternPolicyCell.KIND).forEach(table::add);
     staged.forEach(table::addAny);
-    table.unreadLocks =
-        () ->
-            Stream.concat(
-                store.all(ErasureLockCell.KIND).stream(), store.all(PatternLockCell.KIND).stream());
+    table.unreadLocks = () -> storedLocks(store);
     return table;
+  }
+
+  /** Reads no limits, so damage among them does not matter. */
+  static PolicyTable ofLocks(Store store, List<NamedCell> staged) {
+    PolicyTable table = of(staged);
+    table.unreadLocks = () -> storedLocks(store);
+    return table;
+  }
+
+  /** The same for one stream. */
+  static PolicyTable ofLocks(WriteBatch batch, String stream) {
+    return of(
+        (kind, name) ->
+            kind.equals(ErasureLockCell.KIND) || kind.equals(PatternLockCell.KIND)
+                ? batch.named(kind, name)
+                : List.of(),
+        stream);
+  }
+
+  private static Stream<NamedCell> storedLocks(Store store) {
+    return Stream.concat(
+        store.all(ErasureLockCell.KIND).stream(), store.all(PatternLockCell.KIND).stream());
   }
 
   static PolicyTable of(List<NamedCell> cells) {
@@ -103,6 +124,15 @@ final class PolicyTable implements Policies<RetentionCell, RetentionLimits> {
 
   void addLock(String name) {
     (Patterns.hasWildcard(name) ? lockedPatterns : lockedStreams).add(name);
+  }
+
+  void markIncomplete() {
+    complete = false;
+  }
+
+  @Override
+  public boolean isComplete() {
+    return complete;
   }
 
   /** The streams' own cells, also those without limits. */

@@ -52,8 +52,14 @@ public final class Removals {
   }
 
   private <C extends NamedCell> void load(RetentionBehavior<C> behavior) {
-    DamagedException.skipping(behavior.kind(), () -> store.all(behavior.kind()))
-        .forEach(cell -> behavior.committed(cell, this));
+    try {
+      store.all(behavior.kind()).forEach(cell -> behavior.committed(cell, this));
+    } catch (DamagedException e) {
+      e.intact().forEach(cell -> behavior.committed(behavior.kind().type().cast(cell), this));
+      if (behavior instanceof PolicyBehavior) {
+        policies.markIncomplete();
+      }
+    }
   }
 
   void committed(List<NamedCell> cells) {

@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -122,11 +121,6 @@ public interface Store {
         .limit(max)
         .map(EntrySummary::of)
         .toList();
-  }
-
-  /** The names of at least all streams that have stored entries. A large store needs an index. */
-  default Set<String> streamNames() {
-    return Scans.<Entry>all(this::entries, this).map(Entry::stream).collect(Collectors.toSet());
   }
 
   /** Up to {@code max} entries that have a body and that an erasure covers. */

@@ -50,6 +50,9 @@ public final class Cleaner {
   /** The erasures or origins that one step queries. */
   private static final int QUERIES = 64;
 
+  /** The streams that one step reads in order to plan their expiries. */
+  private static final int STREAMS = 256;
+
   /** What the jobs remember holds only until the replica is reloaded. */
   private record Jobs(
       Removals loaded,
@@ -76,6 +79,9 @@ public final class Cleaner {
   private final Set<String> planned = new HashSet<>();
 
   private long second;
+
+  /** The stream with which the next step continues; empty to begin anew. */
+  private String unplanned = "";
 
   /** Whether the store has an erasure. All are pending after a start. */
   private boolean erased;
@@ -272,22 +278,35 @@ public final class Cleaner {
       }
     }
 
+    return plan(step, current.planner(), busy) || more;
+  }
+
+  private boolean plan(Step step, ExpiryPlanner planner, Set<String> busy) {
     Holds needs = new Holds(step);
+    StoredPolicies stored = new StoredPolicies(step);
+    String first = unplanned;
+    unplanned = "";
+    int[] rows = {0};
+    int streams = 0;
     for (RetentionCell policy : policies(step)) {
-      if (!busy.contains(policy.name()) && planned.add(policy.name())) {
-        more |=
-            attempt(
-                step,
-                () -> {
-                  int expired = current.planner().plan(step, needs, policy);
-                  if (expired == Step.ROWS) {
-                    planned.remove(policy.name());
-                  }
-                  return expired > 0;
-                });
+      String stream = policy.name();
+      if (stream.compareTo(first) < 0 || busy.contains(stream) || planned.contains(stream)) {
+        continue;
       }
+      if (planner.isDue(policy, step.now()) && (++streams > STREAMS || rows[0] >= 4 * Step.ROWS)) {
+        unplanned = stream;
+        return true;
+      }
+      planned.add(stream);
+      attempt(
+          step,
+          () -> {
+            int expired = planner.plan(step, needs, stored, policy);
+            rows[0] += expired;
+            return expired == Step.ROWS && planned.remove(stream);
+          });
     }
-    return more;
+    return rows[0] > 0;
   }
 
   /**

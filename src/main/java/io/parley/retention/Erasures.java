@@ -76,14 +76,14 @@ public final class Erasures {
     List<String> except =
         stream != null
             ? List.of()
-            : List.copyOf(CellKinds.policies(store, batch.changes().put()).locks());
+            : List.copyOf(CellKinds.locks(store, batch.changes().put()).locks());
     return write(
         batch,
         stamp -> new ErasureCell(stamp, reason, by, ErasureCell.hashOf(key), stream, except, null));
   }
 
   private static void requireErasable(WriteBatch batch, String stream) {
-    if (!StreamPolicy.read(batch::named, stream).erasable()) {
+    if (CellKinds.locks(batch, stream).lock(stream) != null) {
       throw new ErasureForbiddenException(stream);
     }
   }

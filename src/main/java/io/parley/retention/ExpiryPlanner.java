@@ -2,7 +2,6 @@ package io.parley.retention;
 
 import io.parley.crdt.Origin;
 import io.parley.replica.ArchiveCell;
-import io.parley.replica.CellKinds;
 import io.parley.replica.EntryRef;
 import io.parley.replica.EntrySummary;
 import io.parley.replica.ExpiryCell;
@@ -42,11 +41,11 @@ final class ExpiryPlanner {
    *
    * @return how many entries expire
    */
-  int plan(Step step, Holds needs, RetentionCell policy) {
+  int plan(Step step, Holds needs, StoredPolicies stored, RetentionCell policy) {
     String stream = policy.name();
     holds.remove(stream);
     LogIndex.StreamSummary totals = index.streams().get(stream);
-    if (totals == null || !isDue(policy, totals, step.now()) || !isCurrent(step, policy)) {
+    if (totals == null || !isDue(policy, step.now()) || !stored.isCurrent(policy)) {
       return 0;
     }
     // A node that is catching up may hold a limit that was lifted since.
@@ -96,8 +95,9 @@ final class ExpiryPlanner {
   boolean accept(Step step, List<Archiving.Due> all) {
     archivedHolds.clear();
     Holds needs = new Holds(step);
+    StoredPolicies stored = new StoredPolicies(step);
     boolean any = false;
-    for (Archiving.Due due : all.stream().filter(one -> isCurrent(step, one.policy())).toList()) {
+    for (Archiving.Due due : all.stream().filter(one -> stored.isCurrent(one.policy())).toList()) {
       int forced = step.peers().isCaughtUp() ? due.forced() : 0;
       SortedMap<Origin, Stamp> expired = new TreeMap<>();
       for (EntrySummary entry : due.entries()) {
@@ -130,12 +130,6 @@ final class ExpiryPlanner {
                             last.timestamp())));
   }
 
-  /** Reads the rows, so a damaged one stops the expiry instead of letting a pattern apply. */
-  private static boolean isCurrent(Step step, RetentionCell policy) {
-    String stream = policy.name();
-    return policy.equals(CellKinds.policies(step.batch()::named, stream).cell(stream));
-  }
-
   private static boolean hasArchived(Removals removals, String stream) {
     return removals.archiving().stream()
         .flatMap(origin -> Stream.ofNullable(removals.archived(origin).get(stream)))
@@ -143,7 +137,12 @@ final class ExpiryPlanner {
         .anyMatch(last -> last.version() > removals.expiredUpTo(last.origin(), stream));
   }
 
-  private boolean isDue(RetentionCell policy, LogIndex.StreamSummary totals, long now) {
+  /** Whether planning the stream costs queries. */
+  boolean isDue(RetentionCell policy, long now) {
+    LogIndex.StreamSummary totals = index.streams().get(policy.name());
+    if (totals == null) {
+      return false;
+    }
     boolean rescan = now - scanned.getOrDefault(policy.name(), 0L) > RESCAN_MICROS;
     long age = rescan ? Long.MAX_VALUE : totals.entries() == 0 ? 0 : now - totals.first();
     return Stream.of(policy.retention(), policy.hardLimit())

@@ -33,11 +33,10 @@ public record StreamPolicy(
    * stream's own, or that of a pattern.
    */
   public static StreamPolicy read(Group.Cells cells, String stream) {
-    return resolve(cells, StreamPattern.requireName(stream));
+    return resolve(CellKinds.policies(cells::named, StreamPattern.requireName(stream)), stream);
   }
 
-  private static StreamPolicy resolve(Group.Cells cells, String name) {
-    Policies<RetentionCell, RetentionLimits> policies = CellKinds.policies(cells::named, name);
+  private static StreamPolicy resolve(Policies<?, RetentionLimits> policies, String name) {
     PolicyRule<RetentionLimits> rule = policies.rule(name);
     boolean erasable = policies.lock(name) == null;
     return rule == null
@@ -46,18 +45,22 @@ public record StreamPolicy(
   }
 
   /**
-   * Writes what differs from the present policy. If {@link #stream} is a pattern, the policy is for
-   * all matching streams that have none of their own.
+   * Writes what differs from the present policy, and makes inherited limits its own. If {@link
+   * #stream} is a pattern, the policy is for all matching streams that have none of their own.
    *
    * @throws ErasureForbiddenException if it would allow erasure again
    */
   public void write(WriteBatch batch) {
-    StreamPolicy present = resolve(batch::named, new StreamPattern(stream).text());
+    Policies<RetentionCell, RetentionLimits> policies =
+        CellKinds.policies(batch::named, new StreamPattern(stream).text());
+    StreamPolicy present = resolve(policies, stream);
     if (erasable && !present.erasable) {
       throw new ErasureForbiddenException(stream);
     }
     PolicyWrites<RetentionLimits> writes = CellKinds.policyWrites(batch);
-    if (!retention.equals(present.retention)
+    boolean inherits = policies.rule(stream) != null && policies.own(stream) == null;
+    if (inherits
+        || !retention.equals(present.retention)
         || !hardLimit.equals(present.hardLimit)
         || !archive.equals(present.archive)) {
       writes.put(new PolicyRule<>(stream, retention, hardLimit, archive), false);

@@ -87,9 +87,9 @@ class AdminCommandsTest extends CommandFixture {
         "/replica/import",
         json(
             200,
-            "{'lockedStreams':[{'stream':'audit','skippedErasures':2,'skippedPolicy':true}]}"));
+            "{'lockedStreams':[{'stream':'audit','skippedErasures':2,'skippedPolicy':true}],'lockedPatterns':[{'pattern':'a.*','skippedErasures':1}]}"));
     parley("import", SavedFiles.unpack(Released.FORMAT_3.file("h2.zip"), folder).export())
-        .expect(0, "audit: skipped 2 erasures and a stricter retention");
+        .expect(0, "audit: skipped 2 erasures and a stricter retention", "a.*: skipped 1 erasure");
   }
 
   @Test

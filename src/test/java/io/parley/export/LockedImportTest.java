@@ -279,6 +279,45 @@ class LockedImportTest {
   }
 
   @Test
+  void aFilesPatternCannotOutrankALongerOneInLockedStreams() {
+    lock(here, "**");
+    limit(here, "**", 30);
+    limit(here, "*.login", 3650);
+    limit(there, "audit.*", 30);
+    assertEquals(Set.of("audit.login"), here.merge(there.export(), true).skippedPolicies());
+    assertEquals(List.of(3650L, 30L), List.of(retention("audit.login"), retention("audit.b")));
+  }
+
+  @Test
+  void restoringALockedPatternLeavesAnOverlappingOneInForce() {
+    lock(here, "audit.*");
+    limit(here, "*.login", 10);
+    limit(there, "**", 1);
+    assertEquals(Set.of("audit.*"), here.merge(there.export(), true).skippedPolicies());
+    assertEquals(
+        List.of(10L, 0L, 1L),
+        List.of(retention("audit.login"), retention("audit.b"), retention("open")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"**", "open"})
+  void aPatternIsRefusedForEntriesThatItsNodeLackedUntilThePolicyHereDecides(String decided) {
+    append(there, "shared", 20);
+    here.merge(there.export());
+    append(here, "open", 20);
+    limit(there, "**", 5);
+    byte[] file = there.export();
+    refused(here, file, "stream \"open\", which has entries");
+    world.run(10);
+    assertEquals(40, bodies(here));
+
+    limit(here, decided, decided.equals("**") ? 5 : 0);
+    here.merge(file);
+    world.run(10);
+    assertEquals(decided.equals("**") ? 10 : 25, bodies(here));
+  }
+
+  @Test
   void aDeletionThatUncoversAStricterPatternIsSkipped() {
     limit(there, "audit.*", 50);
     limit(there, "**", 1);

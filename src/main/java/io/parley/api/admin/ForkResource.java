@@ -41,6 +41,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -182,7 +183,8 @@ public class ForkResource {
     }
     NamedCell named = (NamedCell) cell;
     KindTraits<NamedCell> traits = CellKinds.traits(named.kind());
-    json.add("kind", traits.label()).add("name", named.name());
+    json.add("kind", traits.label())
+        .add("name", Objects.requireNonNullElse(traits.subject(named), named.name()));
     if (!named.live()) {
       json.add("deleted", true);
     } else {

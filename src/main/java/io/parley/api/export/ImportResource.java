@@ -18,6 +18,7 @@ import io.parley.export.Importer;
 import io.parley.node.Service;
 import io.parley.node.export.NodeExports;
 import io.parley.node.writer.Bulkhead;
+import io.parley.replica.internal.Patterns;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.json.JsonArrayBuilder;
@@ -32,7 +33,6 @@ import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -96,14 +96,14 @@ public class ImportResource {
         kind, String.valueOf(e.getMessage()), Json.object().add("position", e.position()).build());
   }
 
-  private static JsonArrayBuilder lockedStreams(ImportResult result) {
+  private static JsonArrayBuilder locked(ImportResult result, boolean patterns) {
     SortedSet<String> streams = new TreeSet<>(result.skippedErasures().keySet());
     streams.addAll(result.skippedPolicies());
     return Json.array(
-        List.copyOf(streams),
+        streams.stream().filter(name -> Patterns.hasWildcard(name) == patterns).toList(),
         stream ->
             Json.object()
-                .add("stream", stream)
+                .add(patterns ? "pattern" : "stream", stream)
                 .add("skippedErasures", result.skippedErasures().getOrDefault(stream, 0L))
                 .add("skippedPolicy", result.skippedPolicies().contains(stream)));
   }
@@ -119,7 +119,8 @@ public class ImportResource {
             .add("states", result.states())
             .add("skipped", result.skipped())
             .add("removed", result.removed())
-            .add("lockedStreams", lockedStreams(result))
+            .add("lockedStreams", locked(result, false))
+            .add("lockedPatterns", locked(result, true))
             .add("unsignedEntries", result.unsignedEntries())
             .add("archivedEntries", file.archivedEntries())
             .add("missingStates", file.missingStates())

@@ -13,6 +13,7 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.OriginState;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.RetentionLimits;
+import io.parley.replica.internal.Patterns;
 import io.parley.retention.CleanerStatus;
 import io.parley.retention.Erasures;
 import io.parley.retention.Hold;
@@ -142,7 +143,14 @@ public final class RetentionJson {
     return EntryJson.absence(result.absence())
         .add("entries", result.entries())
         .add("more", result.more())
-        .add("skippedStreams", Json.strings(result.skippedStreams()));
+        .addAll(skipped(result.skippedStreams()));
+  }
+
+  private static JsonObjectBuilder skipped(List<String> names) {
+    List<String> patterns = names.stream().filter(Patterns::hasWildcard).toList();
+    List<String> streams = names.stream().filter(name -> !Patterns.hasWildcard(name)).toList();
+    JsonObjectBuilder json = Json.object().add("skippedStreams", Json.strings(streams));
+    return patterns.isEmpty() ? json : json.add("skippedPatterns", Json.strings(patterns));
   }
 
   /** A page of the records, the newest first. */
@@ -170,7 +178,7 @@ public final class RetentionJson {
     Optional.ofNullable(cell.by()).ifPresent(by -> json.add("by", by));
     Optional.ofNullable(cell.stream()).ifPresent(stream -> json.add("stream", stream));
     if (cell.narrowed()) {
-      json.add("skippedStreams", Json.strings(cell.except()));
+      json.addAll(skipped(cell.except()));
     }
     EntryRef ref = cell.entry();
     if (ref == null) {

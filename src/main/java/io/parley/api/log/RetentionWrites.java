@@ -20,6 +20,7 @@ import io.parley.retention.CleanerStatus;
 import io.parley.retention.Erasures;
 import io.parley.retention.RetentionPreview;
 import jakarta.json.JsonObjectBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -95,19 +96,10 @@ public final class RetentionWrites {
       @Nullable String confirm,
       Consumer<AppliedPolicy> check) {
     PolicyService policies = data.retention().policies();
-    Optional<PolicyService.Loss> unconfirmed =
-        QueryFlag.of("confirm", confirm)
-            ? Optional.empty()
-            : Optional.of(policies.preview(change)).filter(loss -> !loss.streams().isEmpty());
-    return policies.changing(
-        change,
-        present -> {
-          check.accept(present);
-          // Refused only here, so that a repeated idempotency key gets its first response.
-          if (unconfirmed.isPresent()) {
-            throw confirmationRequired(change.name(), unconfirmed.get());
-          }
-        });
+    return QueryFlag.of("confirm", confirm)
+        ? policies.changing(change, check)
+        : policies.changingWithoutLoss(
+            change, check, loss -> confirmationRequired(change.name(), loss));
   }
 
   private static RequestException confirmationRequired(String name, PolicyService.Loss loss) {
@@ -122,20 +114,34 @@ public final class RetentionWrites {
     if (Patterns.hasWildcard(name)) {
       fields.add("streams", Json.strings(streams.stream().limit(LISTED_STREAMS).toList()));
     }
+    List<String> effects = new ArrayList<>();
+    if (!streams.isEmpty()) {
+      effects.add(dropped(due, streams));
+    }
+    if (!loss.patterns().isEmpty()) {
+      fields.add("patterns", Json.strings(loss.patterns()));
+      effects.add(
+          "Pattern \"%s\" would copy the limits that the request leaves out from a wider pattern, and they would override the higher ones of \"%s\"."
+              .formatted(name, String.join("\", \"", loss.patterns())));
+    }
     return new RequestException(
         ProblemKind.CONFIRMATION_REQUIRED,
-        "This would drop %s%d entries with %d bytes from stream \"%s\"%s%s. To accept that, repeat the request with ?confirm=true."
-            .formatted(
-                due.exact() ? "" : "at least ",
-                due.entries(),
-                due.bytes(),
-                streams.get(0),
-                streams.size() == 1 ? "" : " and " + (streams.size() - 1) + " more",
-                due.archived() == 0
-                    ? ""
-                    : ", and up to %d of %s archived entries"
-                        .formatted(due.archived(), streams.size() == 1 ? "its" : "their")),
+        String.join(" ", effects) + " To accept that, repeat the request with ?confirm=true.",
         fields.build());
+  }
+
+  private static String dropped(RetentionPreview due, List<String> streams) {
+    return "This would drop %s%d entries with %d bytes from stream \"%s\"%s%s."
+        .formatted(
+            due.exact() ? "" : "at least ",
+            due.entries(),
+            due.bytes(),
+            streams.get(0),
+            streams.size() == 1 ? "" : " and " + (streams.size() - 1) + " more",
+            due.archived() == 0
+                ? ""
+                : ", and up to %d of %s archived entries"
+                    .formatted(due.archived(), streams.size() == 1 ? "its" : "their"));
   }
 
   public static DataWrite<Erasures.Result> eraseEntry(

@@ -55,7 +55,9 @@ public final class StreamJson {
     Map<Boolean, List<String>> withPolicy =
         policies.names().stream().collect(Collectors.partitioningBy(Patterns::hasWildcard));
     NavigableSet<String> names = new TreeSet<>(data.streams().names());
-    names.addAll(withPolicy.getOrDefault(false, List.of()));
+    withPolicy.getOrDefault(false, List.of()).stream()
+        .filter(name -> hasEffect(policies, name))
+        .forEach(names::add);
     ArchivedCounts archived = data.wholeLog().counts();
     names.addAll(archived.streams());
     List<String> shown =
@@ -74,6 +76,15 @@ public final class StreamJson {
         .add(
             "policies",
             Json.array(shown, one -> RetentionJson.pattern(AppliedPolicy.of(policies, one))));
+  }
+
+  /** Removing the last limit leaves an exemption, which shows once a pattern matches. */
+  private static boolean hasEffect(Policies<?, RetentionLimits> policies, String stream) {
+    AppliedPolicy policy = AppliedPolicy.of(policies, stream);
+    return policy.isSet()
+        && (!policy.isExempt()
+            || policy.lockFrom() != null
+            || policies.ruleIf(stream, stream, null) != null);
   }
 
   /** Whether a stream can match the pattern, and one pattern of each list. */
@@ -97,13 +108,15 @@ public final class StreamJson {
       return pattern(data, rights, name);
     }
     rights.requireReadStream(name);
-    AppliedPolicy policy = data.retention().policies().of(name);
+    Policies<?, RetentionLimits> policies = data.retention().policies().around(name);
     ArchivedCounts archived = data.wholeLog().counts();
-    if (!data.streams().exists(name) && !archived.streams().contains(name) && !policy.isSet()) {
+    if (!data.streams().exists(name)
+        && !archived.streams().contains(name)
+        && !hasEffect(policies, name)) {
       throw new UnknownNameException(
           "stream: got %s, of which this node has no entry".formatted(Quoted.of(name)));
     }
-    return of(data, archived, cleaner, rights, policy);
+    return of(data, archived, cleaner, rights, AppliedPolicy.of(policies, name));
   }
 
   private static JsonObjectBuilder pattern(DataServices data, Rights rights, String pattern) {

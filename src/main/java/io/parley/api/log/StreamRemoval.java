@@ -18,6 +18,7 @@ import io.parley.replica.StreamPattern;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Owner;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -49,6 +50,13 @@ final class StreamRemoval {
       throw new MergeConflictException(
           "Stream \"%s\" still has entries. Let them expire with a retention, or erase them."
               .formatted(stream));
+    }
+    // Another node may have entries that the stream's own policy keeps.
+    Optional<String> stricter = PolicyService.stricterPattern(batch, stream);
+    if (stricter.isPresent()) {
+      throw new MergeConflictException(
+          "Entries of stream \"%s\" that other nodes still have would get the lower limits of \"%s\". To accept that, patch the stream with {\"inherit\": true} first."
+              .formatted(stream, stricter.get()));
     }
     String subject = Owner.ofStream(stream);
     // A node that began at a cut knows some streams only by their owners.

@@ -10,6 +10,7 @@ import io.parley.cli.support.Units;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -130,7 +131,8 @@ public final class EraseCommand extends NodeCommand {
                 .formatted(
                     Units.entries(result.number("entries")),
                     result.flag("more") ? "; more may follow in the background" : ""));
-    List<String> skipped = result.texts("skippedStreams");
+    List<String> skipped = new ArrayList<>(result.texts("skippedPatterns"));
+    skipped.addAll(result.texts("skippedStreams"));
     if (!skipped.isEmpty()) {
       terminal().error("warning: these streams forbid erasure: " + String.join(", ", skipped));
     }

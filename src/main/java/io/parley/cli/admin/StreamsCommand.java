@@ -184,6 +184,18 @@ public final class StreamsCommand extends NodeCommand {
   }
 
   private static String loss(Fields problem, String name) {
+    List<String> patterns = problem.texts("patterns");
+    if (patterns.isEmpty()) {
+      return entriesLost(problem, name);
+    }
+    String limits =
+        "the higher limits of %s within %s".formatted(String.join(", ", patterns), name);
+    return problem.texts("streams").isEmpty()
+        ? limits
+        : entriesLost(problem, name) + " and " + limits;
+  }
+
+  private static String entriesLost(Fields problem, String name) {
     List<String> streams = problem.texts("streams");
     String from =
         streams.isEmpty()

@@ -61,6 +61,9 @@ abstract class TransferCommand extends NodeCommand {
           for (Fields locked : result.objects("lockedStreams")) {
             facts.row("locked", locked.text("stream") + ": skipped " + skipped(locked));
           }
+          for (Fields locked : result.objects("lockedPatterns")) {
+            facts.row("locked", locked.text("pattern") + ": skipped " + skipped(locked));
+          }
           facts.row("cursor", result.text("cursor"));
           facts.print(terminal());
         });

@@ -15,9 +15,9 @@ public record PolicyChange(String name, Limits limits, UnaryOperator<StreamPolic
   /** Whose limits apply afterwards. */
   public enum Limits {
     UNCHANGED,
-    /** The patched ones. A stream that has none left inherits again, unless a pattern matches. */
+    /** The patched ones. A stream that has none left is exempt, if all peers know patterns. */
     OWN,
-    /** The patched ones, even if there are none. */
+    /** The patched ones, with an exemption that outlasts them. */
     PINNED,
     /** Those of the patterns. */
     INHERITED

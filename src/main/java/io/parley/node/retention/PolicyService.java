@@ -19,13 +19,17 @@ import io.parley.retention.RetentionPreview;
 import io.parley.retention.StreamPolicy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The policies of streams and patterns. Storage limits do not apply to these writes, because they
@@ -42,8 +46,9 @@ public final class PolicyService {
    * What a change would drop.
    *
    * @param streams those that lose entries, by name
+   * @param patterns those whose higher limits a new pattern overrides with inherited ones
    */
-  public record Loss(RetentionPreview total, List<String> streams) {}
+  public record Loss(RetentionPreview total, List<String> streams, List<String> patterns) {}
 
   private final Writes writer;
   private final Store store;
@@ -62,14 +67,34 @@ public final class PolicyService {
     return CellKinds.policies(store, List.of());
   }
 
+  /** Those that can apply to a valid stream or pattern. */
+  public Policies<RetentionCell, RetentionLimits> around(String name) {
+    return CellKinds.policies(store::named, name);
+  }
+
   /** For a valid stream or pattern. */
   public AppliedPolicy of(String name) {
-    return AppliedPolicy.of(CellKinds.policies(store::named, name), name);
+    return AppliedPolicy.of(around(name), name);
   }
 
   /** The same, including staged writes. */
   public static AppliedPolicy of(WriteBatch batch, String name) {
     return AppliedPolicy.of(CellKinds.policies(batch::named, name), name);
+  }
+
+  /** The pattern that would lower a stream's limits if it had none of its own. */
+  public static Optional<String> stricterPattern(WriteBatch batch, String stream) {
+    Policies<?, RetentionLimits> policies = CellKinds.policies(batch::named, stream);
+    StreamPolicy present = AppliedPolicy.policy(stream, policies.rule(stream), true);
+    return Optional.ofNullable(policies.ruleIf(stream, stream, null))
+        .filter(rule -> lowers(present, rule.retention(), rule.hardLimit()))
+        .map(PolicyRule::name);
+  }
+
+  private static boolean lowers(
+      StreamPolicy present, RetentionLimits retention, RetentionLimits hardLimit) {
+    return !lowered(present.retention(), retention).equals(RetentionLimits.NONE)
+        || !lowered(present.hardLimit(), hardLimit).equals(RetentionLimits.NONE);
   }
 
   /** The streams that match a pattern, among the local and the archived ones. */
@@ -80,19 +105,16 @@ public final class PolicyService {
   }
 
   /** What is beyond the limits that a change adds or lowers. May read many headers. */
-  public Loss preview(PolicyChange change) {
+  private Loss preview(PolicyChange change, Policies<?, RetentionLimits> policies) {
     String name = change.name();
     RetentionPreview total = new RetentionPreview(0, 0, true);
     List<String> losing = new ArrayList<>();
-    if (change.limits() == PolicyChange.Limits.UNCHANGED) {
-      return new Loss(total, losing);
-    }
-    Policies<RetentionCell, RetentionLimits> policies = all();
     PolicyRule<RetentionLimits> own =
         change.own(AppliedPolicy.policy(name, policies.rule(name), true));
+    List<String> patterns = outranked(change, own, policies);
     for (String stream : matching(List.of(name), whole, whole.counts().streams())) {
       if (total.entries() >= MAX_PREVIEWED) {
-        return new Loss(sum(total, new RetentionPreview(0, 0, false)), losing);
+        return new Loss(sum(total, new RetentionPreview(0, 0, false)), losing, patterns);
       }
       RetentionPreview due =
           preview(
@@ -103,7 +125,38 @@ public final class PolicyService {
         total = sum(total, due);
       }
     }
-    return new Loss(total, losing);
+    return new Loss(total, losing, patterns);
+  }
+
+  /** The overlapping patterns that would lose a limit which the change does not name. */
+  private static List<String> outranked(
+      PolicyChange change,
+      @Nullable PolicyRule<RetentionLimits> own,
+      Policies<?, RetentionLimits> policies) {
+    String name = change.name();
+    if (own == null || !Patterns.hasWildcard(name) || policies.own(name) != null) {
+      return List.of();
+    }
+    StreamPolicy named = change.patch().apply(AppliedPolicy.policy(name, null, true));
+    RetentionLimits retention = unnamed(own.retention(), named.retention());
+    RetentionLimits hardLimit = unnamed(own.hardLimit(), named.hardLimit());
+    return policies.names().stream()
+        .filter(Patterns::hasWildcard)
+        .flatMap(other -> Patterns.intersection(name, other).stream())
+        .filter(common -> own.equals(policies.ruleIf(common, name, own)))
+        .flatMap(common -> Stream.ofNullable(policies.rule(common)))
+        .filter(rule -> lowers(AppliedPolicy.policy(name, rule, true), retention, hardLimit))
+        .map(PolicyRule::name)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static RetentionLimits unnamed(RetentionLimits all, RetentionLimits named) {
+    return new RetentionLimits(
+        named.age() == 0 ? all.age() : 0,
+        named.entries() == 0 ? all.entries() : 0,
+        named.bytes() == 0 ? all.bytes() : 0);
   }
 
   private static RetentionPreview sum(RetentionPreview one, RetentionPreview other) {
@@ -151,10 +204,57 @@ public final class PolicyService {
    * @param check gets the present policy on the writer, and may refuse
    */
   public Write<AppliedPolicy> changing(PolicyChange change, Consumer<AppliedPolicy> check) {
+    return writing(change, (batch, present) -> check.accept(present));
+  }
+
+  /**
+   * The same, unless it would drop entries or override a pattern. This call may read many headers.
+   *
+   * @param refusal is thrown only on the writer, so a repeated idempotency key gets its first
+   *     response
+   */
+  public Write<AppliedPolicy> changingWithoutLoss(
+      PolicyChange change,
+      Consumer<AppliedPolicy> check,
+      Function<Loss, RuntimeException> refusal) {
+    if (change.limits() == PolicyChange.Limits.UNCHANGED) {
+      return changing(change, check);
+    }
+    String name = change.name();
+    boolean wildcard = Patterns.hasWildcard(name);
+    Policies<?, RetentionLimits> seen = wildcard ? all() : around(name);
+    Loss previewed = preview(change, seen);
+    List<PolicyRule<RetentionLimits>> basis = overlapping(seen, name);
+    return writing(
+        change,
+        (batch, present) -> {
+          check.accept(present);
+          Policies<?, RetentionLimits> now =
+              wildcard
+                  ? CellKinds.policies(store, batch.changes().put())
+                  : CellKinds.policies(batch::named, name);
+          // Only a change that races with another is previewed on the writer.
+          Loss loss = overlapping(now, name).equals(basis) ? previewed : preview(change, now);
+          if (!loss.streams().isEmpty() || !loss.patterns().isEmpty()) {
+            throw refusal.apply(loss);
+          }
+        });
+  }
+
+  private static List<PolicyRule<RetentionLimits>> overlapping(
+      Policies<?, RetentionLimits> policies, String name) {
+    return policies.names().stream()
+        .filter(other -> Patterns.intersection(name, other).isPresent())
+        .flatMap(other -> Stream.ofNullable(policies.own(other)))
+        .toList();
+  }
+
+  private static Write<AppliedPolicy> writing(
+      PolicyChange change, BiConsumer<WriteBatch, AppliedPolicy> check) {
     return RetentionService.writing(
         batch -> {
           AppliedPolicy present = of(batch, change.name());
-          check.accept(present);
+          check.accept(batch, present);
           batch.together(() -> stage(batch, change, present));
           return of(batch, change.name());
         });
@@ -163,15 +263,15 @@ public final class PolicyService {
   private static void stage(WriteBatch batch, PolicyChange change, AppliedPolicy present) {
     String name = change.name();
     StreamPolicy next = change.patch().apply(present.policy());
-    // This is the lock alone. It refuses to lift one.
-    new StreamPolicy(
-            name,
-            present.policy().retention(),
-            present.policy().hardLimit(),
-            next.erasable(),
-            present.policy().archive())
-        .write(batch);
+    boolean erasable = next.erasable();
+    if (erasable && !present.policy().erasable()) {
+      // This refuses to lift the lock.
+      next.write(batch);
+    }
     PolicyWrites<RetentionLimits> writes = CellKinds.policyWrites(batch);
+    if (!erasable && present.policy().erasable()) {
+      writes.lock(name);
+    }
     PolicyRule<RetentionLimits> own = change.own(present.policy());
     if (own == null) {
       writes.delete(name);

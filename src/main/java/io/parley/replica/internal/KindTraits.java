@@ -33,6 +33,11 @@ public interface KindTraits<C> {
   /** The {@code kind} of a write in the list of a fork; {@code openapi.yaml} lists the values. */
   String label();
 
+  /** What the list of a fork calls a cell whose name is shared with others; otherwise null. */
+  default @Nullable String subject(C cell) {
+    return null;
+  }
+
   /** The share that the list of a fork shows for a live cell; null if it has none. */
   default PnCounter.@Nullable Share share(C cell) {
     return null;

@@ -43,6 +43,9 @@ public interface Policies<C, L> {
   /** Whether limits were set or deleted for any stream that a name matches. */
   boolean concerns(String name);
 
+  /** False if a row was left out because it is damaged. */
+  boolean isComplete();
+
   /** The streams and patterns that have limits or a lock of their own. */
   SortedSet<String> names();
 

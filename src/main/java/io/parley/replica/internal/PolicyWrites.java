@@ -1,16 +1,17 @@
 package io.parley.replica.internal;
 
 /**
- * Stages changes of {@link Policies} in one batch. It writes nothing that is so already.
+ * Stages changes of {@link Policies} in one batch. It writes nothing that is so already, except an
+ * exemption.
  *
  * @param <L> the type of limits
  */
 public interface PolicyWrites<L> {
   /**
-   * Gives a stream or a pattern limits of its own.
+   * Gives a stream or a pattern limits of its own. A stream without any is exempt from the
+   * patterns, unless a peer is too old for them.
    *
-   * @param exempt whether a stream without limits keeps that as its own policy even while no
-   *     pattern matches it
+   * @param exempt whether to store an exemption in any case, which outlasts the stream's limits
    */
   void put(PolicyRule<L> rule, boolean exempt);
 

@@ -10,24 +10,31 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.parley.access.Rights;
 import io.parley.api.http.JsonFields;
+import io.parley.api.response.DataWrite;
 import io.parley.archive.MemoryObjects;
 import io.parley.crdt.VersionVector;
 import io.parley.gossip.ProtocolVersions;
 import io.parley.local.LocalNode;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.retention.PolicyService;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.NewEntry;
+import io.parley.replica.RetentionLimits;
 import io.parley.replica.StreamPattern;
+import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Patterns;
 import io.parley.retention.CleanerStatus;
+import io.parley.retention.StreamPolicy;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PatternPoliciesTest {
@@ -140,11 +147,119 @@ class PatternPoliciesTest {
   @Test
   void aRemovedStreamInheritsWhenItReturns() {
     keep("a.*", 2);
-    node.patch("a.b", "{'retention':null}", null);
+    keep("a.b", 1);
     node.commit(StreamRemoval.of(node.data, "a.b"));
     problem("unknown-name", () -> node.commit(StreamRemoval.of(node.data, "a.b")));
     node.append("a.b", 5);
     assertEquals(List.of(2), left("a.b"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{'retention':null}", "{'retention':{'entries':9}}"})
+  void aRemovalDoesNotLowerTheLimitsOfEntriesAtOtherNodes(String own) {
+    LocalNode shop = cutOffShop();
+    RetainingNode.append(shop, "a.b", 5);
+    keep("a.*", 2);
+    node.patch("a.b", own, null);
+    JsonObject refusal =
+        problem("merge-conflict", () -> node.commit(StreamRemoval.of(node.data, "a.b")));
+    assertTrue(refusal.getString("detail").contains("a.*"));
+    node.network.reconnect("shop");
+    assertEquals(List.of(5), left("a.b"));
+  }
+
+  private LocalNode cutOffShop() {
+    LocalNode shop = node.network.join("shop");
+    node.network.settle();
+    node.network.cutOff("shop");
+    return shop;
+  }
+
+  private static void write(LocalNode at, Consumer<WriteBatch> writes) {
+    at.write(
+        batch -> {
+          writes.accept(batch);
+          return true;
+        });
+  }
+
+  private static StreamPolicy entries(String name, int entries) {
+    return new StreamPolicy(name, new RetentionLimits(0, entries, 0), RetentionLimits.NONE, true);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void removingTheLimitsExemptsFromAPatternThatHasNotArrived(boolean hadLimits) {
+    if (hadLimits) {
+      keep("a.b", 50);
+    }
+    write(cutOffShop(), entries("**", 1)::write);
+    node.append("a.b", 5);
+    node.patch("a.b", "{'retention':null}", null);
+    node.network.reconnect("shop");
+    assertEquals(List.of(5), left("a.b"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "{'retention':null} | {'retention':null}",
+        "{'retention':{'entries':50}} | {'inherit':false}"
+      })
+  void aLaterPatchBeatsAConcurrentReturnToThePatterns(String first, String later) {
+    keep("**", 1);
+    node.patch("a.b", first, null);
+    write(cutOffShop(), batch -> CellKinds.policyWrites(batch).delete("a.b"));
+    node.network.round();
+    node.append("a.b", 5);
+    node.patch("a.b", later, null);
+    node.network.reconnect("shop");
+    assertEquals(List.of(5), left("a.b"));
+  }
+
+  @Test
+  void anExemptionShowsOnceAPatternMatches() {
+    node.patch("a.b", "{'retention':null}", null);
+    problem("unknown-name", () -> node.stream("a.b"));
+    keep("a.*", 1);
+    assertFalse(node.stream("a.b").getBoolean("inherit"));
+  }
+
+  @Test
+  void aProgramsPolicyStaysAlthoughItEqualsTheInheritedOne() {
+    keep("**", 9);
+    write(node.local, entries("a.b", 9)::write);
+    keep("**", 1);
+    node.append("a.b", 5);
+    assertEquals(List.of(5), left("a.b"));
+  }
+
+  @Test
+  void aCopiedLimitThatOverridesAnotherPatternNeedsAConfirmation() {
+    keep("**", 30);
+    keep("*.login", 3650);
+    String other = "{'hardLimit':{'bytes':99}}";
+    JsonObject refusal = problem("confirmation-required", () -> node.patch("audit.*", other, null));
+    assertJson("['*.login']", refusal.get("patterns"));
+    assertEquals("*.login", from("audit.login"));
+    keep("named.*", 30);
+    node.patch("apart.*.*", other, null);
+    node.patch("audit.*", other, "true");
+    assertEquals("audit.*", from("audit.login"));
+  }
+
+  @Test
+  void aChangeIsCheckedAgainIfAnotherOvertakesIt() {
+    keep("a.*", 10);
+    node.append("a.1", 10);
+    DataWrite<?> deletion = RetentionWrites.deletePattern(node.data, "a.*", null);
+    keep("**", 3);
+    assertEquals(
+        7, problem("confirmation-required", () -> node.commit(deletion)).getInt("entries"));
+    keep("**", 20);
+    assertEquals("**", node.commit(deletion).getString("policyFrom"));
   }
 
   @Test
@@ -212,9 +327,9 @@ class PatternPoliciesTest {
     RetainingNode.append(shop, "audit.unknown", 2);
     RetainingNode.append(shop, "open", 2);
     node.network.round();
-    assertJson(
-        "['audit.*','audit.known']",
-        node.eraseKey("{'key':'ann','reason':'asked'}").get("skippedStreams"));
+    JsonObject erasure = node.eraseKey("{'key':'ann','reason':'asked'}");
+    assertJson("['audit.known']", erasure.get("skippedStreams"));
+    assertJson("['audit.*']", erasure.get("skippedPatterns"));
     node.network.reconnect("shop");
     node.network.settle();
     node.network.clean();

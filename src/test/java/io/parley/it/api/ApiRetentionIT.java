@@ -134,7 +134,7 @@ class ApiRetentionIT extends ApiTest {
     JsonObject result =
         send("POST", "/log/erasures", "{'key':'" + key + "','reason':'asked'}").is(200).json();
     assertEquals(1, result.getInt("entries"));
-    assertTrue(result.get("skippedStreams").toString().contains(name + ".*"));
+    assertTrue(result.get("skippedPatterns").toString().contains(name + ".*"));
     JsonObject spared = api.get(stream + ".a").is(200).json();
     assertEquals(1, spared.getInt("entries"));
     assertEquals(name + ".*", spared.getString("lockedBy"));

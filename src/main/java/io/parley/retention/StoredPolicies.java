@@ -1,0 +1,39 @@
+package io.parley.retention;
+
+import io.parley.replica.CellKinds;
+import io.parley.replica.RetentionCell;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.Policies;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Checks a policy against its rows before it expires anything. Use it for one step. */
+final class StoredPolicies {
+  private final Step step;
+  private @Nullable Policies<RetentionCell, ?> patterns;
+
+  StoredPolicies(Step step) {
+    this.step = step;
+  }
+
+  boolean isCurrent(RetentionCell policy) {
+    String stream = policy.name();
+    WriteBatch batch = step.batch();
+    Policies<RetentionCell, ?> own =
+        CellKinds.policies(
+            (kind, name) -> Patterns.hasWildcard(name) ? List.of() : batch.named(kind, name),
+            stream);
+    if (own.own(stream) != null) {
+      return policy.equals(own.cell(stream));
+    }
+    // An absent row may be the one that keeps the pattern from applying.
+    if (!step.removals().resolver().isComplete() || step.peers().mayLackCells()) {
+      return false;
+    }
+    if (patterns == null) {
+      patterns = CellKinds.policies(batch::named, "**");
+    }
+    return policy.equals(patterns.cell(stream));
+  }
+}
