@@ -1590,6 +1590,8 @@
         <parley.bench/>
         <!-- For retention and expiry: entries kept, appends at the first and the second reading, registers. -->
         <parley.bench.sizes>100000,400000,2000000,1000000</parley.bench.sizes>
+        <!-- For views: the number of events. -->
+        <parley.bench.events>1000000</parley.bench.events>
       </properties>
       <build>
         <plugins>
@@ -1609,6 +1611,7 @@
                   <arguments>
                     <argument>-Xmx2g</argument>
                     <argument>-Dparley.bench.sizes=${parley.bench.sizes}</argument>
+                    <argument>-Dparley.bench.events=${parley.bench.events}</argument>
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>io.parley.bench.Benchmarks</argument>

@@ -42,7 +42,7 @@ final class Group {
   /** Passed from the repairs to the cleaner. */
   final Map<Origin, CutDamage> cutDamage = new TreeMap<>();
 
-  /** Whether the repairs know of damaged or missing named cells. */
+  /** Whether the repairs know of damaged or missing named cells, or have yet to look for them. */
   BooleanSupplier cellDamage = () -> false;
 
   /** The cuts that come from a file, and so prove no fork with a peer. */

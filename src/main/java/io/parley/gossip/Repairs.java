@@ -39,6 +39,8 @@ public final class Repairs {
 
   private static final int REQUESTS_PER_TICK = 8;
 
+  private static final int SUMS_PER_TICK = 256;
+
   private static final long BLOCKS_PER_CUT = 16;
 
   /** The longest backoff of a repair that reads all named cells of an origin, in ticks. */
@@ -71,6 +73,9 @@ public final class Repairs {
   /** The slow peers that are not asked in this tick, because their responses are on their way. */
   private final Set<String> awaited = new HashSet<>();
 
+  private final Deque<Origin> unsummed = new ArrayDeque<>();
+  private boolean summing;
+
   private long ticks;
   private long repaired;
 
@@ -89,8 +94,28 @@ public final class Repairs {
     this.transport = transport;
     this.random = random;
     this.passwords = new MissingPasswords(replica);
-    gossip.group().cellDamage =
-        () -> known.stream().anyMatch(damage -> damage.part() != Damage.Part.ENTRY);
+    gossip.group().cellDamage = this::mayLackCells;
+  }
+
+  /** Only a sum of all cells shows that a row has vanished, so the first call asks for those. */
+  private boolean mayLackCells() {
+    if (!summing) {
+      summing = true;
+      unsummed.addAll(replica.state().origins().keySet());
+    }
+    return !unsummed.isEmpty()
+        || known.stream().anyMatch(damage -> damage.part() != Damage.Part.ENTRY);
+  }
+
+  private void sumCells() {
+    for (int i = 0; i < SUMS_PER_TICK && !unsummed.isEmpty(); i++) {
+      committer.refresh();
+      Damage set = Damage.cellSet(unsummed.element());
+      if (isDamaged(set)) {
+        known.add(set);
+      }
+      unsummed.remove();
+    }
   }
 
   /** The confirmed damage that is not repaired yet. */
@@ -144,6 +169,7 @@ public final class Repairs {
       pick(passwords.search(this::write))
           .forEach(user -> ask(user.origin(), false, user.version() - 1));
     }
+    sumCells();
     List<Damage> suspects = store.takeSuspects();
     recheck(known.stream().filter(this::isCut).toList());
     if (suspects.isEmpty() && known.isEmpty()) {

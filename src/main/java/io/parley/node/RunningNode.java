@@ -84,14 +84,14 @@ final class RunningNode implements AutoCloseable {
   final ReplicationWaits replication;
   final DataServices data;
   final Administration administration;
-  private final NodeDatabase database;
+  final NodeDatabase database;
   private final JpaStore store;
   final NodeCheckpoints checkpoints;
   final PartitionStates partitionStates;
   final Access access;
   final AuditTrail audit;
   private final CommitObserver commits;
-  private final Housekeeping housekeeping;
+  final Housekeeping housekeeping;
   final NodeMonitor monitor;
   final NodeHeads heads;
   final ForkService forks;
@@ -102,8 +102,8 @@ final class RunningNode implements AutoCloseable {
   final Verifier verifier;
   final NodeExports exports;
   final Views views;
-  private final ViewTask viewTask;
-  private final Integrity integrity;
+  final ViewTask viewTask;
+  final Integrity integrity;
   private final Components components;
 
   static RunningNode start(
@@ -309,83 +309,13 @@ final class RunningNode implements AutoCloseable {
             clock,
             Administration.storedInterval(settings.get(ProtocolSettings.INTERVAL), changed));
     this.housekeeping = new Housekeeping(this, database, peers, clusterUsers, executor);
-    this.components = components();
+    this.components = NodeComponents.of(this);
     transport.subscribe(
         new Membership(writer, peers, monitor::beat), writer::mail, checkpoints::mail);
     components.start(metrics);
     // Last, because a failed start stops nothing, and the member would keep its port.
     transport.start();
     LOG.log(System.Logger.Level.INFO, "Parley node {0} has started", replica.state().current());
-  }
-
-  /**
-   * The parts of a node, each after those that must outlast it. A new feature goes at the end. The
-   * node leaves the cluster before its writer stops, so that peers know at once.
-   */
-  private Components components() {
-    return new Components(
-        new Component("the store")
-            .metrics(all -> NodeGauges.registerDatabase(all, database))
-            .problems(database::problems)
-            .warnings(database::warnings)
-            .stop(deadline -> database.close()),
-        new Component("the waiting writes").stop(deadline -> replication.stop()),
-        new Component("the writer")
-            .metrics(all -> NodeGauges.registerWriter(all, settings, writer))
-            .tick(writer::retryDue)
-            .stop(writer::stop),
-        new Component("the log").metrics(all -> NodeGauges.registerLog(all, data)),
-        new Component("the journal").stop(deadline -> monitor.stopped()),
-        new Component("the Hazelcast member")
-            .metrics(all -> NodeGauges.registerTransport(all, transport))
-            .tick(transport::revive)
-            .stop(deadline -> transport.close()),
-        new Component("the monitor")
-            .metrics(all -> NodeGauges.registerMonitor(all, monitor))
-            .tick(monitor::beat)
-            .stop(monitor::stop),
-        // The first flush has nothing to write. It loads the classes that the last one needs.
-        new Component("the audit").start(audit::flush).stop(deadline -> audit.flush()),
-        new Component("housekeeping").tick(housekeeping::tick).stop(housekeeping::stop),
-        new Component("the scrub")
-            .metrics(integrity::register)
-            .tick(integrity::tick)
-            .stop(integrity::stop),
-        new Component("signing")
-            .metrics(all -> NodeGauges.registerHeads(all, heads, writer))
-            .tick(heads::tick)
-            .warnings(() -> heads.warnings(clock.time()))
-            .stop(heads::stop),
-        new Component("the backup")
-            .metrics(all -> NodeGauges.registerBackups(all, backups))
-            .tick(backups::tick)
-            .warnings(backups::warnings)
-            .stop(backups::stop),
-        // These two stop after the archive, which ends the reads that they may wait for.
-        new Component("views")
-            .metrics(all -> NodeGauges.registerViews(all, views))
-            .tick(viewTask::tick)
-            .warnings(views::warnings)
-            .stop(viewTask::stop),
-        new Component("erasures")
-            .metrics(all -> NodeGauges.registerErasures(all, erasures::status, clock::time))
-            .start(erasures::tick)
-            .tick(erasures::tick)
-            .warnings(erasures::warnings)
-            .stop(erasures::stop),
-        new Component("the archive")
-            .metrics(all -> NodeGauges.registerArchive(all, archive::view))
-            .tick(archive::tick)
-            .warnings(archive::warnings)
-            .stop(archive::stop),
-        new Component("the cleaner").tick(cleaner::tick),
-        new Component("checkpoints")
-            .metrics(all -> NodeGauges.registerCheckpoints(all, checkpoints, transport))
-            .tick(checkpoints::beat)
-            .stop(checkpoints::stop),
-        new Component("draining").tick(administration.drain()::tick),
-        new Component("forks").tick(forks::tick).problems(forks::problems),
-        new Component("exports").warnings(() -> NodeExports.warnings(writer.status())));
   }
 
   private boolean hasForkEvidence(Origin origin) {

@@ -209,6 +209,18 @@ class RepairTest {
   }
 
   @Test
+  void inheritedLimitsWaitForARowThatVanishedBeforeTheStart() {
+    b.database.execute("delete from parley_cell where name = 'c'");
+    b.start();
+    assertTrue(b.mayLackCells());
+    b.repairs.tick();
+    assertEquals(List.of(Damage.cellSet(A)), b.repairs.damage());
+    assertTrue(b.mayLackCells());
+    assertRepaired("without a scrub");
+    assertFalse(b.mayLackCells());
+  }
+
+  @Test
   void aWrongCopyIsNotStored() {
     b.database.execute("update parley_entry set payload = salt where version in (5, 604)");
     damage("r", "stamp = 7");

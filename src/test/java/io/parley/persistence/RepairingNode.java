@@ -80,6 +80,10 @@ final class RepairingNode implements Transport {
     committer.commit(batch);
   }
 
+  boolean mayLackCells() {
+    return gossip.retention().mayLackCells();
+  }
+
   void scrub() {
     Scrub scrub = new Scrub(rows);
     while (!scrub.step(replica.state())) {

@@ -47,6 +47,13 @@ class GzipBodyTest {
   }
 
   @Test
+  void manyEmptyMembersNeedNoStack() {
+    byte[][] members = new byte[50_000][];
+    Arrays.fill(members, ContentCodings.gzip(new byte[0]));
+    assertArrayEquals(LINE, read(joined(joined(members), MEMBER)));
+  }
+
+  @Test
   void theOptionalPartsOfAHeaderArePassedOver() {
     byte[] header =
         joined(Arrays.copyOf(MEMBER, HEADER_BYTES), "\2\0\0\0name\0comment\0".getBytes(UTF_8));
@@ -57,13 +64,13 @@ class GzipBodyTest {
     byte[] rest = Arrays.copyOfRange(MEMBER, HEADER_BYTES, MEMBER.length);
     assertArrayEquals(LINE, read(joined(header, check, rest)));
     check[0]++;
-    assertRefused("checksum of the header", joined(header, check, rest));
+    assertRefused("damaged in its header", joined(header, check, rest));
   }
 
   @Test
   void aBodyThatEndsWithinAnyMemberIsRefused() {
     for (int length = 1; length < MEMBER.length; length++) {
-      assertRefused("truncated", Arrays.copyOf(MEMBER, length));
+      assertRefused(length == 1 ? "not gzip" : "truncated", Arrays.copyOf(MEMBER, length));
       assertRefused("truncated", joined(MEMBER, Arrays.copyOf(MEMBER, length)));
     }
   }
@@ -77,7 +84,7 @@ class GzipBodyTest {
     }
     assertRefused("not gzip", LINE);
     assertRefused("not gzip", new byte[0]);
-    assertRefused("10 bytes after the end", joined(MEMBER, LINE));
+    assertRefused("followed by other bytes", joined(MEMBER, LINE));
   }
 
   @Test

@@ -76,7 +76,7 @@ class ApiGzipIT extends ApiTest {
   void aBodyThatIsNotWholeWritesNothing() {
     long before = entries();
     assertRefused("truncated", Arrays.copyOf(TWO_LINES, TWO_LINES.length - 1));
-    assertRefused("after the end", joined(TWO_LINES, bytes("{}\n")));
+    assertRefused("followed by other bytes", joined(TWO_LINES, bytes("{}\n")));
     assertRefused("not gzip", bytes("{}\n"));
     assertEquals(before, entries());
   }

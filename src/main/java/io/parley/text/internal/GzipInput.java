@@ -1,4 +1,4 @@
-package io.parley.cli.support;
+package io.parley.text.internal;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -32,6 +32,7 @@ public final class GzipInput extends GZIPInputStream {
 
   private final Source source;
   private long filledAt;
+  private boolean reading;
   private boolean ended;
   private @Nullable Fault fault;
 
@@ -66,10 +67,17 @@ public final class GzipInput extends GZIPInputStream {
     if (ended) {
       return -1;
     }
+    if (reading || length == 0) {
+      // The superclass calls this method between members. Many empty ones would overflow the stack.
+      return 0;
+    }
+    reading = true;
     try {
-      int count = super.read(bytes, offset, length);
-      // Between members, the superclass calls this method again.
-      if (count >= 0 || ended) {
+      int count;
+      do {
+        count = super.read(bytes, offset, length);
+      } while (count == 0);
+      if (count > 0) {
         return count;
       }
       long end = filledAt - inf.getRemaining() + TRAILER_BYTES;
@@ -78,6 +86,8 @@ public final class GzipInput extends GZIPInputStream {
       fault = source.lastNonZero > end ? Fault.TRAILING : null;
     } catch (EOFException | ZipException e) {
       fault = faultOf(e);
+    } finally {
+      reading = false;
     }
     ended = true;
     return -1;

@@ -1,0 +1,80 @@
+package io.parley.node;
+
+import io.parley.node.export.NodeExports;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The parts of a node, each after those that must outlast it. A new feature goes at the end. The
+ * node leaves the cluster before its writer stops, so that peers know at once.
+ */
+@NullMarked
+final class NodeComponents {
+  private NodeComponents() {}
+
+  static Components of(RunningNode node) {
+    return new Components(
+        new Component("the store")
+            .metrics(all -> NodeGauges.registerDatabase(all, node.database))
+            .problems(node.database::problems)
+            .warnings(node.database::warnings)
+            .stop(deadline -> node.database.close()),
+        new Component("the waiting writes").stop(deadline -> node.replication.stop()),
+        new Component("the writer")
+            .metrics(all -> NodeGauges.registerWriter(all, node.settings, node.writer))
+            .tick(node.writer::retryDue)
+            .stop(node.writer::stop),
+        new Component("the log").metrics(all -> NodeGauges.registerLog(all, node.data)),
+        new Component("the journal").stop(deadline -> node.monitor.stopped()),
+        new Component("the Hazelcast member")
+            .metrics(all -> NodeGauges.registerTransport(all, node.transport))
+            .tick(node.transport::revive)
+            .stop(deadline -> node.transport.close()),
+        new Component("the monitor")
+            .metrics(all -> NodeGauges.registerMonitor(all, node.monitor))
+            .tick(node.monitor::beat)
+            .stop(node.monitor::stop),
+        // The first flush has nothing to write. It loads the classes that the last one needs.
+        new Component("the audit").start(node.audit::flush).stop(deadline -> node.audit.flush()),
+        new Component("housekeeping").tick(node.housekeeping::tick).stop(node.housekeeping::stop),
+        new Component("the scrub")
+            .metrics(node.integrity::register)
+            .tick(node.integrity::tick)
+            .stop(node.integrity::stop),
+        new Component("signing")
+            .metrics(all -> NodeGauges.registerHeads(all, node.heads, node.writer))
+            .tick(node.heads::tick)
+            .warnings(() -> node.heads.warnings(node.clock.time()))
+            .stop(node.heads::stop),
+        new Component("the backup")
+            .metrics(all -> NodeGauges.registerBackups(all, node.backups))
+            .tick(node.backups::tick)
+            .warnings(node.backups::warnings)
+            .stop(node.backups::stop),
+        // These two stop after the archive, which ends the reads that they may wait for.
+        new Component("views")
+            .metrics(all -> NodeGauges.registerViews(all, node.views))
+            .tick(node.viewTask::tick)
+            .warnings(node.views::warnings)
+            .stop(node.viewTask::stop),
+        new Component("erasures")
+            .metrics(
+                all -> NodeGauges.registerErasures(all, node.erasures::status, node.clock::time))
+            .start(node.erasures::tick)
+            .tick(node.erasures::tick)
+            .warnings(node.erasures::warnings)
+            .stop(node.erasures::stop),
+        new Component("the archive")
+            .metrics(all -> NodeGauges.registerArchive(all, node.archive::view))
+            .tick(node.archive::tick)
+            .warnings(node.archive::warnings)
+            .stop(node.archive::stop),
+        new Component("the cleaner").tick(node.cleaner::tick),
+        new Component("checkpoints")
+            .metrics(all -> NodeGauges.registerCheckpoints(all, node.checkpoints, node.transport))
+            .tick(node.checkpoints::beat)
+            .stop(node.checkpoints::stop),
+        new Component("draining").tick(node.administration.drain()::tick),
+        new Component("forks").tick(node.forks::tick).problems(node.forks::problems),
+        new Component("exports").warnings(() -> NodeExports.warnings(node.writer.status())));
+  }
+}
