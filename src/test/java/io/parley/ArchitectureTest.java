@@ -551,7 +551,9 @@ class ArchitectureTest {
                 @Override
                 public void check(JavaClass type, ConditionEvents events) {
                   boolean used =
-                      type.getDirectDependenciesToSelf().stream()
+                      type.getPackage().getClasses().stream()
+                          .filter(part -> topLevel(part).equals(type))
+                          .flatMap(part -> part.getDirectDependenciesToSelf().stream())
                           .map(dependency -> topLevel(dependency.getOriginClass()))
                           .anyMatch(user -> !user.equals(type));
                   events.add(new SimpleConditionEvent(type, used, type.getName() + ": " + used));

@@ -1,6 +1,5 @@
 package io.parley.cli;
 
-
 import io.parley.cli.remote.ApiException;
 import io.parley.cli.remote.EntryName;
 import io.parley.cli.remote.Fields;

@@ -97,6 +97,7 @@ public record ViewRow(
     return erasure.coversHeader(new Entry(stamp, header, null));
   }
 
+  @SuppressWarnings("EnumOrdinal") // Another order needs a new Keys.FORMAT.
   byte[] encode() {
     boolean sameKey = Objects.equals(entryKey, reading.key());
     Bytes.Writer out =
