@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -61,7 +62,7 @@ final class LockedStreams {
   /** The locked streams, with those in place of a pattern that match it and have entries here. */
   private SortedSet<String> streams(SortedSet<String> locked) {
     List<String> patterns = locked.stream().filter(Patterns::hasWildcard).toList();
-    SortedSet<String> streams = new TreeSet<>(locked);
+    NavigableSet<String> streams = new TreeSet<>(locked);
     if (!patterns.isEmpty()) {
       patterns.forEach(streams::remove);
       KnownStreams.of(host.replica()).stream()

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -129,7 +130,7 @@ final class DefinitionParser {
               .formatted(field, how.keySet().stream().map(JsonTree::shown).toList(), KINDS));
     }
     String label = how.keySet().iterator().next();
-    Measure.Kind kind = Measure.Kind.values()[KINDS.indexOf(label)];
+    Measure.Kind kind = Measure.Kind.valueOf(label.toUpperCase(Locale.ROOT));
     if (kind != Measure.Kind.COUNT) {
       return new Measure(
           name, kind, pointer(field + "." + label, how.get(label)), Boolean.TRUE.equals(optional));

@@ -33,6 +33,8 @@ public record CsvRequest(Separator separator) {
   }
 
   /**
+   * Sends a table as a file.
+   *
    * @param name of the file, without its extension
    */
   public Download download(String name, Table table) {

@@ -18,6 +18,8 @@ public final class ViewMetrics {
   }
 
   /**
+   * Registers the metrics of each view that the caller may see.
+   *
    * @param rights selects the streams that the caller may read
    */
   public static void register(MeterRegistry registry, Views views, EntryFilter rights) {

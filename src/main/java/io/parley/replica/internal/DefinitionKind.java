@@ -16,6 +16,8 @@ public interface DefinitionKind<K, C, S> {
   String cellName(String kind, String name);
 
   /**
+   * Makes the cell of a definition.
+   *
    * @param json null deletes the definition
    */
   C cell(S stamp, String kind, String name, @Nullable String json);

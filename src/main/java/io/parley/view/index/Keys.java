@@ -91,12 +91,13 @@ record Keys(long build) {
   }
 
   /** Followed by a window's start, the {@link #hash} of a key, and a hash of a {@link Cell}. */
+  @SuppressWarnings("EnumOrdinal") // Another order needs a new FORMAT.
   Key cells(Grain grain) {
     return start('S').natural(grain.ordinal()).toKey();
   }
 
   Key cells(Grain grain, long start) {
-    return start('S').natural(grain.ordinal()).fixed(start).toKey();
+    return cells(grain).plus(new Bytes.Writer().fixed(start).toKey());
   }
 
   static Key hash(@Nullable String text) {

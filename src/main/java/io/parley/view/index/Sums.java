@@ -112,7 +112,9 @@ final class Sums {
         } else if (kind == Kind.LATEST) {
           stale |= row.position().equals(values[i].position);
         } else if (kind.readsNumbers()) {
-          stale |= new BigDecimal(text).equals(values[i].number);
+          @SuppressWarnings("BigDecimalEquals") // A result keeps its scale, so 1.0 is not 1.00.
+          boolean isExtreme = new BigDecimal(text).equals(values[i].number);
+          stale |= isExtreme;
         }
       }
     }

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -98,7 +99,7 @@ public final class QueryParser {
     if (label != null && !labels.contains(label)) {
       throw wrong("window", label, "one of " + labels);
     }
-    return label == null ? null : Window.values()[labels.indexOf(label)];
+    return label == null ? null : Window.valueOf(label.toUpperCase(Locale.ROOT));
   }
 
   private int dimension(String parameter, String name, List<String> builtIn) {
