@@ -59,7 +59,6 @@ public class ViewQuery {
     return selecting(selection.with(parameter, List.of(notEmpty(field, value))));
   }
 
-  /** A node would ignore the condition. */
   private static String notEmpty(String name, String value) {
     if (Objects.requireNonNull(value, name).isEmpty()) {
       throw new IllegalArgumentException(

@@ -45,6 +45,7 @@ public final class EventTime {
               "(\\d{4})(\\d\\d)(\\d\\d)T(\\d\\d)(\\d\\d)(?:(\\d\\d)(?:[.,](\\d+))?)?" + OFFSET,
               Pattern.CASE_INSENSITIVE));
   private static final Pattern YEAR_LAST = Pattern.compile("\\d\\d?[-/.]\\d\\d?[-/.]\\d\\d.*");
+  private static final Pattern ZONE_NAME = Pattern.compile(".*:\\d\\d [A-Z]{2,3}T(?: \\d{4})?");
   private static final Pattern NUMBER = Pattern.compile("\\d+(?:\\.\\d+)?(?:[eE]\\+?\\d\\d?)?");
 
   /** Mail and HTTP; web servers' access logs; Git. */
@@ -109,7 +110,11 @@ public final class EventTime {
         return OffsetDateTime.parse(text, form).toInstant();
       }
     }
-    throw UnreadableException.of(text, WANT);
+    throw UnreadableException.of(
+        text,
+        ZONE_NAME.matcher(text).matches()
+            ? "an offset such as -0500, because names of zones are ambiguous"
+            : WANT);
   }
 
   private static Instant yearFirst(Matcher parts, ZoneId zone) throws UnreadableException {

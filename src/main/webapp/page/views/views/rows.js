@@ -1,5 +1,6 @@
 /** The tables of a view's entries: those that a search finds, and those that the view leaves out. */
 
+import {eventSummary} from '../../cloudevent.js';
 import {el} from '../../dom.js';
 import {COLUMNS, abbreviated, details, headerOf, rowOf} from '../../entry.js';
 import {table} from '../../table.js';
@@ -34,6 +35,9 @@ export const REASON = ['Reason', row => row.reason, 'reason'];
 /** @type {Column<ViewRow>} many other columns would leave it no room */
 export const PAYLOAD = ['Payload', COLUMNS.payload[1], 'fill clip wide'];
 
+/** @type {Column<ViewRow>} a CloudEvent's time, in the browser's zone, would contradict the event time beside it */
+const UNDATED = [PAYLOAD[0], row => eventSummary(row, false) ?? PAYLOAD[1](row), PAYLOAD[2]];
+
 /** @type {Column<ViewRow>[]} */
 const REJECTED = [COLUMNS.time, OUTCOME, REASON, COLUMNS.stream, PAYLOAD];
 
@@ -63,7 +67,7 @@ export function rows({tab, query, definition, isReady, draw}) {
   const results = new Results(tab, query, {pageSize: PAGE_SIZE, isReady, draw});
   const isSearch = sectionOf(query) === 'entries';
   /** @type {Column<ViewRow>[]} */
-  const columns = isSearch ? [...readingColumns(definition), COLUMNS.stream, PAYLOAD] : REJECTED;
+  const columns = isSearch ? [...readingColumns(definition), COLUMNS.stream, UNDATED] : REJECTED;
   const open = new Set();
 
   /** @param {ViewRow} row */

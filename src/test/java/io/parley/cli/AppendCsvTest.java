@@ -121,6 +121,7 @@ class AppendCsvTest extends FilesFixture {
           a;n~x;1.234~                 # line 2: n: got "1.234"
           a,n~x,"1,234"~               # --decimal-comma 'n' or --decimal-point 'n'
           a,n~x,(3.25)~                # line 2: n: got "(3.25)", want its format (--decimal-point 'n')
+          a,n~x,$3.25~                 # line 2: n: got "$3.25", want its format (--decimal-point 'n')
           a,n~x,1 234.5~               # line 2: n: got "1 234.5", want its format (--decimal-point 'n')
           a,day~x,31 Jan 2027~         # line 2: day: got "31 Jan 2027", want its format (--date
           a,day~x,01/02/2027~          # line 2: day: got "01/02/2027", want its format (--date
@@ -142,6 +143,8 @@ class AppendCsvTest extends FilesFixture {
           m;n~1,5;2,5~                # --decimal-comma=m,n        # {"m":"1.5","n":"2.5"}
           a,n~x,"1,234.5"~            # --decimal-point=n          # {"a":"x","n":"1234.5"}
           l;m;n~(1,5);2,5-;−3~        # --decimal-comma=l,m,n      # {"l":"-1.5","m":"-2.5","n":"-3"}
+          n;a~1,5 €;x~-2 €;y~         # --decimal-comma=n          # {"n":"1.5","a":"x"}~{"n":"-2","a":"y"}
+          l,m,n~$7.80,-$1,($2.5)~     # --decimal-point=l,m,n      # {"l":"7.80","m":"-1","n":"-2.5"}
           a;n~x;1,2~                  # --verbatim=n               # {"a":"x","n":"1,2"}
           a;n~x;1.234~y;2.5~          # --csv                      # {"a":"x","n":"1.234"}~{"a":"y","n":"2.5"}
           a,d~x,1.2.2027~             # --date=d=dd.MM.yyyy        # {"a":"x","d":"2027-02-01"}
@@ -207,6 +210,25 @@ class AppendCsvTest extends FilesFixture {
   void anotherFormatForAColumnDoesNotAppendAFileAgain() throws IOException {
     parley("append s --verbatim n", table("a;n~x;1,5~")).expect(0);
     parley("append s --decimal-comma n", table("a;n~x;1,5~")).expect(2, "differs", "--new-file");
+  }
+
+  @Test
+  void aCorrectedTableIsNotAppendedAgain() throws IOException {
+    parley("append s", table("a,n~x,1~y,2~z,3~")).expect(0);
+    parley("append s", table("a,n~x,1~y,2~z,4~w,5~")).expect(2, "a line differs", "--new-file");
+    parley("append s", table("a,n~v,6~")).expect(0, "Appended 1 entry");
+    assertEquals(4, payloads().lines().count());
+  }
+
+  @Test
+  void aHeaderThatCouldBeARecordIsShown() throws IOException {
+    parley("append s", table("A1,tea~A2,bun~")).expect(0, "first column \"A1\"", "--columns");
+  }
+
+  @Test
+  void aColumnHasOneCurrency() throws IOException {
+    parley("append s --decimal-point n", table("a,n~x,$1~y,2~z,£3~"))
+        .expect(2, "line 4: n: got \"£3\", want $ as in", "Nothing was appended");
   }
 
   @Test

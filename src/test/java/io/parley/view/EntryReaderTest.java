@@ -83,12 +83,13 @@ class EntryReaderTest {
       quoteCharacter = '`',
       textBlock =
           """
+          'Mon, 01 Jun 2026 10:00:00 EST'     | names of zones
           '01/02/2027'                        | the year first
           '31.01.2027 10:30'                  | the year first
           '2027-10-31 02:30'                  | Europe/Berlin repeat this time
           '2027-03-28 02:30'                  | Europe/Berlin skip this time
           '2027-02-30T00:00:00Z'              | a date and time that exist
-          '2027-01-31 10:30 CST'              | a time such as
+          '2027-01-31 10:30 CST'              | names of zones
           '2027-01-31T10:30[Asia/Tokyo]'      | a time such as
           '0000-01-01T00:00:00Z'              | the years 1 to 9999
           20270131                            | Unix time from 1980

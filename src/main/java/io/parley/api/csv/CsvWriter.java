@@ -60,7 +60,8 @@ public final class CsvWriter {
 
   /** A decimal number, written with a point. */
   public void number(@Nullable String number) throws IOException {
-    print(plain, number == null ? null : number.replace('.', decimal));
+    String cell = number == null ? null : number.replace('.', decimal);
+    print(cell != null && SEPARATOR.matcher(cell).find() ? quoted : plain, cell);
   }
 
   /** A value whose type is unknown: a number if it is written as a plain one, otherwise text. */

@@ -20,8 +20,13 @@ final class SpreadsheetText {
   /** These are shown as written. Longer ones are shown with an exponent, or rounded. */
   private static final Pattern SHORT_INTEGER = Pattern.compile("0|-?[1-9][0-9]{0,10}");
 
+  /** In the languages of {@link #MONTHS}. */
+  private static final String BOOLEANS =
+      "true|false|wahr|falsch|verdadero|falso|vrai|faux|vero|waar|onwaar|verdadeiro";
+
   private static final Pattern CONSTANT =
-      Pattern.compile("\\s*+(?:true|false|#N/A|#[A-Z/0]++[!?])\\s*+", Pattern.CASE_INSENSITIVE);
+      Pattern.compile(
+          "\\s*+(?:" + BOOLEANS + "|#N/A|#[A-Z/0]++[!?])\\s*+", Pattern.CASE_INSENSITIVE);
 
   /** What numbers, amounts, dates and times are written with. */
   private static final Pattern NUMERIC =

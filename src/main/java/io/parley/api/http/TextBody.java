@@ -24,7 +24,9 @@ public final class TextBody {
     try {
       return Utf8.decode(body);
     } catch (EncodingException e) {
-      throw RequestException.serialisation("body: " + e.getMessage());
+      boolean gzip = body.length > 1 && body[0] == 0x1f && body[1] == (byte) 0x8b;
+      throw RequestException.serialisation(
+          "body: " + (gzip ? "got gzip, want UTF-8 or Content-Encoding: gzip" : e.getMessage()));
     }
   }
 

@@ -131,6 +131,11 @@ public final class EraseCommand extends NodeCommand {
                 .formatted(
                     Units.entries(result.number("entries")),
                     result.flag("more") ? "; more may follow in the background" : ""));
+    if (key != null && result.number("entries") == 0 && !result.flag("more")) {
+      terminal()
+          .error(
+              "note: archived entries are not counted. --key is an entry's own key (Parley-Key or partitionkey), which a view's key need not be");
+    }
     List<String> skipped = new ArrayList<>(result.texts("skippedPatterns"));
     skipped.addAll(result.texts("skippedStreams"));
     if (!skipped.isEmpty()) {

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class Comparison {
   private final Collection<Stored> candidates;
 
+  /** So many equal first lines make a changed file. Tables share a header, but hardly a record. */
+  private final int telling;
+
   /** The file's bookmark at the length of each candidate. */
   private final Map<Long, Bookmark> positions = new HashMap<>();
 
@@ -26,6 +29,7 @@ final class Comparison {
 
   Comparison(Input input, LineFormat format, Collection<Stored> candidates) throws IOException {
     this.candidates = candidates;
+    this.telling = format.csv() == null || format.hasIds() ? Bookmark.HEAD : 1;
     TreeMap<Long, List<Stored>> byLength =
         candidates.stream()
             .collect(
@@ -120,7 +124,7 @@ final class Comparison {
             && stored.lines() > 2
             && stored.sharesFirst(1, read)
             && same.last() == stored.last();
-    return sameEnds || stored.sharesFirst(Bookmark.HEAD, read)
+    return sameEnds || stored.sharesFirst(telling, read)
         ? Optional.of("a line differs")
         : Optional.empty();
   }

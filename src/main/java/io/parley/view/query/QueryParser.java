@@ -56,7 +56,7 @@ public final class QueryParser {
     for (String parameter : parameters.keySet()) {
       if (parameter.startsWith(FIELD)) {
         int index = dimension(parameter, parameter.substring(FIELD.length()), List.of());
-        String value = single(parameter);
+        String value = exact(parameter);
         if (value != null) {
           fields.put(index, value);
         }
@@ -69,7 +69,7 @@ public final class QueryParser {
         stream -> allowed.computeIfAbsent(stream, streams::matchesStream),
         from,
         to,
-        single("key"),
+        exact("key"),
         fields,
         missing);
   }
@@ -147,6 +147,14 @@ public final class QueryParser {
       throw new InvalidInputException(parameter + ": got " + values.size() + " values, want one");
     }
     return values.isEmpty() ? null : values.get(0);
+  }
+
+  /** A script whose variable is empty would otherwise get the figures of all customers. */
+  private @Nullable String exact(String parameter) {
+    if (parameters.getOrDefault(parameter, List.of()).contains("")) {
+      throw wrong(parameter, "", "a value; for entries without one, use missing");
+    }
+    return single(parameter);
   }
 
   private static InvalidInputException wrong(String parameter, String got, String want) {

@@ -42,7 +42,7 @@ class CsvWriterTest {
         "\uFEFFkey,note,none,sum\r\n\"Müller; \"\"Sohn\"\"\",\"a\nb\",,-12.50\r\n",
         written(Separator.COMMA, CsvWriterTest::sample));
     assertEquals(
-        "\uFEFFkey;note;none;sum\r\n\"Müller; \"\"Sohn\"\"\";\"a\nb\";;-12,50\r\n",
+        "\uFEFFkey;note;none;sum\r\n\"Müller; \"\"Sohn\"\"\";\"a\nb\";;\"-12,50\"\r\n",
         written(Separator.SEMICOLON, CsvWriterTest::sample));
   }
 
@@ -88,6 +88,7 @@ class CsvWriterTest {
         " 5",
         "-0",
         "TRUE",
+        "Wahr",
         "#N/A",
         "#DIV/0!"
       })

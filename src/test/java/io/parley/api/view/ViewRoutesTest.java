@@ -175,7 +175,9 @@ class ViewRoutesTest {
                  'fields':{'model':null},'values':{'calls':'1','tokens':'-1'}}""")),
         items(parse(query("window=month", "by=key,model", "missing=key").totals())).get(0));
     assertEquals(
-        List.of(";;1;-1", "'007;'=x;2;12,50", "key;model;calls;tokens").stream().sorted().toList(),
+        List.of(";;1;-1", "'007;'=x;2;\"12,50\"", "key;model;calls;tokens").stream()
+            .sorted()
+            .toList(),
         csv(ViewCsv::totals, "by=key,model", "limit=1").lines().sorted().toList());
     assertProblem(400, "limit", () -> query("limit=10001").totals());
     assertProblem(400, "partial", () -> csv(ViewCsv::totals, "partial=true"));
@@ -193,11 +195,13 @@ class ViewRoutesTest {
     assertEquals(
         """
         time;key;stream;model;tokens;origin;sequence;payload;payload.base64
-        2027-04-01T00:30:00+02:00;acme;usage.a;"[""x"",""y""]";1,5;%s;0;"%s";
+        2027-04-01T00:30:00+02:00;acme;usage.a;"[""x"",""y""]";"1,5";%s;0;"%s";
         """
             .formatted(entry.origin(), new String(entry.payload(), UTF_8).replace("\"", "\"\"")),
         csv(ViewCsv::entries));
     assertProblem(400, "order", () -> query("order=asc").entries());
+    assertProblem(400, "key: got \"\"", () -> query("key=").entries());
+    assertProblem(400, "use missing", () -> query("field.model=").entries());
   }
 
   @Test

@@ -78,6 +78,7 @@ class ApiGzipIT extends ApiTest {
     assertRefused("truncated", Arrays.copyOf(TWO_LINES, TWO_LINES.length - 1));
     assertRefused("followed by other bytes", joined(TWO_LINES, bytes("{}\n")));
     assertRefused("not gzip", bytes("{}\n"));
+    assertRefused("got gzip, want", gzip(TWO_LINES));
     assertEquals(before, entries());
   }
 

@@ -153,8 +153,8 @@ class ApiViewsIT extends ApiTest {
     assertEquals(
         """
         \uFEFFstart;end;key;calls;tokens\r
-        2027-03-01T00:00:00+01:00;2027-04-01T00:00:00+02:00;'007;1;1,25\r
-        2027-04-01T00:00:00+02:00;2027-05-01T00:00:00+02:00;'007;2;5,50\r
+        2027-03-01T00:00:00+01:00;2027-04-01T00:00:00+02:00;'007;1;"1,25"\r
+        2027-04-01T00:00:00+02:00;2027-05-01T00:00:00+02:00;'007;2;"5,50"\r
         """,
         totals.is(200).text());
     assertEquals(
@@ -211,7 +211,7 @@ class ApiViewsIT extends ApiTest {
       assertEquals(List.of("1.5", "-3"), column(api.get(state), "/value"));
       assertEquals(List.of("MS41", "LTM="), column(api.get(state + "?codec=bytes"), "/value"));
       assertEquals(
-          "\uFEFFkey;value;partition;format\r\n'007;1,5;0;1\r\nk;-3;2;1\r\n",
+          "\uFEFFkey;value;partition;format\r\n'007;\"1,5\";0;1\r\nk;-3;2;1\r\n",
           api.get(state + "?separator=semicolon", CSV).is(200).text());
       assertNull(fault(api.get(state + "?codec=longs"), 400, "invalid-request"));
       assertNull(fault(api.get(group + "/states/other"), 404, "unknown-name"));

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import io.parley.cli.support.CommandException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +79,9 @@ public final class CsvOptions {
   private record Conversion(String option, String columns, UnaryOperator<String> function) {}
 
   private final List<Conversion> conversions = new ArrayList<>();
+
+  /** The first currency sign of each column of numbers. */
+  private final Map<String, String> currencies = new HashMap<>();
 
   /** Whether the user has said that the input is CSV. */
   public boolean isGiven() {
@@ -161,12 +165,24 @@ public final class CsvOptions {
       String cell = record.get(column.getKey()).getAsString();
       try {
         if (!cell.isBlank()) {
-          record.addProperty(column.getKey(), column.getValue().function.apply(cell));
+          String converted = column.getValue().function.apply(cell);
+          if (!converted.equals(cell)) {
+            requireOneCurrency(column.getKey(), DecimalMark.currency(cell));
+          }
+          record.addProperty(column.getKey(), converted);
         }
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException(
             "%s: got %s, %s".formatted(column.getKey(), Row.shown(cell), e.getMessage()), e);
       }
+    }
+  }
+
+  /** Without their signs, amounts of several currencies would be added up. */
+  private void requireOneCurrency(String column, String sign) {
+    String first = sign.isEmpty() ? null : currencies.putIfAbsent(column, sign);
+    if (first != null && !first.equals(sign)) {
+      throw new IllegalArgumentException("want " + first + " as in the rows before it");
     }
   }
 

@@ -12,6 +12,9 @@ enum DecimalMark {
   /** A negative number as accountants and typesetters write it. */
   private static final Pattern NEGATIVE = Pattern.compile("\\((\\d.*)\\)|(\\d.*)-|\u2212(.*)");
 
+  private static final Pattern CURRENCY =
+      Pattern.compile("(?<![\\d.,])(\\p{Sc})\\h?(?=-?\\d)|(?<=\\d)\\h?(\\p{Sc})(?=[)-]?$)");
+
   final String option;
   private final String example;
   private final Pattern form;
@@ -26,15 +29,22 @@ enum DecimalMark {
   }
 
   private Matcher matcher(String cell) {
-    Matcher negative = NEGATIVE.matcher(cell);
-    return form.matcher(negative.matches() ? negative.replaceFirst("-$1$2$3") : cell);
+    String number = CURRENCY.matcher(cell).replaceFirst("");
+    Matcher negative = NEGATIVE.matcher(number);
+    return form.matcher(negative.matches() ? negative.replaceFirst("-$1$2$3") : number);
+  }
+
+  /** The currency sign that {@link #plain} drops; empty if there is none. */
+  static String currency(String cell) {
+    Matcher sign = CURRENCY.matcher(cell);
+    return sign.find() ? Objects.requireNonNullElse(sign.group(1), sign.group(2)) : "";
   }
 
   boolean reads(String cell) {
     return matcher(cell).matches();
   }
 
-  /** The same digits with a leading sign and a decimal point, and without groups. */
+  /** The same digits with a leading sign and a decimal point, and without groups or a currency. */
   String plain(String cell) {
     Matcher number = matcher(cell);
     if (!number.matches()) {

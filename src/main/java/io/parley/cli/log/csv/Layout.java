@@ -75,6 +75,11 @@ record Layout(char separator, long line) {
       warnings.accept(
           "line %s is taken as the header, and what is above it is skipped"
               .formatted(best.header.line()));
+    } else if (!best.records.isEmpty() && best.records.stream().noneMatch(Row::hasNumberOrDate)) {
+      // Where all is text, nothing tells a header from a record.
+      warnings.accept(
+          "line %s is taken as the header, with the first column %s. For a file without a header, give --columns"
+              .formatted(best.header.line(), Row.shown(best.header.cell(0))));
     }
     return new Layout(best.separator, best.header.line());
   }

@@ -18,7 +18,8 @@ final class LocalValues {
           "(\\d\\d?[./-] ?\\d\\d?[./-] ?\\d{4}|\\d\\d?/\\d\\d?/\\d\\d|\\d\\d[.-]\\d\\d[.-]\\d\\d)(,? .*)?");
 
   /** Blanks between groups count only before a fraction, since telephone numbers have them too. */
-  private static final Pattern LOCAL_MARK = Pattern.compile("[,(\u2212'\u2019]|-$|\\h\\d{3}\\.");
+  private static final Pattern LOCAL_MARK =
+      Pattern.compile("[,(\u2212'\u2019\\p{Sc}]|-$|\\h\\d{3}\\.");
 
   private static final Pattern THOUSANDS_OR_FRACTION = Pattern.compile("-?[1-9]\\d{0,2}\\.\\d{3}");
   private static final Pattern FRACTION = Pattern.compile("-?\\d+\\.\\d+");

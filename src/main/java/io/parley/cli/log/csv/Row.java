@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
  */
 record Row(long line, List<String> cells, boolean unterminated) {
   private static final Pattern NUMBER_OR_DATE =
-      Pattern.compile("[-+\u2212(]?[0-9][-+0-9.,:/'\u2019TZ\\h]*+(?:[AP]M|\\))?");
+      Pattern.compile(
+          "[-+\u2212(]?(?:\\p{Sc}\\h?-?)?[0-9][-+0-9.,:/'\u2019TZ\\h]*+\\p{Sc}?(?:[AP]M|\\))?");
   private static final Pattern WITH_MONTH_NAME =
       Pattern.compile(
           "(?i)(\\d\\d?[ -]MONTH[ -]\\d\\d(\\d\\d)?|MONTH \\d\\d?, \\d{4})(,? \\d\\d?:[\\d:]+( ?[AP]M)?)?"
