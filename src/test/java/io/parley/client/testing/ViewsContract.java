@@ -203,8 +203,9 @@ public interface ViewsContract extends ClientContract {
     EventLog stream = client("n1").stream(name("usage.eu"));
     List<String> keys = IntStream.range(0, 1101).mapToObj("k%04d"::formatted).toList();
     keys.forEach(key -> batch.append(stream, "", TEXT, AppendOptions.DEFAULT.withKey(key)));
-    batch.commit();
+    // Before the batch, so that the definition does not wait behind it for all nodes.
     View view = define("'zone':'UTC'");
+    batch.commit();
 
     assertEquals(keys, view.totals("key").map(total -> total.key().orElseThrow()).toList());
     assertEquals(keys, view.entries().map(found -> found.key().orElseThrow()).sorted().toList());

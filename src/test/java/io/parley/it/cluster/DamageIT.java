@@ -48,7 +48,7 @@ class DamageIT extends ClusterTest {
     assertEquals(503, refused.status(), refused.body());
     assertTrue(refused.body().contains("is damaged"), refused.body());
     node.increment("damage.other", 1);
-    assertFalse(node.verify().getJsonArray("mismatches").isEmpty());
+    assertFalse(isIntact(node));
     awaitText(peer, "/status", "damage: the database of " + id + " has 1 row ");
     awaitText(peer, "/cluster", "\"damaged\":1");
     awaitText(node, "/metrics", "parley_store_repaired_total 2");
@@ -62,7 +62,19 @@ class DamageIT extends ClusterTest {
     awaitText(node, "/status", "\"damaged\":0");
     cluster.awaitEqual();
     assertEquals(Optional.of("again"), peer.register("damage.lone"));
-    assertTrue(node.verify().getJsonArray("mismatches").isEmpty());
+    assertTrue(isIntact(node));
+  }
+
+  /** A repair reloads the store, and a verification that is under way then gets 503. */
+  private static boolean isIntact(NodeClient node) {
+    return eventually(
+            "a verification",
+            () -> node.call("POST", "/replica/verification", null, null),
+            answer -> answer.status() != 503)
+        .expect(200)
+        .json()
+        .getJsonArray("mismatches")
+        .isEmpty();
   }
 
   /** Turns "pay 100" into "pay 900". */
