@@ -43,6 +43,7 @@ import io.parley.replica.LostWrites;
 import io.parley.replica.NewEntry;
 import io.parley.replica.OriginPages;
 import io.parley.replica.RegisterCell;
+import io.parley.replica.RepairStore;
 import io.parley.replica.Replica;
 import io.parley.replica.Replicas;
 import io.parley.replica.RetentionLimits;
@@ -143,6 +144,7 @@ final class Site implements ExportHost, ExportHost.States, Transport {
   private Imports imports;
   private Heads heads;
   private Cleaner cleaner;
+  private Repairs repairs;
   private Archiver archiver;
   private LogTiles tiles;
 
@@ -160,25 +162,19 @@ final class Site implements ExportHost, ExportHost.States, Transport {
     committer = new Committer(replica, gossip);
     LocalRecord.Source source = key -> Optional.ofNullable(records.get(key));
     LogIndex index;
+    RepairStore rows;
     if (store instanceof JpaStore jpa) {
       source = new LocalRecords(jpa);
       index = jpa.index();
       tiles = new JpaLogTiles(jpa.reads(), jpa.origins());
-      gossip.onRepair(
-          new Repairs(replica, new JpaRepairStore(jpa), gossip, committer, this, random)::receive);
+      rows = new JpaRepairStore(jpa);
     } else {
       index = ((MemoryStore) store).index();
       tiles = new MemoryTiles(store);
-      gossip.onRepair(
-          new Repairs(
-                  replica,
-                  new ForkDisk((MemoryStore) store, Map.of()),
-                  gossip,
-                  committer,
-                  this,
-                  random)
-              ::receive);
+      rows = new ForkDisk((MemoryStore) store, Map.of());
     }
+    repairs = new Repairs(replica, rows, gossip, committer, this, random);
+    gossip.onRepair(repairs::receive);
     imports = new Imports(gossip, source);
     heads =
         new Heads(
@@ -226,6 +222,7 @@ final class Site implements ExportHost, ExportHost.States, Transport {
   private void tick() {
     gossip.round(clock());
     heads.tick();
+    repairs.tick();
     turn(batch -> cleaner.step(batch, batch.now()));
     archiver.run();
   }
