@@ -222,7 +222,8 @@ public final class Server {
 
   public void awaitReady() {
     eventually(name + " is ready", client::health, health -> health.status() == 200);
-    client.replica();
+    // Other callers may fill the queue of password checks at a node that has just started.
+    eventually(name + " accepts the login", client::replica);
   }
 
   /** Starts the server with the database it has, and deploys the WAR. */
