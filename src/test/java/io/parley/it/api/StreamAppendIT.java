@@ -176,8 +176,11 @@ class StreamAppendIT extends ApiTest {
     for (String bad :
         List.of("a..b", ".a", "a.", "a.*", "a%20b", "a%2Fb", "%C3%BC", "a".repeat(129))) {
       assertInvalid("stream: ", api.post("/streams/" + bad + "/entries", JSON, "1"));
-      assertInvalid("stream: ", api.get("/streams/" + bad));
+      if (!bad.contains("*")) {
+        assertInvalid("stream: ", api.get("/streams/" + bad));
+      }
     }
+    assertNull(fault(api.get("/streams/a.*"), 404, "unknown-name"));
     assertInvalid("stream: ", api.get("/streams?stream=**.a"));
     assertInvalid("limit: ", api.get("/streams?limit=0"));
     assertInvalid("after: ", api.get("/streams?after=x"));
