@@ -6501,6 +6501,7 @@ components:
         erasable: {type: boolean}
         heldBy: {type: array, items: {$ref: '#/components/schemas/RetentionHold'}}
         policyFrom: {type: string, description: The pattern whose policy applies; absent if the stream has its own, example: audit.*}
+        policyConflict: {type: boolean, description: True if no limits apply because a policy was deleted while another node changed a wider one; otherwise absent}
         lockedBy: {type: string, description: The pattern that forbids erasure}
         inherit: {type: boolean, description: False if the stream is exempt from the limits of all patterns; otherwise absent}
     ArchivedTotals:
@@ -7862,6 +7863,7 @@ components:
         archive: {$ref: '#/components/schemas/RetentionLimits'}
         erasable: {type: boolean}
         policyFrom: {type: string, description: The wider pattern whose limits apply}
+        policyConflict: {type: boolean, description: True if no limits apply because a policy was deleted while another node changed a wider one; otherwise absent}
         lockedBy: {type: string, description: The wider pattern that forbids erasure}
         inherit: {type: boolean, description: False if the pattern exempts its streams from all limits; otherwise absent}
     GroupName:

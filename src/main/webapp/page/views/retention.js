@@ -8,7 +8,7 @@ import {button, checkbox, field, hint, input, notice} from '../ui.js';
 /** @import {View} from '../view.js' */
 /** @typedef {{age?: string, entries?: number, bytes?: number}} Limits */
 /** @typedef {'retention' | 'hardLimit' | 'archive'} Group */
-/** @typedef {{policyFrom?: string, lockedBy?: string, inherit?: boolean}} Inheritance */
+/** @typedef {{policyFrom?: string, lockedBy?: string, inherit?: boolean, policyConflict?: boolean}} Inheritance */
 /** @typedef {Inheritance & {name: string, retention?: Limits, hardLimit?: Limits, archive?: Limits, erasable: boolean}} Policy */
 
 /** Checked here, because a name such as ".." would change the request's path. */
@@ -61,7 +61,12 @@ export const hasOwnLimits = ({policyFrom, inherit, retention, hardLimit, archive
  * Which pattern's policy applies, if any.
  * @param {Inheritance} policy
  */
-export const policySource = ({policyFrom, inherit}) => (policyFrom ? hint(`Policy of ${policyFrom}`) : inherit === false && hint('Exempt from the limits of patterns'));
+export function policySource({policyFrom, inherit, policyConflict}) {
+  if (policyConflict) {
+    return hint(`No limits apply: ${policyFrom ? `the policy of ${policyFrom}` : 'its policy'} was deleted while a wider one changed. Delete it again to confirm.`);
+  }
+  return policyFrom ? hint(`Policy of ${policyFrom}`) : inherit === false && hint('Exempt from the limits of patterns');
+}
 
 /**
  * The policies by pattern in a page of streams.

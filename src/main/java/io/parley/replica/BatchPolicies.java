@@ -1,5 +1,6 @@
 package io.parley.replica;
 
+import io.parley.crdt.VersionVector;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.PolicyRule;
 import io.parley.replica.internal.PolicyWrites;
@@ -14,13 +15,12 @@ record BatchPolicies(WriteBatch batch) implements PolicyWrites<RetentionLimits> 
   @Override
   public void put(PolicyRule<RetentionLimits> rule, boolean exempt) {
     String name = rule.name();
-    PolicyTable present = present(name);
     if (Patterns.hasWildcard(name)) {
-      if (!rule.equals(present.own(name))) {
-        batch.write(stamp -> PatternPolicyCell.of(stamp, rule));
-      }
+      VersionVector seen = batch.seen();
+      batch.write(stamp -> PatternPolicyCell.of(stamp, rule, seen));
       return;
     }
+    PolicyTable present = present(name);
     PolicyRule<RetentionLimits> none = PolicyTable.none(name);
     // A pattern, or the deletion of an earlier exemption, may not have arrived here yet.
     boolean exempts =
@@ -29,7 +29,7 @@ record BatchPolicies(WriteBatch batch) implements PolicyWrites<RetentionLimits> 
                 && (batch.supports(Patterns.SINCE)
                     || (!present.isExempt(name) && present.ruleIf(name, name, null) != null)));
     if (exempts) {
-      batch.write(stamp -> PatternPolicyCell.of(stamp, none));
+      batch.write(stamp -> PatternPolicyCell.of(stamp, none, VersionVector.EMPTY));
     }
     // An exemption must also replace earlier limits that have not arrived here yet.
     if (exempts || !rule.equals(Objects.requireNonNullElse(present.limits(name), none))) {
@@ -40,8 +40,14 @@ record BatchPolicies(WriteBatch batch) implements PolicyWrites<RetentionLimits> 
   @Override
   public void delete(String name) {
     PolicyTable present = present(name);
-    if (Patterns.hasWildcard(name) ? present.own(name) != null : present.isExempt(name)) {
-      batch.write(stamp -> PatternPolicyCell.deletion(stamp, name));
+    // A peer that is too old for patterns can still be told that a stream has no limits.
+    if (present.own(name) != null
+        && (Patterns.hasWildcard(name)
+            || present.limits(name) == null
+            || present.isExempt(name)
+            || batch.supports(Patterns.SINCE))) {
+      VersionVector seen = batch.seen();
+      batch.write(stamp -> PatternPolicyCell.deletion(stamp, name, seen));
     }
     if (present.limits(name) != null) {
       write(PolicyTable.none(name));

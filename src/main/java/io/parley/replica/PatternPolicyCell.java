@@ -2,6 +2,7 @@ package io.parley.replica;
 
 import static io.parley.replica.RetentionLimits.NONE;
 
+import io.parley.crdt.VersionVector;
 import io.parley.replica.internal.Patterns;
 import io.parley.replica.internal.PolicyRule;
 
@@ -10,6 +11,8 @@ import io.parley.replica.internal.PolicyRule;
  *
  * <p>With a stream's name as its pattern, it has no limits and exempts that stream from all other
  * patterns. A {@link RetentionCell} cannot say so, because one without limits is a deletion.
+ *
+ * @param seen the writes of other origins that its node had, for {@link PolicyConflicts}
  */
 record PatternPolicyCell(
     Stamp stamp,
@@ -17,7 +20,8 @@ record PatternPolicyCell(
     boolean deleted,
     RetentionLimits retention,
     RetentionLimits hardLimit,
-    RetentionLimits archive)
+    RetentionLimits archive,
+    VersionVector seen)
     implements NamedCell {
 
   /** All patterns with a wildcard share this name, so that one lookup finds them. */
@@ -37,13 +41,13 @@ record PatternPolicyCell(
     }
   }
 
-  static PatternPolicyCell of(Stamp stamp, PolicyRule<RetentionLimits> rule) {
+  static PatternPolicyCell of(Stamp stamp, PolicyRule<RetentionLimits> rule, VersionVector seen) {
     return new PatternPolicyCell(
-        stamp, rule.name(), false, rule.retention(), rule.hardLimit(), rule.archive());
+        stamp, rule.name(), false, rule.retention(), rule.hardLimit(), rule.archive(), seen);
   }
 
-  static PatternPolicyCell deletion(Stamp stamp, String pattern) {
-    return new PatternPolicyCell(stamp, pattern, true, NONE, NONE, NONE);
+  static PatternPolicyCell deletion(Stamp stamp, String pattern, VersionVector seen) {
+    return new PatternPolicyCell(stamp, pattern, true, NONE, NONE, NONE, seen);
   }
 
   private static PatternPolicyCell read(Stamp stamp, FieldReader in) {
@@ -56,8 +60,15 @@ record PatternPolicyCell(
             false,
             RetentionLimits.read(in),
             RetentionLimits.read(in),
-            RetentionLimits.read(in))
-        : new PatternPolicyCell(stamp, pattern, deleted, NONE, NONE, NONE);
+            RetentionLimits.read(in),
+            Records.readVector(in))
+        : new PatternPolicyCell(stamp, pattern, deleted, NONE, NONE, NONE, Records.readVector(in));
+  }
+
+  /** Whether this cell's node had the other cell when it wrote this one. */
+  boolean saw(PatternPolicyCell other) {
+    return other.version()
+        <= (other.origin().equals(origin()) ? version() : seen.get(other.origin()));
   }
 
   private static boolean hasLimits(String pattern, boolean deleted) {
@@ -80,6 +91,7 @@ record PatternPolicyCell(
     if (hasLimits(pattern, deleted)) {
       archive.write(hardLimit.write(retention.write(to)));
     }
+    Records.writeVector(seen, to);
   }
 
   @Override

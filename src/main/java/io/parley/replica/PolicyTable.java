@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,9 @@ final class PolicyTable implements Policies<RetentionCell, RetentionLimits> {
 
   /** The results of {@link #cell} that {@link #cells} has needed since the last change. */
   private final Map<String, @Nullable RetentionCell> resolved = new HashMap<>();
+
+  /** The results of {@link #conflicts} since the last change. */
+  private final Map<String, Set<String>> conflicts = new HashMap<>();
 
   /** Most callers need no locks, so these are read on demand. */
   private @Nullable Supplier<Stream<? extends NamedCell>> unreadLocks;
@@ -109,6 +113,7 @@ final class PolicyTable implements Policies<RetentionCell, RetentionLimits> {
 
   void add(PatternPolicyCell cell) {
     resolved.clear();
+    conflicts.clear();
     String name = cell.pattern();
     deletions.remove(name);
     if (cell.deleted()) {
@@ -168,18 +173,48 @@ final class PolicyTable implements Policies<RetentionCell, RetentionLimits> {
         : new PolicyRule<>(stream, cell.retention(), cell.hardLimit(), cell.archive());
   }
 
-  private @Nullable PolicyRule<RetentionLimits> ofStream(String stream) {
+  /** The names of the {@link PolicyConflicts}, once {@code changed} is written again. */
+  private Set<String> conflicts(String changed) {
+    if (deletions.isEmpty() || patterns.isEmpty()) {
+      return Set.of();
+    }
+    return conflicts.computeIfAbsent(
+        changed,
+        name ->
+            deletions.values().stream()
+                .filter(new PolicyConflicts(patterns.values(), deletions.values(), name)::includes)
+                .map(PatternPolicyCell::pattern)
+                .collect(Collectors.toSet()));
+  }
+
+  @Override
+  public boolean isConflict(String name) {
+    return conflicts("").contains(name) && limits(name) == null;
+  }
+
+  private @Nullable PolicyRule<RetentionLimits> ofStream(String stream, String changed) {
     PolicyRule<RetentionLimits> limits = limits(stream);
-    return limits == null && exempt.contains(stream) ? none(stream) : limits;
+    return limits == null && (exempt.contains(stream) || conflicts(changed).contains(stream))
+        ? none(stream)
+        : limits;
   }
 
   private @Nullable PatternPolicyCell pattern(String name, String ignored) {
+    Predicate<String> applies = other -> Patterns.covers(other, name) && !other.equals(ignored);
+    PatternPolicyCell first = null;
     for (PatternPolicyCell cell : patterns.values()) {
-      if (Patterns.covers(cell.pattern(), name) && !cell.pattern().equals(ignored)) {
-        return cell;
+      if (applies.test(cell.pattern())) {
+        first = cell;
+        break;
       }
     }
-    return null;
+    for (String deleted : conflicts(ignored)) {
+      if (applies.test(deleted)
+          && (first == null || Patterns.BY_SPECIFICITY.compare(deleted, first.pattern()) < 0)) {
+        first = deletions.get(deleted);
+      }
+    }
+    return first;
   }
 
   private static @Nullable PolicyRule<RetentionLimits> ruleOf(@Nullable PatternPolicyCell cell) {
@@ -196,7 +231,7 @@ final class PolicyTable implements Policies<RetentionCell, RetentionLimits> {
   @Override
   public @Nullable PolicyRule<RetentionLimits> ruleIf(
       String name, String changed, @Nullable PolicyRule<RetentionLimits> own) {
-    PolicyRule<RetentionLimits> other = name.equals(changed) ? null : ofStream(name);
+    PolicyRule<RetentionLimits> other = name.equals(changed) ? null : ofStream(name, changed);
     if (other == null && !patterns.isEmpty()) {
       other = ruleOf(pattern(name, changed));
     }
@@ -210,7 +245,7 @@ final class PolicyTable implements Policies<RetentionCell, RetentionLimits> {
   @Override
   public @Nullable RetentionCell cell(String stream) {
     RetentionCell own = streams.get(stream);
-    PatternPolicyCell from = ofStream(stream) == null ? pattern(stream, "") : null;
+    PatternPolicyCell from = ofStream(stream, "") == null ? pattern(stream, "") : null;
     if (from == null && own == null) {
       from =
           deletions.values().stream()
@@ -259,6 +294,7 @@ final class PolicyTable implements Policies<RetentionCell, RetentionLimits> {
     return Stream.of(
             streams.keySet().stream().filter(stream -> limits(stream) != null),
             exempt.stream(),
+            conflicts("").stream(),
             patterns.keySet().stream())
         .flatMap(names -> names);
   }

@@ -12,6 +12,7 @@ final class PatternWorld extends RetentionWorld {
       List.of(
           "expired by a pattern",
           "pattern deleted",
+          "policy conflict",
           "spared by a pattern",
           "definition written",
           "definition deleted",

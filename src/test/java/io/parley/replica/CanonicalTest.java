@@ -176,6 +176,7 @@ class CanonicalTest {
   }
 
   private static Cell ofPattern(String kind, Stamp stamp) {
+    VersionVector seen = VersionVector.EMPTY.with(new Origin("b", 2), 5);
     return switch (kind) {
       case "pattern policy" ->
           new PatternPolicyCell(
@@ -184,8 +185,9 @@ class CanonicalTest {
               false,
               new RetentionLimits(1, 2, 3),
               new RetentionLimits(4, 5, 6),
-              new RetentionLimits(7, 8, 9));
-      case "deleted pattern policy" -> PatternPolicyCell.deletion(stamp, "s.*");
+              new RetentionLimits(7, 8, 9),
+              seen);
+      case "deleted pattern policy" -> PatternPolicyCell.deletion(stamp, "s.*", seen);
       default -> new PatternLockCell(stamp, "s.*");
     };
   }

@@ -53,6 +53,9 @@ public final class RetentionJson {
     if (!applied.hasOwnLock()) {
       Optional.ofNullable(applied.lockFrom()).ifPresent(from -> json.add("lockedBy", from));
     }
+    if (applied.conflict()) {
+      json.add("policyConflict", true);
+    }
     return applied.isExempt() ? json.add("inherit", false) : json;
   }
 

@@ -295,6 +295,9 @@ public final class StreamsCommand extends NodeCommand {
     if (stream.has("policyFrom")) {
       facts.row("policy from", stream.text("policyFrom"));
     }
+    if (stream.has("policyConflict")) {
+      facts.row("conflict", "a policy was deleted while a wider one changed; delete it again");
+    }
     if (stream.has("lockedBy")) {
       facts.row("locked by", stream.text("lockedBy"));
     }

@@ -13,15 +13,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param limitsFrom the stream or pattern whose limits apply; null if there are none
  * @param lockFrom the stream or pattern that forbids erasure
+ * @param conflict whether it has no limits only because of {@link Policies#isConflict}
  */
 public record AppliedPolicy(
-    StreamPolicy policy, @Nullable String limitsFrom, @Nullable String lockFrom) {
+    StreamPolicy policy, @Nullable String limitsFrom, @Nullable String lockFrom, boolean conflict) {
 
   public static AppliedPolicy of(Policies<?, RetentionLimits> policies, String name) {
     PolicyRule<RetentionLimits> rule = policies.rule(name);
     String lock = policies.lock(name);
     return new AppliedPolicy(
-        policy(name, rule, lock == null), rule == null ? null : rule.name(), lock);
+        policy(name, rule, lock == null),
+        rule == null ? null : rule.name(),
+        lock,
+        rule != null && policies.isConflict(rule.name()));
   }
 
   static StreamPolicy policy(

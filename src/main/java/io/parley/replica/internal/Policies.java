@@ -43,6 +43,12 @@ public interface Policies<C, L> {
   /** Whether limits were set or deleted for any stream that a name matches. */
   boolean concerns(String name);
 
+  /**
+   * Whether the name's policy was deleted while another node changed a wider one. It then has a
+   * {@link #rule} without limits.
+   */
+  boolean isConflict(String name);
+
   /** False if a row was left out because it is damaged. */
   boolean isComplete();
 

@@ -2,7 +2,7 @@ package io.parley.replica.internal;
 
 /**
  * Stages changes of {@link Policies} in one batch. It writes nothing that is so already, except an
- * exemption.
+ * exemption and the limits of a pattern.
  *
  * @param <L> the type of limits
  */

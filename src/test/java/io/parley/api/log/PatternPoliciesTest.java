@@ -219,6 +219,61 @@ class PatternPoliciesTest {
     assertEquals(List.of(5), left("a.b"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"a.*,true", "a.*,false", "a.b,true", "a.b,false"})
+  void aDeletionAndAConcurrentWiderLimitExpireNothingUntilConfirmed(String name, boolean first) {
+    keep(name, 50);
+    node.append("a.b", 5);
+    LocalNode shop = cutOffShop();
+    List<Runnable> changes =
+        List.of(
+            () -> write(shop, batch -> CellKinds.policyWrites(batch).delete(name)),
+            () -> keep("**", 1));
+    changes.get(first ? 0 : 1).run();
+    node.network.round();
+    changes.get(first ? 1 : 0).run();
+    node.network.reconnect("shop");
+    assertEquals(List.of(5), left("a.b"));
+    assertTrue(node.stream("a.b").getBoolean("policyConflict"));
+
+    problem("confirmation-required", () -> keep("**", 1));
+    problem("confirmation-required", () -> inherit(name, null));
+    inherit(name, "true");
+    assertEquals(List.of(1), left("a.b"));
+    assertFalse(node.stream("a.b").containsKey("policyConflict"));
+  }
+
+  private JsonObject inherit(String name, String confirm) {
+    return name.contains("*")
+        ? delete(name, confirm)
+        : node.patch(name, "{'inherit':true}", confirm);
+  }
+
+  @Test
+  void twoConcurrentDeletionsDoNotUncoverAShorterLimit() {
+    keep("a.*", 50);
+    keep("a.**", 50);
+    keep("**", 1);
+    node.append("a.b", 5);
+    write(cutOffShop(), batch -> CellKinds.policyWrites(batch).delete("a.**"));
+    delete("a.*", null);
+    node.network.reconnect("shop");
+    assertEquals(List.of(5), left("a.b"));
+    assertEquals(List.of("a.*", "**"), patterns(Rights.ALL));
+  }
+
+  @Test
+  void changesThatFollowEachOtherAtTwoNodesAreNoConflict() {
+    keep("a.*", 50);
+    node.append("a.b", 5);
+    LocalNode shop = node.network.join("shop");
+    node.network.settle();
+    delete("a.*", null);
+    node.network.settle();
+    write(shop, entries("**", 1)::write);
+    assertEquals(List.of(1), left("a.b"));
+  }
+
   @Test
   void anExemptionShowsOnceAPatternMatches() {
     node.patch("a.b", "{'retention':null}", null);

@@ -1,0 +1,53 @@
+package io.parley.replica;
+
+import io.parley.replica.internal.Patterns;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Finds deletions of policies whose effect nobody has confirmed. A deletion lets a wider pattern
+ * apply, and its node checks what that would expire. If another node changes the wider policies
+ * meanwhile, neither has checked the combination. Such a deletion counts as a policy without limits
+ * until one of the changes is made again.
+ */
+@NullMarked
+final class PolicyConflicts {
+  private final List<PatternPolicyCell> limits;
+  private final List<PatternPolicyCell> deletions;
+
+  /** Leaves out the cell of {@code changed}, whose replacement will have seen all the others. */
+  PolicyConflicts(
+      Collection<PatternPolicyCell> patterns,
+      Collection<PatternPolicyCell> deletions,
+      String changed) {
+    this.limits = others(patterns, changed);
+    this.deletions = others(deletions, changed);
+  }
+
+  private static List<PatternPolicyCell> others(
+      Collection<PatternPolicyCell> cells, String changed) {
+    return cells.stream()
+        .filter(cell -> Patterns.hasWildcard(cell.pattern()) && !cell.pattern().equals(changed))
+        .toList();
+  }
+
+  boolean includes(PatternPolicyCell deletion) {
+    return limits.stream()
+        .filter(rule -> !rule.saw(deletion) && isBehind(rule, deletion))
+        .anyMatch(rule -> !deletion.saw(rule) || lostAnotherCover(rule, deletion));
+  }
+
+  /** Whether a policy between the two was deleted at the same time. */
+  private boolean lostAnotherCover(PatternPolicyCell rule, PatternPolicyCell deletion) {
+    return deletions.stream()
+        .filter(other -> !other.saw(deletion) && !deletion.saw(other))
+        .anyMatch(other -> isBehind(other, deletion) && isBehind(rule, other));
+  }
+
+  /** Whether they match a common stream, for which the second comes first. */
+  private static boolean isBehind(PatternPolicyCell wide, PatternPolicyCell narrow) {
+    return Patterns.BY_SPECIFICITY.compare(narrow.pattern(), wide.pattern()) < 0
+        && Patterns.intersection(narrow.pattern(), wide.pattern()).isPresent();
+  }
+}
