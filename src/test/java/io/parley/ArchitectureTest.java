@@ -57,6 +57,7 @@ class ArchitectureTest {
           List.of("node"),
           List.of("persistence", "hazelcast"),
           List.of("access", "wire"),
+          List.of("statement"),
           List.of("archive", "view"),
           List.of("identity", "concurrent"),
           List.of("export", "retention"),
@@ -70,7 +71,7 @@ class ArchitectureTest {
   /** The layers within {@code node}. Its own classes are on top. */
   private static final List<List<String>> NODE_ROWS =
       List.of(
-          List.of("node.admin", "node.export", "node.monitor"),
+          List.of("node.admin", "node.export", "node.monitor", "node.statement"),
           List.of(
               "node.archive",
               "node.fork",

@@ -27,6 +27,7 @@ import io.parley.replica.StoreException;
 import io.parley.replica.WriteBatch;
 import io.parley.retention.Cleaner;
 import io.parley.retention.CleanerStatus;
+import io.parley.retention.internal.StatementHolds;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -183,6 +184,13 @@ public final class LocalNode {
 
   void loses(String other) {
     gossip.peerDown(other);
+  }
+
+  /** Lets retention wait for statements. Not for programs. */
+  public void holdFor(StatementHolds holds) {
+    if (cleaner != null) {
+      cleaner.holdFor(holds);
+    }
   }
 
   /** Runs one step of the cleaner, and returns whether it has more to do. */

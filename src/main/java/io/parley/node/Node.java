@@ -20,6 +20,7 @@ import io.parley.node.retention.WipeStatus;
 import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
 import io.parley.node.state.EventLog;
+import io.parley.node.statement.Statements;
 import io.parley.node.view.Views;
 import io.parley.node.writer.ReplicationWaits;
 import io.parley.persistence.query.LogReader;
@@ -71,6 +72,7 @@ public class Node implements NodeStatus {
   @Produces final Service<CellService> cells = () -> running().data.cells();
   @Produces final Service<CounterService> counters = () -> running().data.counters();
   @Produces final Service<Views> views = () -> running().views;
+  @Produces final Service<Statements> statements = () -> running().statements;
   @Produces final Service<DataServices> data = () -> running().data;
   @Produces final Service<ReplicationWaits> replication = () -> running().replication;
   @Produces final Service<NodeCheckpoints> checkpoints = () -> running().checkpoints;

@@ -50,12 +50,16 @@ final class NodeComponents {
             .tick(node.backups::tick)
             .warnings(node.backups::warnings)
             .stop(node.backups::stop),
-        // These two stop after the archive, which ends the reads that they may wait for.
+        // These three stop after the archive, which ends the reads that they may wait for.
         new Component("views")
             .metrics(all -> NodeGauges.registerViews(all, node.views))
             .tick(node.viewTask::tick)
             .warnings(node.views::warnings)
             .stop(node.viewTask::stop),
+        new Component("statements")
+            .tick(node.statementTask::tick)
+            .warnings(node.statements::warnings)
+            .stop(node.statementTask::stop),
         new Component("erasures")
             .metrics(
                 all -> NodeGauges.registerErasures(all, node.erasures::status, node.clock::time))

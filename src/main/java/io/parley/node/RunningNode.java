@@ -28,6 +28,8 @@ import io.parley.node.group.PartitionStates;
 import io.parley.node.head.NodeHeads;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.retention.CleanerTask;
+import io.parley.node.statement.StatementTask;
+import io.parley.node.statement.Statements;
 import io.parley.node.view.DefinitionService;
 import io.parley.node.view.ViewTask;
 import io.parley.node.view.Views;
@@ -103,6 +105,8 @@ final class RunningNode implements AutoCloseable {
   final NodeExports exports;
   final Views views;
   final ViewTask viewTask;
+  final Statements statements;
+  final StatementTask statementTask;
   final Integrity integrity;
   private final Components components;
 
@@ -241,6 +245,12 @@ final class RunningNode implements AutoCloseable {
             data.wholeLog(),
             new StoredViewRows(store.reads()));
     this.viewTask = new ViewTask(views, executor);
+    this.statements =
+        new Statements(
+            new Statements.Parts(
+                views, writer, store, data.wholeLog(), tiles, core.minNodes(), clock::time));
+    cleaning.holdFor(statements);
+    this.statementTask = new StatementTask(statements, executor);
     this.checkpoints =
         new NodeCheckpoints(
             settings,

@@ -13,6 +13,7 @@ import io.parley.replica.Removals;
 import io.parley.replica.Replica;
 import io.parley.replica.RetentionCell;
 import io.parley.replica.WriteBatch;
+import io.parley.retention.internal.StatementHolds;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -71,6 +72,7 @@ public final class Cleaner {
   private @Nullable Jobs jobs;
   private long loads;
   private @Nullable ArchiveLink archive;
+  private StatementHolds statements = StatementHolds.NONE;
   private CleanerStatus status = CleanerStatus.IDLE;
 
   /**
@@ -105,6 +107,11 @@ public final class Cleaner {
     archive = new ArchiveLink(archiving);
   }
 
+  /** Call it before the first step. Not for programs. */
+  public void holdFor(StatementHolds holds) {
+    statements = holds;
+  }
+
   /** As of the last step. */
   public CleanerStatus status() {
     return status;
@@ -129,7 +136,8 @@ public final class Cleaner {
             batch,
             peers,
             peers.hasUnknownNodes(options.minNodes()) ? VersionVector.EMPTY : peers.stable(),
-            now);
+            now,
+            statements);
     Jobs current = jobs();
     if (second != TimeUnit.MICROSECONDS.toSeconds(now)) {
       second = TimeUnit.MICROSECONDS.toSeconds(now);

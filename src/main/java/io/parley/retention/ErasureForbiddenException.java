@@ -6,6 +6,10 @@ public final class ErasureForbiddenException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   ErasureForbiddenException(String stream) {
-    super("Stream \"" + stream + "\" forbids erasure, and that cannot be undone");
+    this(stream, "forbids erasure, and that cannot be undone");
+  }
+
+  ErasureForbiddenException(String stream, String why) {
+    super("Stream \"" + stream + "\" " + why);
   }
 }

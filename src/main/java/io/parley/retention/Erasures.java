@@ -5,12 +5,14 @@ import io.parley.replica.BodyChange;
 import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryHeader;
 import io.parley.replica.EntryRef;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Pruner;
 import io.parley.replica.Stamp;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.StatementStreams;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +39,13 @@ public final class Erasures {
   /** Erases one stored entry's body. Writes nothing if that was done before. */
   public static Result entry(WriteBatch batch, Entry entry, String reason, @Nullable String by) {
     requireErasable(batch, entry.stream());
+    // Without such an entry, the period would be billed again. An archived header has no writer.
+    if (StatementStreams.includes(entry.stream())
+        && entry.header().partition() == EntryHeader.NO_PARTITION
+        && (!entry.hasBody() || StatementStreams.WRITER.equals(entry.attributes().writer()))) {
+      throw new ErasureForbiddenException(
+          entry.stream(), "holds statements, of which only the line of a key can be erased");
+    }
     EntryRef ref = EntryRef.of(entry);
     boolean verified = !batch.result().of(entry.origin()).pruning().isUnverified(entry);
     return Optional.ofNullable(entry.absence())
@@ -68,6 +77,22 @@ public final class Erasures {
       @Nullable String stream,
       String reason,
       @Nullable String by) {
+    return key(batch, store, key, stream, reason, by, List.of());
+  }
+
+  /**
+   * The same, with further exceptions.
+   *
+   * @param spared streams that are left alone unless {@code stream} names them
+   */
+  public static Result key(
+      WriteBatch batch,
+      Store store,
+      String key,
+      @Nullable String stream,
+      String reason,
+      @Nullable String by,
+      Collection<String> spared) {
     EntryAttributes.check("key", key);
     if (stream != null) {
       requireErasable(batch, stream);
@@ -76,7 +101,11 @@ public final class Erasures {
     List<String> except =
         stream != null
             ? List.of()
-            : List.copyOf(CellKinds.locks(store, batch.changes().put()).locks());
+            : Stream.concat(
+                    CellKinds.locks(store, batch.changes().put()).locks().stream(), spared.stream())
+                .distinct()
+                .sorted()
+                .toList();
     return write(
         batch,
         stamp -> new ErasureCell(stamp, reason, by, ErasureCell.hashOf(key), stream, except, null));

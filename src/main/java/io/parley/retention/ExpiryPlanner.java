@@ -70,17 +70,19 @@ final class ExpiryPlanner {
             && ((!archived && oldest.exceeds(policy.retention()))
                 || oldest.exceeds(policy.hardLimit()));
         count++) {
-      List<Hold> found =
-          forces && oldest.exceeds(policy.hardLimit())
-              ? List.of()
-              : needs.on(oldest.peek().entry());
-      if (!found.isEmpty()) {
-        holds.put(stream, found);
-        break;
+      if (forces && oldest.exceeds(policy.hardLimit())) {
+        needs.force(oldest.peek().entry());
+      } else {
+        List<Hold> found = needs.on(oldest.peek().entry());
+        if (!found.isEmpty()) {
+          holds.put(stream, found);
+          break;
+        }
       }
       Stamp stamp = oldest.take().stamp();
       expired.put(stamp.origin(), stamp);
     }
+    needs.recordOverruns();
     write(step, stream, expired);
     if (count < Step.ROWS && !holds.containsKey(stream)) {
       scanned.put(stream, step.now());
@@ -101,7 +103,9 @@ final class ExpiryPlanner {
       int forced = step.peers().isCaughtUp() ? due.forced() : 0;
       SortedMap<Origin, Stamp> expired = new TreeMap<>();
       for (EntrySummary entry : due.entries()) {
-        if (forced-- <= 0 && archivedHolds.addAll(needs.on(entry.entry()))) {
+        if (forced-- > 0) {
+          needs.force(entry.entry());
+        } else if (archivedHolds.addAll(needs.on(entry.entry()))) {
           break;
         }
         expired.put(entry.stamp().origin(), entry.stamp());
@@ -110,6 +114,7 @@ final class ExpiryPlanner {
       expired
           .values()
           .removeIf(last -> last.version() <= step.removals().expiredUpTo(last.origin(), stream));
+      needs.recordOverruns();
       write(step, stream, expired);
       any |= !expired.isEmpty();
     }

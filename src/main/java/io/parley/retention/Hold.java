@@ -21,6 +21,8 @@ public record Hold(String stream, Kind kind, String name, long since) {
     /** Only headers stay: an earlier entry of another stream is kept, so the log cannot be cut. */
     STREAM,
     /** Only headers stay: they are recent, or an older peer would lose their identities. */
-    IDENTITY
+    IDENTITY,
+    /** A view with a period has no final statement that holds it. */
+    STATEMENT
   }
 }

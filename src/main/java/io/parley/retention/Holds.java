@@ -12,7 +12,9 @@ import io.parley.replica.Stamp;
 import io.parley.replica.WriteBatch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,7 @@ final class Holds {
   private record Reader(Group group, EntryFilter filter) {}
 
   private final Step step;
+  private final Map<String, Long> overrun = new TreeMap<>();
   private @Nullable List<Reader> readers;
 
   Holds(Step step) {
@@ -41,6 +44,9 @@ final class Holds {
 
   List<Hold> on(Entry entry) {
     List<Hold> holds = ofPeers(entry.stream(), entry.stamp());
+    for (String view : step.statements().views(entry)) {
+      holds.add(new Hold(entry.stream(), Hold.Kind.STATEMENT, view, entry.timestamp()));
+    }
     for (Reader reader : readers()) {
       if (reader.filter().matches(entry)) {
         need(reader.group(), entry)
@@ -51,6 +57,19 @@ final class Holds {
       }
     }
     return holds;
+  }
+
+  /** Takes note of an entry that expires whoever needs it. */
+  void force(Entry entry) {
+    step.statements()
+        .views(entry)
+        .forEach(view -> overrun.merge(view, entry.timestamp(), Math::max));
+  }
+
+  /** Call it before the expiries of the forced entries are written. */
+  void recordOverruns() {
+    overrun.forEach((view, timestamp) -> step.statements().overrun(step.batch(), view, timestamp));
+    overrun.clear();
   }
 
   /** Includes the groups that this batch creates or rewinds. */

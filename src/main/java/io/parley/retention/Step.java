@@ -7,6 +7,7 @@ import io.parley.replica.Replica;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.Store;
 import io.parley.replica.WriteBatch;
+import io.parley.retention.internal.StatementHolds;
 
 /**
  * What the jobs of one {@link Cleaner#step} share. They read committed data, and stage in the
@@ -15,7 +16,12 @@ import io.parley.replica.WriteBatch;
  * @param now the time that ages are measured by
  */
 record Step(
-    Replica replica, WriteBatch batch, RetentionPeers peers, VersionVector stable, long now) {
+    Replica replica,
+    WriteBatch batch,
+    RetentionPeers peers,
+    VersionVector stable,
+    long now,
+    StatementHolds statements) {
 
   /** The rows that one job handles. Writes wait meanwhile. */
   static final int ROWS = 4096;

@@ -2,9 +2,12 @@ package io.parley.view;
 
 import io.parley.crdt.InvalidInputException;
 import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.StatementStreams;
+import io.parley.text.Durations;
 import io.parley.view.ViewDefinition.Condition;
 import io.parley.view.ViewDefinition.Field;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads a {@link ViewDefinition}. Each error names the field. */
 final class DefinitionParser {
   private static final List<String> KNOWN =
-      List.of("streams", "where", "time", "zone", "key", "fields", "values");
+      List.of("streams", "where", "time", "zone", "key", "fields", "values", "period", "grace");
 
   /** Queries and the columns of CSV use these beside the names of fields and values. */
   private static final List<String> RESERVED =
@@ -47,14 +50,54 @@ final class DefinitionParser {
       }
     }
     List<Field> fields = fields(all.get("fields"));
+    List<StreamPattern> streams = streams(all.get("streams"));
+    Window period = period(all.get("period"), streams);
     return new ViewDefinition(
-        streams(all.get("streams")),
+        streams,
         conditions(all.get("where")),
         all.get("time") == null ? null : pointer("time", all.get("time")),
         zone(all.get("zone")),
         all.get("key") == null ? null : pointer("key", all.get("key")),
         fields,
-        measures(all.get("values"), fields));
+        measures(all.get("values"), fields),
+        period,
+        grace(all.get("grace"), period));
+  }
+
+  private static @Nullable Window period(@Nullable Object value, List<StreamPattern> streams) {
+    if (value == null) {
+      return null;
+    }
+    if (!"day".equals(value) && !"month".equals(value)) {
+      throw wrong("period", value, "day or month");
+    }
+    for (StreamPattern pattern : streams) {
+      if (StatementStreams.includes(pattern.text())) {
+        throw wrong("streams", pattern.text(), "no stream of statements in a view with a period");
+      }
+    }
+    return "day".equals(value) ? Window.DAY : Window.MONTH;
+  }
+
+  private static @Nullable Duration grace(@Nullable Object value, @Nullable Window period) {
+    if (value == null) {
+      return null;
+    }
+    if (period == null) {
+      throw wrong("grace", value, "it only together with a period");
+    }
+    try {
+      Duration grace = Durations.parse(value.toString());
+      if (!grace.isNegative() && grace.compareTo(Duration.ofDays(ViewLimits.GRACE_DAYS)) <= 0) {
+        return grace;
+      }
+    } catch (DateTimeException e) {
+      // As for one that is too long.
+    }
+    throw wrong(
+        "grace",
+        value,
+        "a duration of up to %s days, such as P3D or 12h".formatted(ViewLimits.GRACE_DAYS));
   }
 
   private static List<StreamPattern> streams(@Nullable Object value) {

@@ -2,6 +2,7 @@ package io.parley.view;
 
 import io.parley.replica.CopyNote;
 import io.parley.replica.Entry;
+import io.parley.replica.internal.StatementStreams;
 import io.parley.text.EncodingException;
 import io.parley.text.Utf8;
 import io.parley.view.ViewDefinition.Condition;
@@ -22,18 +23,25 @@ public final class EntryReader {
 
   private final ViewDefinition view;
   private final boolean readsPayload;
+  private final boolean readsStatements;
 
   public EntryReader(ViewDefinition view) {
     this.view = view;
     this.readsPayload = view.readsPayload();
+    this.readsStatements =
+        view.streams().stream().anyMatch(pattern -> StatementStreams.includes(pattern.text()));
   }
 
   /**
    * Reads an entry of the view's streams that has a body.
    *
-   * @return empty if it does not meet the view's conditions
+   * @return empty if it does not meet the view's conditions, or is part of a statement that only a
+   *     wildcard has selected
    */
   public Optional<Reading> read(Entry entry) {
+    if (!readsStatements && StatementStreams.WRITER.equals(entry.attributes().writer())) {
+      return Optional.empty();
+    }
     long appended = appended(entry);
     try {
       Object tree = readsPayload ? tree(entry.payload()) : null;

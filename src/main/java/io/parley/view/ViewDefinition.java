@@ -4,8 +4,10 @@ import io.parley.replica.EntryFilter;
 import io.parley.replica.StreamPattern;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param where an entry must meet all of them
  * @param time null: the time at which the entry was appended
  * @param key null: the entry's own key
+ * @param period what a statement closes; null: the view has no statements
+ * @param grace how long after its end a period closes by itself; null: only on request
  */
 public record ViewDefinition(
     List<StreamPattern> streams,
@@ -22,7 +26,9 @@ public record ViewDefinition(
     ZoneId zone,
     @Nullable Pointer key,
     List<Field> fields,
-    List<Measure> values) {
+    List<Measure> values,
+    @Nullable Window period,
+    @Nullable Duration grace) {
 
   /** Met if the value, or an element of it, is one of these. */
   public record Condition(Pointer path, List<String> anyOf) {}
@@ -47,6 +53,21 @@ public record ViewDefinition(
   /** The position of a field in {@link #fields}, or -1. */
   public int fieldIndex(String name) {
     return fields.stream().map(Field::name).toList().indexOf(name);
+  }
+
+  /** The period that has this time. The view must have periods. */
+  public Period periodAt(long at) {
+    return Period.at(at, Objects.requireNonNull(period), zone);
+  }
+
+  /** As {@link Period#parse}. The view must have periods. */
+  public Period periodNamed(String name) {
+    return Period.parse(name, Objects.requireNonNull(period), zone);
+  }
+
+  /** All that decides what a statement holds. */
+  public ViewDefinition withoutGrace() {
+    return new ViewDefinition(streams, where, time, zone, key, fields, values, period, null);
   }
 
   /** Whether it reads anything from payloads, which must then be JSON. */
@@ -75,6 +96,13 @@ public record ViewDefinition(
       json.add("time", time.text());
     }
     json.add("zone", zone.getId());
+    if (period != null) {
+      json.add("period", period.label());
+    }
+    if (grace != null) {
+      boolean days = !grace.isZero() && grace.equals(Duration.ofDays(grace.toDays()));
+      json.add("grace", days ? "P" + grace.toDays() + "D" : grace.toString());
+    }
     if (key != null) {
       json.add("key", key.text());
     }

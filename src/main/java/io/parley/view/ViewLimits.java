@@ -32,5 +32,8 @@ public final class ViewLimits {
   /** The entries and sums that one page may read. */
   public static final int ROWS_READ = 10_000_000;
 
+  /** A hundred years. */
+  public static final int GRACE_DAYS = 36_600;
+
   private ViewLimits() {}
 }

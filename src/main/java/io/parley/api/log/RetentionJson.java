@@ -87,6 +87,7 @@ public final class RetentionJson {
     boolean visible =
         switch (hold.kind()) {
           case PEER -> true;
+          case STATEMENT -> rights.mayReadStream(hold.stream());
           case GROUP, STATE, PARKED -> rights.mayReadName(hold.name());
           case STREAM, IDENTITY -> rights.mayReadStream(hold.name());
         };

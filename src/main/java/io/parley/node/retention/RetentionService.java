@@ -18,6 +18,7 @@ import io.parley.replica.Store;
 import io.parley.replica.UnknownKindException;
 import io.parley.replica.WriteBatch;
 import io.parley.replica.internal.Patterns;
+import io.parley.replica.internal.StatementStreams;
 import io.parley.retention.Erasures;
 import java.util.List;
 import java.util.Optional;
@@ -121,7 +122,10 @@ public final class RetentionService {
     Set<String> archived = whole.counts().streams();
     return writing(
         batch -> {
-          Erasures.Result local = Erasures.key(batch, store, key, stream, reason, by);
+          // A statement is a record of the books, which an administrator must name to erase it.
+          Set<String> statements =
+              PolicyService.matching(List.of(StatementStreams.of("**")), whole, archived);
+          Erasures.Result local = Erasures.key(batch, store, key, stream, reason, by, statements);
           errors.removeErased(batch);
           List<String> locks = local.skippedStreams();
           boolean follows =

@@ -89,6 +89,16 @@ public final class DefinitionService {
         });
   }
 
+  /** Writes a record that a feature keeps for itself. No storage limit applies to it. */
+  public static Stamp record(WriteBatch batch, String kind, String name, String json) {
+    return batch.writeImplied(stamp -> CELLS.cell(stamp, kind, name, json)).stamp();
+  }
+
+  /** Includes staged writes. */
+  public static Optional<Definition> present(WriteBatch batch, String kind, String name) {
+    return live(batch.named(CELLS.kind(), CELLS.cellName(kind, name))).stream().findFirst();
+  }
+
   /** Deletes a definition, and returns it. Fails with an {@link UnknownNameException}. */
   public Write<Definition> deleting(String kind, String name) {
     return cells.removing(
@@ -97,10 +107,6 @@ public final class DefinitionService {
           batch.write(stamp -> CELLS.cell(stamp, kind, name, null));
           return present;
         });
-  }
-
-  private static Optional<Definition> present(WriteBatch batch, String kind, String name) {
-    return live(batch.named(CELLS.kind(), CELLS.cellName(kind, name))).stream().findFirst();
   }
 
   static UnknownNameException unknown(String kind, String name) {

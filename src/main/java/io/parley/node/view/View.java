@@ -113,6 +113,27 @@ public final class View {
     throw behind();
   }
 
+  /** Whether it is served and has a period. */
+  public boolean hasPeriods() {
+    return served != null && served.definition().period() != null;
+  }
+
+  /** Works on the view for a few seconds. Empty unless it has then read the log this far. */
+  public Optional<ViewReader> reach(VersionVector target) {
+    return catchUp(target, CATCH_UP) ? served().indexer().reader(target) : Optional.empty();
+  }
+
+  /** How far the log is read. */
+  public VersionVector cursor() {
+    return served().indexer().cursor();
+  }
+
+  /** Without any work. Empty unless the view has been filled, and has read the log this far. */
+  public Optional<ViewReader> reached(VersionVector cursor) {
+    Indexer indexer = served().indexer();
+    return indexer.reader(cursor).filter(reader -> indexer.isFilled());
+  }
+
   private ViewBehindException behind() {
     ViewStatus now = status(stream -> false);
     return new ViewBehindException(

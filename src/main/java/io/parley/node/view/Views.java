@@ -10,6 +10,7 @@ import io.parley.replica.ErasureCell;
 import io.parley.replica.ExpiryCell;
 import io.parley.replica.Store;
 import io.parley.replica.internal.Definition;
+import io.parley.replica.internal.StatementStreams;
 import io.parley.view.ViewDefinition;
 import io.parley.view.ViewLimits;
 import io.parley.view.index.Directory;
@@ -20,6 +21,7 @@ import io.parley.view.index.SortedRows;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.LongSupplier;
@@ -31,6 +33,18 @@ import org.jspecify.annotations.Nullable;
 public final class Views {
   /** The kind of a view's {@link Definition}. */
   public static final String KIND = "view";
+
+  /** The kind of the records that the closing of periods keeps. */
+  public static final String CLOSING = "closing";
+
+  /** Finds the entries of statements, also in the archive. No user's view can have this name. */
+  private static final Definition STATEMENTS =
+      new Definition(
+          KIND,
+          "_statements",
+          "{\"streams\":[\"%s\"],\"key\":\"/key\",\"fields\":{\"type\":\"/type\"}}"
+              .formatted(StatementStreams.of("**")),
+          0);
 
   /** What a pass found: no rows at all under these definitions, or none of these erasures. */
   private record Cleared(@Nullable List<Definition> withoutViews, RemovalSet.Erasures erasures) {}
@@ -112,14 +126,30 @@ public final class Views {
 
   /** As of the last pass or request, without reading the store. */
   public List<View> known() {
-    return List.copyOf(views.values());
+    return views.values().stream().filter(view -> !view.stored().equals(STATEMENTS)).toList();
+  }
+
+  /** The view over the entries of all statements. It exists while any view has periods. */
+  public Optional<View> ofStatements() {
+    refresh();
+    return Optional.ofNullable(views.get(STATEMENTS.name()));
+  }
+
+  /** It may read the store. */
+  public RemovalSet removals() {
+    return source.removals().get();
+  }
+
+  /** The records of the kind {@link #CLOSING}. It may read the store. */
+  public List<Definition> closingRecords() {
+    return definitions.all(CLOSING);
   }
 
   /** Throws an {@link io.parley.node.error.UnknownNameException} if there is none. */
   public View get(String name) {
     refresh();
     View view = views.get(name);
-    if (view == null) {
+    if (view == null || view.stored().equals(STATEMENTS)) {
       throw DefinitionService.unknown(KIND, name);
     }
     return view;
@@ -131,17 +161,24 @@ public final class Views {
       Map<String, View> next = new LinkedHashMap<>();
       for (Definition one : now) {
         if (one.kind().equals(KIND)) {
-          View present = views.get(one.name());
-          next.put(
-              one.name(),
-              present != null && present.stored().equals(one) ? present : new View(one, source));
+          next.put(one.name(), viewOf(one));
         }
+      }
+      if (next.values().stream().anyMatch(View::hasPeriods)) {
+        next.put(STATEMENTS.name(), viewOf(STATEMENTS));
       }
       views.values().stream().filter(view -> !next.containsValue(view)).forEach(View::retire);
       views = next;
       known = now;
     }
     return now;
+  }
+
+  private View viewOf(Definition definition) {
+    View present = views.get(definition.name());
+    return present != null && present.stored().equals(definition)
+        ? present
+        : new View(definition, source);
   }
 
   /** The list is read anew when the store is reloaded, whose rows may then be other ones too. */
@@ -161,7 +198,7 @@ public final class Views {
     if (isSame(now, cleared.withoutViews())) {
       return false;
     }
-    List<View> all = known();
+    List<View> all = List.copyOf(views.values());
     RemovalSet.Erasures due = all.isEmpty() ? RemovalSet.Erasures.NONE : erasures.get();
     if (!isSame(now, retained)) {
       source.directory().retain(this::servedNames);
@@ -183,7 +220,10 @@ public final class Views {
   }
 
   private Set<String> servedNames() {
-    return known().stream().filter(View::isServed).map(View::name).collect(Collectors.toSet());
+    return views.values().stream()
+        .filter(View::isServed)
+        .map(View::name)
+        .collect(Collectors.toSet());
   }
 
   /** Whether no row that the erasure covers is stored any more, nor can be. */
@@ -197,12 +237,12 @@ public final class Views {
     Stream<String> unknown =
         Stream.ofNullable(known)
             .flatMap(List::stream)
-            .filter(one -> !one.kind().equals(KIND))
+            .filter(one -> !List.of(KIND, CLOSING).contains(one.kind()))
             .map(
                 one ->
                     "%s \"%s\": this node does not know such definitions, and needs an upgrade"
                         .formatted(one.kind(), one.name()));
-    return Stream.concat(known().stream().flatMap(view -> view.warning().stream()), unknown)
+    return Stream.concat(views.values().stream().flatMap(view -> view.warning().stream()), unknown)
         .toList();
   }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The sums of the entries that agree in one window of a {@link Grain}, and in all that it has. */
-record Cell(String stream, @Nullable String key, List<List<String>> fields, Sums sums) {
+public record Cell(String stream, @Nullable String key, List<List<String>> fields, Sums sums) {
 
   /** The cell to which a row belongs, still without sums. */
   static Cell of(Grain grain, ViewRow row, List<Measure> measures) {

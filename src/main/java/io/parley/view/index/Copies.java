@@ -50,6 +50,11 @@ final class Copies {
     copies.removeIf(copy -> copy.position().equals(position));
   }
 
+  /** In the log's order. */
+  List<Key> positions() {
+    return copies.stream().map(Copy::position).toList();
+  }
+
   /** By position. */
   Map<Key, Status> statuses() {
     Map<Key, Status> statuses = new HashMap<>();

@@ -19,7 +19,7 @@ record Keys(long build) {
    * Views that were built with another format are built again. Raise it when the encoding changes,
    * or what is read from an entry.
    */
-  static final int FORMAT = 1;
+  static final int FORMAT = 2;
 
   private static final int SHORT_HASH = 8;
   static final int LONG_HASH = 16;
@@ -83,6 +83,24 @@ record Keys(long build) {
   /** The postings of rejected entries and conflicts. */
   Key listed() {
     return start('X').toKey();
+  }
+
+  /** Followed by a period's start and an origin: the {@link PeriodRows.Span}. */
+  Key spans() {
+    return start('Q').toKey();
+  }
+
+  Key spans(long period) {
+    return start('Q').fixed(period).toKey();
+  }
+
+  Key span(long period, Origin origin) {
+    return start('Q').fixed(period).origin(origin).toKey();
+  }
+
+  /** Has the position of an entry, so that a period's entries can be read from a cursor on. */
+  Key inPeriod(long period, Origin origin, long version) {
+    return start('P').fixed(period).origin(origin).fixed(version).toKey();
   }
 
   /** Has the {@link Copies} of an identity. */

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -77,6 +78,15 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
             cell,
             (one, other) -> one.replaces(other) ? one : other);
       }
+    }
+
+    /** The greatest timestamp of an entry that the selected records may have expired; or 0. */
+    public long latest(Predicate<ExpiryCell> selected) {
+      return byPart.values().stream()
+          .filter(selected)
+          .mapToLong(cell -> cell.latest() == 0 ? cell.timestamp() : cell.latest())
+          .max()
+          .orElse(0);
     }
   }
 

@@ -2,8 +2,10 @@ package io.parley.view.index;
 
 import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
+import io.parley.view.Period;
 import io.parley.view.Reading;
 import io.parley.view.ViewDefinition;
+import io.parley.view.index.PeriodRows.Span;
 import io.parley.view.index.ViewRow.Status;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Adds and removes rows in one commit, together with their postings, copies, sums and counts. */
 final class RowWriter {
@@ -39,6 +42,8 @@ final class RowWriter {
   private final Draft draft;
   private final List<Summand> summands = new ArrayList<>();
   private final Map<Part, Counts> counted = new HashMap<>();
+  private final Map<Key, Span> spans = new HashMap<>();
+  private @Nullable Period lastPeriod;
 
   RowWriter(ViewDefinition view, Keys keys, Draft draft) {
     this.view = view;
@@ -55,10 +60,11 @@ final class RowWriter {
     draft.load(identities(added.stream().map(Added::row)));
     for (Added one : added) {
       Key position = one.row().position();
-      Status status =
-          changeCopies(one.row(), copies -> copies.add(position, one.content()))
-              .getOrDefault(position, Status.COUNTED);
-      ViewRow row = one.row().with(status);
+      Map<Key, Status> statuses =
+          changeCopies(one.row(), copies -> copies.add(position, one.content()));
+      ViewRow row =
+          one.row().with(statuses.getOrDefault(position, Status.COUNTED), statuses.size() > 1);
+      inPeriod(row).forEach(key -> draft.insert(key, position.bytes()));
       draft.insert(keys.rows().plus(position), row.encode());
       draft.insert(keys.ref(row.part(), row.stamp().version()), position.bytes());
       terms(row).forEach(term -> draft.insert(term.plus(position), POSTING));
@@ -75,6 +81,7 @@ final class RowWriter {
       ViewRow row = row(position);
       draft.delete(keys.rows().plus(position));
       draft.delete(keys.ref(row.part(), row.stamp().version()));
+      inPeriod(row).forEach(draft::delete);
       terms(row).forEach(term -> draft.delete(term.plus(position)));
       count(row, false);
       changeCopies(row, copies -> copies.remove(position));
@@ -104,14 +111,32 @@ final class RowWriter {
     Map<Key, Status> after = copies.statuses();
     after.forEach(
         (position, status) -> {
-          if (before.getOrDefault(position, status) != status) {
+          Status was = before.get(position);
+          if (was != null && (was != status || (before.size() > 1) != (after.size() > 1))) {
             ViewRow other = row(position);
-            count(other, false);
-            draft.put(keys.rows().plus(position), other.with(status).encode());
-            count(other.with(status), true);
+            ViewRow changed = other.with(status, after.size() > 1);
+            draft.put(keys.rows().plus(position), changed.encode());
+            if (was != status) {
+              count(other, false);
+              count(changed, true);
+            }
           }
         });
     return after;
+  }
+
+  /** None in a view without periods. */
+  private List<Key> inPeriod(ViewRow row) {
+    return view.period() == null
+        ? List.of()
+        : List.of(keys.inPeriod(periodOf(row), row.stamp().origin(), row.stamp().version()));
+  }
+
+  private long periodOf(ViewRow row) {
+    if (lastPeriod == null || !lastPeriod.has(row.reading().time())) {
+      lastPeriod = view.periodAt(row.reading().time());
+    }
+    return lastPeriod.start();
   }
 
   /** The prefixes of a row's postings, which do not depend on its status. */
@@ -132,6 +157,10 @@ final class RowWriter {
   /** Adds or removes all that depends on a row's status. */
   private void count(ViewRow row, boolean added) {
     counted.merge(row.part(), Counts.of(row.status(), added ? 1 : -1), Counts::plus);
+    if (view.period() != null) {
+      Span span = Span.of(periodOf(row), row, added);
+      spans.merge(keys.span(span.period(), span.origin()), span, Span::plus);
+    }
     if (row.status().isListed()) {
       Key posting = keys.listed().plus(row.position());
       if (added) {
@@ -165,6 +194,13 @@ final class RowWriter {
       }
     }
     cells.forEach((key, cell) -> draft.put(key, cell.sums().count() == 0 ? null : cell.encode()));
+    draft.load(spans.keySet());
+    spans.forEach(
+        (key, change) -> {
+          byte[] content = draft.get(key);
+          Span span = content == null ? change : change.plus(Span.decode(content));
+          draft.put(key, span.counts().equals(Counts.NONE) ? null : span.encode());
+        });
     counted.replaceAll((part, change) -> before.getOrDefault(part, Counts.NONE).plus(change));
     draft.load(counted.keySet().stream().map(keys::counts).toList());
     counted.forEach(

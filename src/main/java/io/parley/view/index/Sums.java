@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The values of some entries, except those that are {@code unique}. The result depends only on
  * which entries it has, and not on what was added and removed before.
  */
-final class Sums {
+public final class Sums {
   /** Of equal numbers, such as 1.0 and 1.00, the one with fewer places is the lesser. */
   private static final Comparator<BigDecimal> ORDER =
       Comparator.<BigDecimal>naturalOrder().thenComparingInt(BigDecimal::scale);
@@ -34,7 +34,7 @@ final class Sums {
   private long count;
   private boolean stale;
 
-  Sums(List<Measure> measures) {
+  public Sums(List<Measure> measures) {
     this.measures = measures;
     this.values = new Value[measures.size()];
     for (int i = 0; i < values.length; i++) {
@@ -42,7 +42,7 @@ final class Sums {
     }
   }
 
-  long count() {
+  public long count() {
     return count;
   }
 
@@ -51,7 +51,7 @@ final class Sums {
     return stale;
   }
 
-  void add(ViewRow row) {
+  public void add(ViewRow row) {
     count++;
     for (int i = 0; i < values.length; i++) {
       Kind kind = measures.get(i).kind();
@@ -69,7 +69,7 @@ final class Sums {
     }
   }
 
-  void add(Sums other) {
+  public void add(Sums other) {
     count += other.count;
     for (int i = 0; i < values.length; i++) {
       Value value = values[i];
@@ -138,12 +138,37 @@ final class Sums {
   }
 
   /** One of the view's values; null if no entry has it. */
-  @Nullable String text(int index) {
+  public @Nullable String text(int index) {
     Value value = values[index];
     if (measures.get(index).kind() == Kind.COUNT) {
       return Long.toString(count);
     }
     return value.number == null ? value.latest : value.number.toPlainString();
+  }
+
+  /** Where the entry with a latest value is in the order of events; otherwise null. */
+  public @Nullable Key position(int index) {
+    return values[index].position;
+  }
+
+  /** From each value's {@link #text} and {@link #position}. No row can be removed from it. */
+  public static Sums of(
+      List<Measure> measures,
+      long count,
+      List<@Nullable String> texts,
+      List<@Nullable Key> positions) {
+    Sums sums = new Sums(measures);
+    sums.count = count;
+    for (int i = 0; i < measures.size(); i++) {
+      String text = texts.get(i);
+      if (text != null && measures.get(i).kind().readsNumbers()) {
+        sums.values[i].number = new BigDecimal(text);
+      } else if (measures.get(i).kind() == Kind.LATEST) {
+        sums.values[i].latest = text;
+        sums.values[i].position = positions.get(i);
+      }
+    }
+    return sums;
   }
 
   Bytes.Writer write(Bytes.Writer out) {

@@ -19,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,7 @@ final class Totals {
   private record Stale(Set<Key> ids, Set<@Nullable String> keys) {}
 
   private final ViewReader reader;
+  private final ViewReader.ClosedPeriods closed;
   private final Keys keys;
   private final ZoneId zone;
   private final List<Measure> measures;
@@ -49,7 +51,8 @@ final class Totals {
   private final boolean needsExtremes;
   private long work;
 
-  Totals(ViewReader reader, TotalsQuery query) {
+  Totals(ViewReader reader, TotalsQuery query, ViewReader.ClosedPeriods closed) {
+    this.closed = closed;
     this.reader = reader;
     this.keys = reader.keys;
     this.zone = reader.view.zone();
@@ -110,7 +113,7 @@ final class Totals {
       Groups groups =
           new Groups(
               measures, query, from <= place.time() ? place.after() : null, limit - totals.size());
-      add(groups, from, Math.min(end, selection.to()), grains);
+      addWithClosed(groups, from, Math.min(end, selection.to()));
       totals.addAll(groups.totals(start, end));
       if (groups.hasMore()) {
         return new ResultPage<>(
@@ -127,7 +130,34 @@ final class Totals {
       return OptionalLong.empty();
     }
     OptionalLong hour = firstWindow(Grain.HOURS, Window.HOUR.start(time, zone), selection.to());
-    return hour.isEmpty() ? hour : OptionalLong.of(Math.max(time, hour.getAsLong()));
+    return LongStream.concat(
+            hour.stream().map(start -> Math.max(time, start)),
+            closed.periods().tailMap(time).keySet().stream().limit(1).mapToLong(Long::longValue))
+        .min();
+  }
+
+  private void addWithClosed(Groups groups, long from, long to) {
+    long at = from;
+    for (Map.Entry<Long, Long> period : closed.periods().subMap(from, to).entrySet()) {
+      add(groups, at, period.getKey(), grains);
+      closed
+          .source()
+          .read(
+              period.getKey(),
+              cell -> {
+                ViewReader.requireWithinLimit(++work);
+                if (selection.matches(cell.stream(), cell.key(), cell.fields())) {
+                  groups.add(cell);
+                }
+              },
+              row -> {
+                if (selection.matches(row.stream(), row.reading().key(), row.reading().fields())) {
+                  groups.add(row);
+                }
+              });
+      at = period.getValue();
+    }
+    add(groups, at, to, grains);
   }
 
   private OptionalLong firstWindow(Grain grain, long from, long to) {

@@ -11,7 +11,10 @@ import io.parley.view.query.Total;
 import io.parley.view.query.TotalsQuery;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +26,21 @@ public final class ViewReader {
 
   /** A page of a search ends after this many rows, even if few of them match (I8). */
   private static final int MAX_EXAMINED = 65_536;
+
+  /**
+   * Periods whose rows are no longer complete, and what stands in for them.
+   *
+   * @param periods the end of each by its start. A query must not divide any of them
+   */
+  public record ClosedPeriods(NavigableMap<Long, Long> periods, Source source) {
+    static final ClosedPeriods NONE =
+        new ClosedPeriods(Collections.emptyNavigableMap(), (start, cells, rows) -> {});
+
+    /** Gives the sums of a period's statements, and the rows that are in none of them. */
+    public interface Source {
+      void read(long start, Consumer<Cell> cells, Consumer<ViewRow> rows);
+    }
+  }
 
   final ViewDefinition view;
   final Keys keys;
@@ -43,10 +61,16 @@ public final class ViewReader {
 
   /** Ascending by window, and then by group. */
   public ResultPage<Total> totals(TotalsQuery query, @Nullable String after, int limit) {
+    return totals(query, ClosedPeriods.NONE, after, limit);
+  }
+
+  /** The same, with the totals of some periods taken from their statements. */
+  public ResultPage<Total> totals(
+      TotalsQuery query, ClosedPeriods closed, @Nullable String after, int limit) {
     if (limit < 1 || limit > ViewLimits.GROUPS) {
       throw new InvalidInputException("limit: got " + limit + ", want 1 to " + ViewLimits.GROUPS);
     }
-    return new Totals(this, query).page(after, limit);
+    return new Totals(this, query, closed).page(after, limit);
   }
 
   /** The counted entries, newest first by their own times. */

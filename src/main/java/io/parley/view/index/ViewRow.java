@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param digest the entry's, by which an erasure names it
  * @param entryKey the entry's own key, which need not be the view's
  * @param identity a hash of the entry's identity and stream
+ * @param copied whether the view has another entry with that identity
  */
 public record ViewRow(
     Stamp stamp,
@@ -26,6 +27,7 @@ public record ViewRow(
     @Nullable String entryKey,
     @Nullable Key identity,
     Status status,
+    boolean copied,
     Reading reading) {
 
   /** Only counted entries are in totals and searches. */
@@ -46,7 +48,7 @@ public record ViewRow(
   private static final Status[] STATUSES = Status.values();
 
   /** The row of an entry that has no earlier copy. */
-  static ViewRow of(Entry entry, Reading reading) {
+  public static ViewRow of(Entry entry, Reading reading) {
     Hash identity = entry.header().identity();
     // Users who share no stream may use one source's numbers independently.
     Key inStream =
@@ -64,14 +66,16 @@ public record ViewRow(
             entry.attributes().key(),
             inStream,
             Status.COUNTED,
+            false,
             reading)
-        .with(Status.COUNTED);
+        .with(Status.COUNTED, false);
   }
 
   /** The first copy of an identity is counted, unless it is rejected. */
-  ViewRow with(Status next) {
+  ViewRow with(Status next, boolean hasCopies) {
     Status actual = next == Status.COUNTED && reading.rejection() != null ? Status.REJECTED : next;
-    return new ViewRow(stamp, sequence, stream, digest, entryKey, identity, actual, reading);
+    return new ViewRow(
+        stamp, sequence, stream, digest, entryKey, identity, actual, hasCopies, reading);
   }
 
   public EntryRef ref() {
@@ -111,6 +115,7 @@ public record ViewRow(
             .text(entryKey)
             .bytes(identity == null ? null : identity.bytes())
             .natural(status.ordinal())
+            .natural(copied ? 1 : 0)
             .fixed(reading.time())
             .natural(sameKey ? 1 : 0);
     if (!sameKey) {
@@ -135,6 +140,7 @@ public record ViewRow(
         entryKey,
         identity == null ? null : new Key(identity),
         STATUSES[in.count()],
+        in.count() == 1,
         new Reading(
             in.fixed(), in.count() == 1 ? entryKey : in.text(), in.lists(), in.lists(), in.text()));
   }

@@ -1,0 +1,183 @@
+package io.parley.node.statement;
+
+import io.parley.node.error.MergeConflictException;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.statement.Statements.Closed;
+import io.parley.node.view.DefinitionService;
+import io.parley.node.view.ViewStatus;
+import io.parley.node.view.Views;
+import io.parley.replica.ReplicaState;
+import io.parley.replica.Stamp;
+import io.parley.statement.Chain;
+import io.parley.statement.Statement;
+import io.parley.view.EventTime;
+import io.parley.view.Period;
+import io.parley.view.index.ViewReader;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes one order to close a period through its steps. It first writes a <b>barrier</b>. Once that
+ * is stable, every node has reported since the order, and this one has caught up with them. For one
+ * thread.
+ */
+final class Closer {
+  private static final long REPORTS_TIMEOUT = TimeUnit.SECONDS.toMicros(10);
+  private static final long SEAL_TIMEOUT = TimeUnit.SECONDS.toMicros(10);
+
+  /** What a statement is to be made of. It stays, so that a busy log cannot outrun the view. */
+  private record Target(ReplicaState state, long generation, Optional<String> previous) {}
+
+  final Closing.Order order;
+  final CompletableFuture<Closed> result = new CompletableFuture<>();
+  private final Statements.Parts parts;
+  private @Nullable Stamp barrier;
+  private long deadline;
+
+  /** Null until the wait for the nodes has ended. */
+  private @Nullable List<String> missing;
+
+  private @Nullable Target target;
+  private @Nullable String written;
+
+  /**
+   * @param barrier one that was written after the order was due, if there is any
+   */
+  Closer(Statements.Parts parts, Closing.Order order, @Nullable Stamp barrier) {
+    this.parts = parts;
+    this.order = order;
+    this.barrier = barrier;
+  }
+
+  /** Null unless it has written one, or was given one. */
+  @Nullable Stamp barrier() {
+    return barrier;
+  }
+
+  /** Returns whether it can go on at once. An exception ends the order. */
+  boolean step(Ledger ledger, Chain chain, Reports reports) {
+    long now = parts.time().getAsLong();
+    if (written != null) {
+      Statement own =
+          chain.all().stream().filter(one -> one.id().equals(written)).findFirst().orElse(null);
+      if (own != null) {
+        if (own.isSealed()
+            || order.by() == null
+            || now >= deadline
+            || !reports.unreachable().isEmpty()) {
+          result.complete(new Closed(own, true));
+        }
+        return false;
+      }
+      // A rival has won. It may have left nothing to bill.
+      written = null;
+      target = null;
+    }
+    requireClosable(ledger, chain, reports);
+    if (missing == null) {
+      if (barrier == null && isClosed(ledger, chain, now)) {
+        return unchanged(chain);
+      }
+      missing = awaitReports(reports, ledger, now);
+    }
+    return missing != null && close(ledger, chain, missing);
+  }
+
+  private void requireClosable(Ledger ledger, Chain chain, Reports reports) {
+    String obstacle = Catalog.obstacle(chain, ledger.definition);
+    if (obstacle != null) {
+      throw new MergeConflictException("view \"%s\": %s".formatted(order.view(), obstacle));
+    }
+    if (!ledger.definition.periodAt(order.period().start()).equals(order.period())) {
+      throw new ReplicationException(
+          "view \"%s\": it has changed; try again".formatted(order.view()));
+    }
+    if (reports.isUnsettled()) {
+      throw new ReplicationException(
+          "No period can be closed while a fork is reported or a file is partly imported");
+    }
+  }
+
+  private boolean isClosed(Ledger ledger, Chain chain, long now) {
+    return !chain.of(order.period()).isEmpty()
+        && ledger
+            .view
+            .reach(parts.writer().state().version())
+            .map(rows -> ledger.status(rows, chain, order.period(), now, List.of()).unbilled() == 0)
+            .orElse(false);
+  }
+
+  private boolean unchanged(Chain chain) {
+    List<Statement> closed = chain.of(order.period());
+    result.complete(new Closed(closed.get(closed.size() - 1), false));
+    return false;
+  }
+
+  /** The nodes that are missing, once it may go on without them; null while it waits. */
+  private @Nullable List<String> awaitReports(Reports reports, Ledger ledger, long now) {
+    Period period = order.period();
+    if (now < period.end() && !order.force()) {
+      throw new ClosingRefusedException(
+          "Period %s ends at %s. Close it after that, or force it and get the rest in a supplement"
+              .formatted(period.name(), EventTime.format(period.end(), ledger.definition.zone())),
+          List.of());
+    }
+    List<String> lacking = reports.unreachable();
+    if (lacking.isEmpty()) {
+      if (barrier == null) {
+        barrier =
+            StatementWriter.commit(
+                parts.writer(),
+                batch -> DefinitionService.record(batch, Views.CLOSING, "barrier", "0"));
+      }
+      deadline = deadline == 0 ? now + REPORTS_TIMEOUT : deadline;
+      if (reports.isStable(barrier)) {
+        return List.of();
+      }
+      if (now < deadline) {
+        return null;
+      }
+      lacking = reports.lacking(barrier);
+    }
+    if (order.force()) {
+      return lacking;
+    }
+    throw new ClosingRefusedException(
+        "Period %s waits for %s to report. Start or remove them, or force it and get their entries in a supplement"
+            .formatted(
+                period.name(),
+                lacking.equals(List.of("*"))
+                    ? "nodes that this one has never met"
+                    : "the nodes " + lacking),
+        lacking);
+  }
+
+  private boolean close(Ledger ledger, Chain chain, List<String> without) {
+    long generation = parts.log().local().generation();
+    Optional<String> previous = chain.last().map(Statement::id);
+    if (target == null
+        || target.generation() != generation
+        || !target.previous().equals(previous)) {
+      target = new Target(parts.writer().state(), generation, previous);
+    }
+    ViewReader rows = ledger.view.reach(target.state().version()).orElse(null);
+    if (rows == null) {
+      ViewStatus status = ledger.view.status(stream -> false);
+      if (status.problem() != null) {
+        throw new ReplicationException(
+            "view \"%s\": it cannot follow the log. Its status says why".formatted(order.view()));
+      }
+      return false;
+    }
+    written =
+        new Closing(parts.writer(), parts.views(), ledger, chain, order)
+            .run(
+                target.state(), rows, without, () -> parts.log().local().generation() == generation)
+            .orElse(null);
+    deadline = parts.time().getAsLong() + SEAL_TIMEOUT;
+    return written != null || unchanged(chain);
+  }
+}

@@ -1,0 +1,85 @@
+package io.parley.node.statement;
+
+import io.parley.crdt.VersionVector;
+import io.parley.gossip.GossipStatus;
+import io.parley.gossip.Peer;
+import io.parley.replica.Stamp;
+import java.util.List;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+
+/** What the peers have reported, as of one moment. */
+final class Reports {
+  /** Stands for nodes that this one has never met. */
+  private static final String UNKNOWN = "*";
+
+  private final GossipStatus status;
+  private final List<Peer> peers;
+  private final boolean hasUnknownNodes;
+
+  /**
+   * @param minNodes the number of nodes to assume while no peer is known
+   */
+  Reports(GossipStatus status, IntSupplier minNodes) {
+    this.status = status;
+    this.peers =
+        status.peers().stream()
+            .filter(
+                peer -> peer.state() != Peer.State.REMOVED && (peer.expected() || peer.member()))
+            .toList();
+    int known = status.peers().size();
+    this.hasUnknownNodes =
+        known == 0
+            ? minNodes.getAsInt() > 1
+            : peers.stream()
+                .flatMap(peer -> peer.report().stream())
+                .anyMatch(report -> report.peers() > known);
+  }
+
+  /** Whether a version may name two writes, or writes may be missing below it. */
+  boolean isUnsettled() {
+    return !status.forks().isEmpty() || status.importing();
+  }
+
+  boolean isWritable() {
+    return status.writable() && !isUnsettled();
+  }
+
+  /** Whether every node has a write, and this one has all that they wrote before they had it. */
+  boolean isStable(Stamp write) {
+    VersionVector stable = hasUnknownNodes || isUnsettled() ? VersionVector.EMPTY : status.stable();
+    return write.version() <= stable.get(write.origin());
+  }
+
+  List<String> unreachable() {
+    List<String> names = names(peer -> peer.state() != Peer.State.LIVE);
+    return names.isEmpty() && hasUnknownNodes ? List.of(UNKNOWN) : names;
+  }
+
+  /** The nodes for which a write is not stable. */
+  List<String> lacking(Stamp write) {
+    List<String> names =
+        names(
+            peer ->
+                peer.state() != Peer.State.LIVE
+                    || peer.known().get(write.origin()) < write.version());
+    if (!names.isEmpty()) {
+      return names;
+    }
+    // They all have it, so this node is behind some of them.
+    return hasUnknownNodes || peers.isEmpty() ? List.of(UNKNOWN) : names(peer -> true);
+  }
+
+  boolean isPeer(String node) {
+    return peers.stream().anyMatch(peer -> peer.node().equals(node));
+  }
+
+  /** How many reachable peers have a lower id. */
+  int rank(String self) {
+    return names(peer -> peer.state() == Peer.State.LIVE && peer.node().compareTo(self) < 0).size();
+  }
+
+  private List<String> names(Predicate<Peer> test) {
+    return peers.stream().filter(test).map(Peer::node).sorted().toList();
+  }
+}

@@ -1,0 +1,170 @@
+package io.parley.node.statement;
+
+import io.parley.node.error.ReplicationException;
+import io.parley.node.state.EventLog;
+import io.parley.node.state.WholeLog;
+import io.parley.replica.Absence;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.StatementStreams;
+import io.parley.statement.IdentitySet;
+import io.parley.statement.Line;
+import io.parley.statement.Records;
+import io.parley.statement.Statement;
+import io.parley.statement.Summary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Reads the entries of statements from the log and the archive. It may block. Thread-safe. */
+public final class StatementReader {
+  private static final int PAGE = 1024;
+
+  /** A line, and the entry that holds it. */
+  public record StoredLine(Line line, Entry entry) {}
+
+  /**
+   * Some lines, by key.
+   *
+   * @param removed the entries among them that were erased or have expired
+   * @param next continues after them; empty at the end
+   */
+  public record Lines(List<StoredLine> items, int removed, OptionalLong next) {}
+
+  private final Catalog catalog;
+  private final WholeLog log;
+
+  StatementReader(Catalog catalog, WholeLog log) {
+    this.catalog = catalog;
+    this.log = log;
+  }
+
+  /**
+   * At most {@code limit} lines, and about a page's bytes.
+   *
+   * @param after the {@link Lines#next} of the page before, or 0
+   */
+  public Lines lines(Statement statement, long after, int limit) {
+    List<StoredLine> lines = new ArrayList<>();
+    int[] removed = {0};
+    long[] bytes = {0};
+    long end = statement.stamp().version() - 1;
+    long reached =
+        read(
+            statement,
+            Math.max(after, statement.summary().place().linesAfter()),
+            end,
+            entry -> {
+              removed[0] += entry.hasBody() ? 0 : 1;
+              bytes[0] += entry.hasBody() ? entry.header().size() : 0;
+              line(statement, entry).ifPresent(lines::add);
+              return lines.size() < limit && bytes[0] < EventLog.PAGE_BYTES;
+            });
+    return new Lines(
+        lines, removed[0], reached < end ? OptionalLong.of(reached) : OptionalLong.empty());
+  }
+
+  /** Reads all lines, and returns how many there are. */
+  long forEachLine(Statement statement, Consumer<Line> action) {
+    long count = 0;
+    for (OptionalLong after = OptionalLong.of(0); after.isPresent(); ) {
+      Lines page = lines(statement, after.getAsLong(), PAGE);
+      page.items().forEach(one -> action.accept(one.line()));
+      count += page.items().size();
+      after = page.next();
+    }
+    return count;
+  }
+
+  /**
+   * Empty if the statement has no entry of the key, or its line was erased.
+   *
+   * @param key see {@link io.parley.statement.Tally#keyOf}
+   */
+  public Optional<StoredLine> line(Statement statement, String key) {
+    return catalog.linesOf(statement, key).stream()
+        .flatMap(ref -> catalog.entry(ref).stream())
+        .flatMap(entry -> line(statement, entry).stream())
+        .findFirst();
+  }
+
+  private static Optional<StoredLine> line(Statement statement, Entry entry) {
+    return !Catalog.isOwn(entry)
+        ? Optional.empty()
+        : Records.read(
+            entry.payload(),
+            json ->
+                Records.is(json, Records.LINE, statement.id())
+                    ? Optional.of(
+                        new StoredLine(Line.parse(statement.heading().definition(), json), entry))
+                    : Optional.empty());
+  }
+
+  /** Empty if it has expired. */
+  public Optional<Entry> opening(Statement statement) {
+    return catalog.entry(statement.summary().place().opening());
+  }
+
+  /** Empty while the statement is not final. */
+  public Optional<Entry> seal(Statement statement) {
+    return Optional.ofNullable(statement.seal()).flatMap(catalog::entry);
+  }
+
+  /** Those that some statements have billed. */
+  IdentitySet identities(List<Statement> statements) {
+    IdentitySet identities = new IdentitySet();
+    for (Statement statement : statements) {
+      Summary.Place place = statement.summary().place();
+      read(
+          statement,
+          place.opening().version(),
+          place.linesAfter(),
+          entry -> {
+            if (Catalog.isOwn(entry)) {
+              Optional.of(Records.read(entry.payload(), json -> json))
+                  .filter(json -> Records.is(json, Records.IDENTITIES, statement.id()))
+                  .ifPresent(identities::addAll);
+            }
+            return true;
+          });
+    }
+    return identities;
+  }
+
+  /** Gives entries to an action until it returns false, and returns the last version passed. */
+  private long read(Statement statement, long after, long upTo, Predicate<Entry> action) {
+    EntryFilter filter =
+        EntryFilter.ALL.inStreams(
+            List.of(new StreamPattern(StatementStreams.of(statement.heading().view()))));
+    long at = after;
+    while (at < upTo) {
+      List<Entry> page =
+          log.index()
+              .search(filter, statement.stamp().origin(), at, upTo, PAGE, EventLog.PAGE_BYTES);
+      if (page.isEmpty()) {
+        break;
+      }
+      for (Entry entry : page) {
+        at = entry.version();
+        if (filter.matches(entry) && !action.test(whole(log.resolve(entry)))) {
+          return at;
+        }
+      }
+    }
+    return upTo;
+  }
+
+  private static Entry whole(Entry entry) {
+    Absence absence = entry.absence();
+    if (absence != null && absence.cause() == Absence.Cause.LOST) {
+      throw new ReplicationException(
+          "Entry %s/%s of a statement has lost its body, and no peer has it"
+              .formatted(entry.origin(), entry.sequence()));
+    }
+    return entry;
+  }
+}

@@ -1,0 +1,241 @@
+package io.parley.node.statement;
+
+import io.parley.crdt.InvalidInputException;
+import io.parley.head.LogTiles;
+import io.parley.node.error.MergeConflictException;
+import io.parley.node.error.ReplicationException;
+import io.parley.node.state.WholeLog;
+import io.parley.node.view.View;
+import io.parley.node.view.Views;
+import io.parley.node.writer.Writes;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.Store;
+import io.parley.replica.StreamPattern;
+import io.parley.replica.WriteBatch;
+import io.parley.replica.internal.StatementStreams;
+import io.parley.retention.internal.StatementHolds;
+import io.parley.statement.Statement;
+import io.parley.view.Period;
+import io.parley.view.ViewDefinition;
+import io.parley.view.query.TotalsQuery;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * The statements of one node. It has no thread of its own, and costs no query while no view has a
+ * period. Thread-safe.
+ */
+public final class Statements implements StatementHolds {
+  /**
+   * What it needs of the node.
+   *
+   * @param tiles of the node's own store
+   * @param minNodes the number of nodes to assume while no peer is known
+   * @param time in microseconds since the epoch
+   */
+  public record Parts(
+      Views views,
+      Writes writer,
+      Store store,
+      WholeLog log,
+      LogTiles tiles,
+      IntSupplier minNodes,
+      LongSupplier time) {
+    Reports reports() {
+      return new Reports(writer.status(), minNodes);
+    }
+  }
+
+  /**
+   * The outcome of a closing.
+   *
+   * @param statement the new one, or the period's last if nothing was new
+   */
+  public record Closed(Statement statement, boolean created) {}
+
+  private final Parts parts;
+  private final Catalog catalog;
+  private final StatementReader reader;
+  private final ClosingWork work;
+  private volatile Map<String, Ledger> ledgers = Map.of();
+  private volatile Runnable onOrder = () -> {};
+
+  /** Reads nothing before its first use. */
+  public Statements(Parts parts) {
+    this.parts = parts;
+    this.catalog =
+        new Catalog(parts.views(), parts.writer(), parts.store(), parts.log(), parts.tiles());
+    this.reader = new StatementReader(catalog, parts.log());
+    this.work = new ClosingWork(parts, catalog);
+  }
+
+  /** It waits for nothing but the store, so the writer may call it. */
+  private synchronized Map<String, Ledger> ledgers() {
+    Map<String, Ledger> next = new TreeMap<>();
+    for (View view : parts.views().all()) {
+      if (view.hasPeriods()) {
+        Ledger known = ledgers.get(view.name());
+        Ledger ledger =
+            known != null && known.view.equals(view)
+                ? known
+                : new Ledger(view, parts.views(), reader);
+        ledger.reloaded(parts.log().local().generation());
+        next.put(view.name(), ledger);
+      }
+    }
+    ledgers = next;
+    return next;
+  }
+
+  private Ledger ledger(View view) {
+    if (view.definition().period() == null) {
+      throw new InvalidInputException(
+          "view \"%s\": it has no statements, want \"period\" in its definition"
+              .formatted(view.name()));
+    }
+    return Optional.ofNullable(ledgers().get(view.name()))
+        .filter(ledger -> ledger.view.equals(view))
+        .orElseThrow(
+            () ->
+                new ReplicationException(
+                    "view \"%s\": it has changed; try again".formatted(view.name())));
+  }
+
+  /**
+   * The books as they are now. It may block for seconds.
+   *
+   * @throws InvalidInputException if the view has no period
+   * @throws io.parley.node.view.ViewBehindException if its statements cannot be found in time
+   */
+  public Books books(View view) {
+    return new Books(parts, ledger(view), catalog.chain(view.name()), reader);
+  }
+
+  /** For a view with a period. It may block and fail as {@link #books} does. */
+  public ClosedTotals totals(View view, TotalsQuery query) {
+    Ledger ledger = ledger(view);
+    return new ClosedTotals(ledger, catalog.chain(view.name()), reader, query);
+  }
+
+  /**
+   * Refuses a definition that cannot have statements, or does not fit those that exist. It may
+   * block and fail as {@link #books} does.
+   */
+  public void requireDefinable(String name, ViewDefinition definition) {
+    if (definition.period() != null) {
+      try {
+        StreamPattern.requireName(StatementStreams.of(name));
+      } catch (InvalidInputException e) {
+        throw new InvalidInputException(
+            "view: with a period, want a name of up to %d characters that has no dot at its end or beside another"
+                .formatted(StreamPattern.MAX_CHARS - StatementStreams.PREFIX.length()),
+            e);
+      }
+    }
+    String stream = StatementStreams.of(name);
+    if (parts.log().local().streams().containsKey(stream)
+        || parts.log().counts().streams().contains(stream)) {
+      String obstacle = Catalog.obstacle(catalog.chain(name), definition);
+      if (obstacle != null) {
+        throw new MergeConflictException("view \"%s\": %s".formatted(name, obstacle));
+      }
+    }
+  }
+
+  /**
+   * Orders the next statement of a period. It waits for some seconds for the nodes to report, and
+   * then for the statement to become final.
+   *
+   * @param by the user
+   * @return fails with a {@link ClosingRefusedException}, a {@link MergeConflictException} if no
+   *     statement can follow the view's others, or a {@link ReplicationException}
+   */
+  public CompletableFuture<Closed> close(View view, String period, boolean force, String by) {
+    Period named = ledger(view).definition.periodNamed(period);
+    CompletableFuture<Closed> result = work.order(new Closing.Order(view.name(), named, force, by));
+    onOrder.run();
+    return result;
+  }
+
+  void onOrder(Runnable listener) {
+    onOrder = listener;
+  }
+
+  /**
+   * Does the work that is due. Only one thread at a time may call it.
+   *
+   * @return whether more is due at once
+   */
+  public boolean advance() {
+    return work.advance(ledgers());
+  }
+
+  /** Whether a closing is under way, which may need time to pass. */
+  public boolean isClosing() {
+    return work.hasOrders();
+  }
+
+  void stop() {
+    work.cancel(new ReplicationException("The node is stopping; close the period at another one"));
+  }
+
+  @Override
+  public List<String> views(Entry entry) {
+    List<String> holding = new ArrayList<>();
+    if (!StatementStreams.includes(entry.stream())) {
+      ledgers()
+          .forEach(
+              (name, ledger) -> {
+                if (!EntryRef.of(entry).isCoveredBy(ledger.reviewed.billed())
+                    && ledger.definition.streams().stream()
+                        .anyMatch(one -> one.matches(entry.stream()))) {
+                  holding.add(name);
+                }
+              });
+    }
+    return holding;
+  }
+
+  @Override
+  public void overrun(WriteBatch batch, String view, long timestamp) {
+    Overruns.record(batch, view, timestamp);
+  }
+
+  /** A view's periods as of the last background work, the latest first. It costs no query. */
+  public List<PeriodStatus> reviewed(String view) {
+    Ledger ledger = ledgers.get(view);
+    return ledger == null ? List.of() : ledger.reviewed.periods();
+  }
+
+  /** Why periods do not close. It costs no query. */
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    for (String view : ledgers.keySet()) {
+      String problem = work.problems().get(view);
+      if (problem != null) {
+        warnings.add("view \"%s\": its periods cannot be closed: %s".formatted(view, problem));
+      }
+      reviewed(view).stream()
+          .filter(PeriodStatus::overdue)
+          .reduce((later, earlier) -> earlier)
+          .ifPresent(
+              one ->
+                  warnings.add(
+                      "view \"%s\": a statement of period %s is overdue%s"
+                          .formatted(
+                              view,
+                              one.period().name(),
+                              one.missing().isEmpty()
+                                  ? ""
+                                  : ", and waits for the nodes " + one.missing())));
+    }
+    return warnings;
+  }
+}

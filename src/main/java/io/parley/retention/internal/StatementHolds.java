@@ -1,0 +1,27 @@
+package io.parley.retention.internal;
+
+import io.parley.replica.Entry;
+import io.parley.replica.WriteBatch;
+import java.util.List;
+
+/** Port: tells retention which entries are in no final statement yet. The writer calls it. */
+public interface StatementHolds {
+  StatementHolds NONE =
+      new StatementHolds() {
+        @Override
+        public List<String> views(Entry entry) {
+          return List.of();
+        }
+
+        @Override
+        public void overrun(WriteBatch batch, String view, long timestamp) {
+          throw new IllegalStateException("no view has held an entry");
+        }
+      };
+
+  /** The views that may still need an entry. It may lack its body. */
+  List<String> views(Entry entry);
+
+  /** Records that a hard limit has expired entries up to a timestamp, which a view needed. */
+  void overrun(WriteBatch batch, String view, long timestamp);
+}

@@ -1,0 +1,115 @@
+package io.parley.statement;
+
+import io.parley.view.Measure;
+import io.parley.view.ViewDefinition;
+import io.parley.view.index.Cell;
+import io.parley.view.index.Key;
+import io.parley.view.index.Sums;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The totals of one key in one statement. Compare two by their {@link #json}.
+ *
+ * @param key null for the entries without one
+ * @param values in a supplement, {@code unique} counts only new values. It is null if that count is
+ *     unknown
+ * @param groups the same entries again, without {@code unique}. Each is in one group
+ */
+public record Line(
+    @Nullable String key,
+    long entries,
+    List<@Nullable String> values,
+    Detail detail,
+    List<Cell> groups) {
+
+  /** What the groups tell apart. A key with too many groups gets less detail. */
+  public enum Detail {
+    /** The stream and all fields. */
+    FIELDS,
+    STREAMS,
+    /** There are no groups. */
+    NONE
+  }
+
+  /** The members that do not depend on the statement. */
+  public JsonObjectBuilder json(ViewDefinition view) {
+    JsonArrayBuilder all = Records.array();
+    groups.forEach(group -> all.add(json(view, group)));
+    return Records.object()
+        .add("key", Records.value(key))
+        .add("entries", entries)
+        .add("values", Records.values(view.values(), values))
+        .add("detail", detail.name().toLowerCase(Locale.ROOT))
+        .add("groups", all);
+  }
+
+  private static JsonObjectBuilder json(ViewDefinition view, Cell group) {
+    JsonObjectBuilder fields = Records.object();
+    for (int i = 0; i < group.fields().size(); i++) {
+      fields.add(view.fields().get(i).name(), Records.strings(group.fields().get(i)));
+    }
+    JsonObjectBuilder values = Records.object();
+    JsonObjectBuilder order = Records.object();
+    for (int i = 0; i < view.values().size(); i++) {
+      Measure measure = view.values().get(i);
+      if (measure.kind() != Measure.Kind.UNIQUE) {
+        values.add(measure.name(), Records.value(group.sums().text(i)));
+      }
+      Key position = group.sums().position(i);
+      if (position != null) {
+        order.add(measure.name(), position.toString());
+      }
+    }
+    JsonObjectBuilder json =
+        Records.object()
+            .add("stream", group.stream())
+            .add("fields", fields)
+            .add("entries", group.sums().count())
+            .add("values", values);
+    JsonObject positions = order.build();
+    return positions.isEmpty() ? json : json.add("order", positions);
+  }
+
+  /** Call it within {@link Records#read}. */
+  public static Line parse(ViewDefinition view, JsonObject json) {
+    String key = Records.text(json, "key");
+    Detail detail = Detail.valueOf(Records.name(json, "detail").toUpperCase(Locale.ROOT));
+    return new Line(
+        key,
+        Records.number(json, "entries"),
+        Records.values(view.values(), Records.member(json, "values")),
+        detail,
+        Records.member(json, "groups")
+            .asJsonArray()
+            .getValuesAs((JsonObject group) -> group(view, key, detail, group)));
+  }
+
+  private static Cell group(
+      ViewDefinition view, @Nullable String key, Detail detail, JsonObject json) {
+    JsonObject fields = Records.member(json, "fields").asJsonObject();
+    List<@Nullable Key> positions = new ArrayList<>();
+    for (String hex :
+        Records.values(view.values(), json.getOrDefault("order", JsonValue.EMPTY_JSON_OBJECT))) {
+      positions.add(hex == null ? null : new Key(HexFormat.of().parseHex(hex)));
+    }
+    return new Cell(
+        Records.name(json, "stream"),
+        key,
+        detail == Detail.FIELDS
+            ? view.fields().stream().map(field -> Records.strings(fields, field.name())).toList()
+            : List.of(),
+        Sums.of(
+            view.values(),
+            Records.number(json, "entries"),
+            Records.values(view.values(), Records.member(json, "values")),
+            positions));
+  }
+}
