@@ -45,22 +45,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /** A node of a local network with views, whose commits of rows can fail. */
-final class ViewNode implements Writes {
-  enum Failure {
+public final class ViewNode implements Writes {
+  public enum Failure {
     NONE,
     BEFORE_COMMIT,
     AFTER_COMMIT
   }
 
-  final LocalNode local;
+  public final LocalNode local;
   final SortedRows rows;
-  final DataServices data;
-  private final Store store;
+  public final DataServices data;
+  public final Store store;
   private final LocalNetwork network;
-  Views views;
-  Failure next = Failure.NONE;
+  public Views views;
+  public Failure next = Failure.NONE;
+
+  /** The commits to which {@link #next} applies. */
+  public Predicate<Changes> failing = changes -> !changes.attached(RowChanges.class).isEmpty();
+
+  /** Runs before each write of the views. */
+  public Runnable meanwhile = () -> {};
+
   private long loads;
 
   private ViewNode(String id, LocalNetwork network, Store own, LogIndex index, SortedRows rows) {
@@ -82,14 +90,14 @@ final class ViewNode implements Writes {
     this.local = network.join(id, store, index);
   }
 
-  static ViewNode inMemory(String id, LocalNetwork network) {
+  public static ViewNode inMemory(String id, LocalNetwork network) {
     MemoryStore store = new MemoryStore();
     MemoryRows rows = new MemoryRows();
     store.afterCommit(rows::committed);
     return new ViewNode(id, network, store, store.index(), rows);
   }
 
-  static ViewNode on(JpaStore store, String id, LocalNetwork network) {
+  public static ViewNode on(JpaStore store, String id, LocalNetwork network) {
     return new ViewNode(id, network, store, store.index(), new StoredViewRows(store.reads()));
   }
 
@@ -114,7 +122,7 @@ final class ViewNode implements Writes {
     }
     Changes changes = (Changes) arguments[0];
     Failure failure = Failure.NONE;
-    if (!changes.attached(RowChanges.class).isEmpty()) {
+    if (failing.test(changes)) {
       failure = next;
       next = Failure.NONE;
     }
@@ -129,7 +137,7 @@ final class ViewNode implements Writes {
   }
 
   /** Forgets all that is not stored. */
-  void restartViews() {
+  public void restartViews() {
     var definitions = new DefinitionService(data.cells(), store, () -> loads);
     views = new Views(definitions, this, store, data.wholeLog(), rows);
   }
@@ -146,6 +154,7 @@ final class ViewNode implements Writes {
 
   @Override
   public <T> CompletableFuture<T> submit(Operation<T> operation, int bytes) {
+    meanwhile.run();
     return write(operation, bytes);
   }
 
@@ -155,11 +164,11 @@ final class ViewNode implements Writes {
     return CompletableFuture.completedFuture(local.write(operation::stage));
   }
 
-  <T> T write(Write<T> write) {
+  public <T> T write(Write<T> write) {
     return write(write.operation(), 0).join();
   }
 
-  void define(String name, String json) {
+  public void define(String name, String json) {
     write(views.defining(name, ViewDefinition.parse(json.replace('\'', '"'))));
   }
 
@@ -172,21 +181,21 @@ final class ViewNode implements Writes {
   }
 
   /** Stores an entry even if it is a copy, as happens in a split. */
-  Entry append(String stream, String key, String id, String json) {
+  public Entry append(String stream, String key, String id, String json) {
     return write(batch -> batch.append(entry(stream, key, id, json)), 0).join();
   }
 
-  void erase(String key) {
+  public void erase(String key) {
     write(data.retention().erasingKey(key, null, "asked", null));
   }
 
-  void finishViews() {
+  public void finishViews() {
     while (views.advance()) {
       // Each call takes a step.
     }
   }
 
-  QueryParser parser(String view, String query) {
+  public QueryParser parser(String view, String query) {
     Map<String, List<String>> parameters = new HashMap<>();
     for (String pair : query.split("&", -1)) {
       String[] parts = pair.split("=", 2);
