@@ -52,6 +52,7 @@ public final class Benchmarks {
     ALL.put("bootstrap", new Bootstrap());
     ALL.put("export", ExportBenchmark::measure);
     ALL.put("views", ViewBenchmark::measure);
+    ALL.put("statements", StatementBenchmark::measure);
   }
 
   private Benchmarks() {}
