@@ -11,7 +11,7 @@ import io.parley.node.view.View;
 import io.parley.node.view.ViewTask;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Write;
-import io.parley.persistence.head.JpaLogTiles;
+import io.parley.persistence.log.JpaLogTiles;
 import io.parley.persistence.view.StoredViewRows;
 import io.parley.replica.EntryAttributes;
 import io.parley.replica.Identity;
