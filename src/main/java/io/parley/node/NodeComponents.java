@@ -57,6 +57,7 @@ final class NodeComponents {
             .warnings(node.views::warnings)
             .stop(node.viewTask::stop),
         new Component("statements")
+            .metrics(all -> NodeGauges.registerStatements(all, node.views, node.statements))
             .tick(node.statementTask::tick)
             .warnings(node.statements::warnings)
             .stop(node.statementTask::stop),

@@ -10,6 +10,8 @@ import io.parley.node.erasure.ErasureStatus;
 import io.parley.node.head.NodeHeads;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.state.AppendCounts;
+import io.parley.node.statement.PeriodStatus;
+import io.parley.node.statement.Statements;
 import io.parley.node.view.ViewStatus;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Writer;
@@ -190,6 +192,20 @@ final class NodeGauges {
                 all.stream()
                     .filter(
                         view -> view.status(stream -> false).state() == ViewStatus.State.FAILING)
+                    .count());
+  }
+
+  /** Names no view, so that the alert works whatever the scraper's rights are. */
+  static void registerStatements(Metrics metrics, Views views, Statements statements) {
+    metrics.gauge(
+        "parley.periods.overdue",
+        "Periods of all views whose next statement is overdue",
+        views::known,
+        all ->
+            (double)
+                all.stream()
+                    .flatMap(view -> statements.reviewed(view.name()).stream())
+                    .filter(PeriodStatus::overdue)
                     .count());
   }
 

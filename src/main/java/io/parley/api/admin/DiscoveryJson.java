@@ -31,7 +31,7 @@ public final class DiscoveryJson {
       features.add("archive");
     }
     if (node.acceptsViews()) {
-      features.add("views");
+      features.add("views").add("statements");
     }
     return with(addresses.getOrDefault(node.state().current().node(), ""), Json.object())
         .add("nodes", nodes)

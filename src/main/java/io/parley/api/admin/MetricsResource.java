@@ -6,6 +6,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.parley.access.Rights;
 import io.parley.api.group.GroupMetrics;
 import io.parley.api.route.RequestContext;
+import io.parley.api.statement.StatementMetrics;
 import io.parley.api.view.ViewMetrics;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
@@ -13,6 +14,7 @@ import io.parley.node.Service;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.retention.WipeStatus;
 import io.parley.node.state.StreamService;
+import io.parley.node.statement.Statements;
 import io.parley.node.view.Views;
 import io.parley.replica.EntryFilter;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -44,6 +46,7 @@ public class MetricsResource {
   @Inject private Service<CleanerTask> cleaner;
   @Inject private Service<WipeStatus> wipe;
   @Inject private Service<Views> views;
+  @Inject private Service<Statements> statements;
   @Inject private Service<PrometheusMeterRegistry> nodeMetrics;
 
   /** One scrape. */
@@ -81,7 +84,9 @@ public class MetricsResource {
     RetentionMetrics retention = new RetentionMetrics(registry);
     retention.addStatus(cleaner.get().status(), rights, node.time());
     retention.addCounts(data.get().retention().dropped(), node.state());
-    ViewMetrics.register(registry, views.get(), EntryFilter.ALL.inStreams(rights.readStreams()));
+    EntryFilter readable = EntryFilter.ALL.inStreams(rights.readStreams());
+    ViewMetrics.register(registry, views.get(), statements.get(), readable);
+    StatementMetrics.register(registry, views.get(), statements.get(), readable);
     // These are read from the database, and a scrape must not wait for one that is down.
     if (node.ready()) {
       GroupMetrics.register(registry, data.get(), rights);

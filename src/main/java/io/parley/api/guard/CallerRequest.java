@@ -72,7 +72,7 @@ final class CallerRequest extends HttpServletRequestWrapper {
   /** JAX-RS reads the query from here, so no resource sees an empty parameter. */
   @Override
   public @Nullable String getQueryString() {
-    return Queries.withoutEmptyValues(super.getQueryString());
+    return Queries.withoutEmptyValues(context.path(), super.getQueryString());
   }
 
   @Override

@@ -21,15 +21,22 @@ public final class Queries {
    * The raw query without its empty parameters; null if none is left. A name without {@code =}
    * stays, because {@code ?atomic} must not silently mean false.
    */
-  public static @Nullable String withoutEmptyValues(@Nullable String query) {
+  public static @Nullable String withoutEmptyValues(String path, @Nullable String query) {
     if (query == null) {
       return null;
     }
     String kept =
         Arrays.stream(query.split("&"))
-            .filter(part -> part.indexOf('=') != part.length() - 1 || MEANINGFUL.contains(part))
+            .filter(part -> part.indexOf('=') != part.length() - 1 || isKept(path, part))
             .collect(Collectors.joining("&"));
     return kept.isEmpty() ? null : kept;
+  }
+
+  /** Views refuse an empty key or field, with which a script would get all customers' figures. */
+  private static boolean isKept(String path, String empty) {
+    return MEANINGFUL.contains(empty)
+        || (path.contains(Paths.BASE + "/views/")
+            && (empty.equals("key=") || empty.startsWith("field.")));
   }
 
   /** Parses the parameter {@code wait}. */

@@ -67,13 +67,18 @@ public final class EntryAccess {
 
   /** As {@link #withBody(Entry)}, but asks for a retry while a peer may yet deliver the body. */
   public static Entry withBody(ReplicaState state, Entry entry) {
+    requireVerified(state, entry);
+    return withBody(entry);
+  }
+
+  /** Asks for a retry if the entry has no body, and a peer may yet deliver it. */
+  public static void requireVerified(ReplicaState state, Entry entry) {
     if (state.of(entry.origin()).pruning().isUnverified(entry)) {
       throw new RequestException(
           ProblemKind.BEHIND,
           "This node has neither the payload of entry %s/%d nor the record of its removal yet; retry, or ask another node."
               .formatted(entry.origin(), entry.sequence()));
     }
-    return withBody(entry);
   }
 
   /** Refuses an entry without a body. The refusal shows its header, so check the rights first. */

@@ -19,6 +19,8 @@ public enum ProblemKind {
   STATE_MISSING("state-missing", 409, "This node lacks the bytes of a state"),
   CONFIRMATION_REQUIRED("confirmation-required", 409, "The change would drop data at once"),
   ERASURE_FORBIDDEN("erasure-forbidden", 409, "The stream forbids erasure"),
+  PERIOD_OPEN("period-open", 409, "The period has not ended"),
+  PERIOD_WAITING("period-waiting", 409, "Not all nodes have reported"),
   BACKUP_RUNNING("backup-running", 409, "A backup is already running"),
   BACKUP_UNAVAILABLE("backup-unavailable", 409, "This node cannot take a backup"),
   NO_ARCHIVE("no-archive", 409, "This node has no archive"),

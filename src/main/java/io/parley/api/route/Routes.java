@@ -44,6 +44,7 @@ public final class Routes {
           log("log/entries/*/*").uncached(),
           path("log/erasures/**", ADMIN).accepts(NODES).cells().indexed(),
           log("log/**"),
+          path("tlog/*/tile/bodies/**", READER).uncached(),
           path("tlog/**", AUDITOR).uncached().indexed(),
           log("streams/*").cells(),
           log("streams/*/events").gzip(),
@@ -52,6 +53,8 @@ public final class Routes {
           appends("streams/**").indexed(),
           path("retention", MONITOR).indexed(),
           path("sources/**", READER),
+          // The 202 of a closing could not tell whether a replication level was reached.
+          path("views/*/periods/**", READER).cells().uncached(),
           path("views/**", READER).accepts(NODES).cells().uncached().indexed(),
           group("groups/*/members/*/poll", "POST").readOnly(),
           group("groups/*/members/**", "PUT", "DELETE", "POST").accepts(NODES),

@@ -3,6 +3,7 @@ package io.parley.api.tlog;
 import io.parley.crdt.Origin;
 import io.parley.head.LogTiles;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.ReplicaState;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,15 @@ public interface LogEntries {
    * all.
    */
   List<Entry> headers(Origin origin, long from, long to);
+
+  /**
+   * The first few of some {@link #headers} with their bodies; none if the log has lost the first.
+   *
+   * @param filter selects these, and no entry between them
+   */
+  default List<Entry> withBodies(List<Entry> headers, EntryFilter filter) {
+    return entry(headers.get(0).origin(), headers.get(0).sequence()).stream().toList();
+  }
 
   /** The node's tiles, extended to {@link #firstSequence}. */
   default LogTiles tiles(LogTiles own) {

@@ -16,6 +16,7 @@ import io.parley.head.Head;
 import io.parley.head.HeadsState;
 import io.parley.head.KeyNames;
 import io.parley.head.SignedLog;
+import io.parley.merkle.Hash;
 import io.parley.merkle.InclusionProof;
 import io.parley.node.head.HeadService;
 import io.parley.replica.Entry;
@@ -95,11 +96,21 @@ public final class ReceiptRequest {
     return EntryAccess.unknown(entries.state().of(origin), entries.firstSequence(origin), sequence);
   }
 
+  /**
+   * Fails unless the entry has this digest. The resolution of a fork can put another in its place.
+   */
+  public ReceiptRequest of(Hash digest) {
+    if (!header.digest().equals(digest)) {
+      throw SignedLogs.mismatch(origin);
+    }
+    return this;
+  }
+
   Duration timeout() {
     return timeout;
   }
 
-  int payloadBytes() {
+  public int payloadBytes() {
     return withBody ? header.header().size() : 0;
   }
 
@@ -139,13 +150,36 @@ public final class ReceiptRequest {
    * do.
    */
   public byte[] read() {
+    Head head = signedHead();
+    return receipt(withBody ? readable(entries.entry(origin, sequence)) : header, head)
+        .getBytes(UTF_8);
+  }
+
+  /** As {@link #read}, but empty if the receipt would have no body. */
+  public Optional<String> readWithBody() {
+    Head head = signedHead();
+    Entry entry = readable(entries.entry(origin, sequence));
+    return withBody && entry.hasBody() ? Optional.of(receipt(entry, head)) : Optional.empty();
+  }
+
+  /** Fails with {@link ProblemKind#NOT_SIGNED} if {@link #read} would. */
+  public void requireSigned() {
+    SignedLog log = heads.state().log(origin);
+    if (head(log).isEmpty()) {
+      throw notSigned(log);
+    }
+  }
+
+  private Head signedHead() {
     // The log may have been cut while the request waited.
     if (sequence < entries.firstSequence(origin)) {
       throw unknown();
     }
     SignedLog log = heads.state().log(origin);
-    Head head = head(log).orElseThrow(() -> notSigned(log));
-    Entry entry = withBody ? readable(entries.entry(origin, sequence)) : header;
+    return head(log).orElseThrow(() -> notSigned(log));
+  }
+
+  private String receipt(Entry entry, Head head) {
     InclusionProof proof =
         entries.tiles(heads.tiles()).tree(origin, head.size()).inclusion(sequence);
     // Its holder may not verify it for years.
@@ -156,7 +190,7 @@ public final class ReceiptRequest {
         withBody && entry.hasBody()
             ? Receipt.of(entry.canonical(), entry.salt(), entry.payload(), proof, head.note())
             : Receipt.of(entry.canonical(), null, null, proof, head.note());
-    return receipt.toString().getBytes(UTF_8);
+    return receipt.toString();
   }
 
   private RequestException notSigned(SignedLog log) {

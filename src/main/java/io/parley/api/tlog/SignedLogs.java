@@ -57,6 +57,12 @@ public record SignedLogs(HeadService heads, LogEntries entries) {
 
   /** The leaves of a tile of level 0. */
   public byte[] bundle(String originText, String index, Rights rights) {
+    return Bundle.encode(
+        bundled(originText, index, rights).stream().map(Entry::canonical).toList());
+  }
+
+  /** The entries of a {@link #bundle}, perhaps without bodies. */
+  List<Entry> bundled(String originText, String index, Rights rights) {
     if (!rights.readsAllStreams()) {
       throw new RequestException(
           ProblemKind.FORBIDDEN, "An entry bundle needs the right to read all streams.");
@@ -70,7 +76,7 @@ public record SignedLogs(HeadService heads, LogEntries entries) {
           ? pruned(origin, tile.bundlePath())
           : mismatch(origin);
     }
-    return Bundle.encode(found.stream().map(Entry::canonical).toList());
+    return found;
   }
 
   private Tile signedTile(Origin origin, String path, Function<String, Tile> parser) {

@@ -4,9 +4,12 @@ import io.parley.crdt.Origin;
 import io.parley.head.LogTiles;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
+import io.parley.node.state.EventLog;
 import io.parley.node.state.WholeLog;
+import io.parley.persistence.query.LogPage;
 import io.parley.persistence.query.LogReader;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.ReplicaState;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +35,29 @@ record StoredEntries(NodeStatus node, Service<LogReader> reader, WholeLog log)
   public List<Entry> headers(Origin origin, long from, long to) {
     List<Entry> local = reader.get().headers(state(), origin, from, to);
     return local.isEmpty() ? log.cutHeaders(origin, from, to) : local;
+  }
+
+  @Override
+  public List<Entry> withBodies(List<Entry> headers, EntryFilter filter) {
+    Entry first = headers.get(0);
+    long last = headers.get(headers.size() - 1).version();
+    List<Entry> found =
+        log.index()
+            .entries(
+                filter,
+                first.origin(),
+                first.version() - 1,
+                last,
+                headers.size(),
+                EventLog.PAGE_BYTES);
+    // The index may skip entries whose headers are still there.
+    int same = 0;
+    while (same < found.size() && found.get(same).sequence() == headers.get(same).sequence()) {
+      same++;
+    }
+    return same == 0
+        ? LogEntries.super.withBodies(headers, filter)
+        : log.resolve(new LogPage(found.subList(0, same), false), EventLog.PAGE_BYTES).entries();
   }
 
   @Override

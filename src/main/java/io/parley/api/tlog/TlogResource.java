@@ -2,7 +2,10 @@ package io.parley.api.tlog;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.parley.access.Rights;
 import io.parley.api.http.ContentCodings;
+import io.parley.api.http.MediaTypes;
+import io.parley.api.response.Downloads;
 import io.parley.api.response.PageBudget;
 import io.parley.api.response.Responses;
 import io.parley.api.route.RequestContext;
@@ -26,6 +29,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Every origin's log as C2SP tlog-tiles, and the keys to check them with. */
@@ -40,6 +44,7 @@ public class TlogResource {
   @Inject private Service<LogReader> logReader;
   @Inject private Service<DataServices> data;
   @Inject private PageBudget budget;
+  @Inject private Downloads downloads;
 
   @GET
   @Produces(MediaType.APPLICATION_JSON)
@@ -105,6 +110,20 @@ public class TlogResource {
       response.setHeader(ContentCodings.HEADER, "gzip");
     }
     return immutable(bundle, response);
+  }
+
+  /** Returns null, because the response follows as a download. */
+  @GET
+  @Path("{origin}/tile/bodies/{index: .+}")
+  @Produces(MediaTypes.LINES)
+  public @Nullable Response bodies(
+      @PathParam("origin") String origin,
+      @PathParam("index") String index,
+      @QueryParam("stream") List<String> streams,
+      @Context HttpServletRequest request) {
+    Rights rights = RequestContext.of(request).caller().rights();
+    downloads.respond(request, new TileBodies(logs(), origin, index, streams, rights).download());
+    return null;
   }
 
   private static Response immutable(byte[] body, HttpServletResponse response) {

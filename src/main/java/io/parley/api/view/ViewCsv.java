@@ -6,6 +6,7 @@ import io.parley.api.http.Paging;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
+import io.parley.node.view.View;
 import io.parley.replica.Entry;
 import io.parley.view.EventTime;
 import io.parley.view.Measure;
@@ -22,7 +23,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** All pages of a view's result as one table. */
-final class ViewCsv {
+public final class ViewCsv {
   private interface Cells<T> {
     void write(CsvWriter csv, T item) throws IOException;
   }
@@ -50,8 +51,17 @@ final class ViewCsv {
     totals.values().forEach(index -> columns.add(view.values().get(index).name()));
     return table(
         columns,
-        after -> query.totals(totals, after, limit).value(),
+        after -> whole(query.totals(totals, after, limit)),
         (csv, total) -> total(csv, totals, total));
+  }
+
+  private static ResultPage<Total> whole(View.Result<ResultPage<Total>> page) {
+    if (page.partial()) {
+      throw RequestException.invalid(
+          "These totals would lack expired entries, which CSV cannot say. Ask for JSON, or for whole periods"
+              + " without unique values. A statement that is itself partial has a CSV of its own");
+    }
+    return page.value();
   }
 
   private void total(CsvWriter csv, TotalsQuery totals, Total total) throws IOException {
@@ -63,11 +73,17 @@ final class ViewCsv {
       csv.text(text);
     }
     for (int i = 0; i < total.values().size(); i++) {
-      if (view.values().get(totals.values().get(i)).kind() == Measure.Kind.LATEST) {
-        csv.numberOrText(total.values().get(i));
-      } else {
-        csv.number(total.values().get(i));
-      }
+      value(csv, view.values().get(totals.values().get(i)), total.values().get(i));
+    }
+  }
+
+  /** Writes one value of a total. */
+  public static void value(CsvWriter csv, Measure measure, @Nullable String text)
+      throws IOException {
+    if (measure.kind() == Measure.Kind.LATEST) {
+      csv.numberOrText(text);
+    } else {
+      csv.number(text);
     }
   }
 

@@ -20,7 +20,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The results of views, as clients see them. */
-final class ViewJson {
+public final class ViewJson {
   private static final String CONFLICT = "An earlier entry has its identity, with other content";
 
   private ViewJson() {}
@@ -52,7 +52,7 @@ final class ViewJson {
   }
 
   /** The name of an element of {@link TotalsQuery#by}. */
-  static String name(ViewDefinition view, int dimension) {
+  public static String name(ViewDefinition view, int dimension) {
     return switch (dimension) {
       case Selection.KEY -> "key";
       case Selection.STREAM -> "stream";
@@ -101,7 +101,7 @@ final class ViewJson {
     return row.status() == ViewRow.Status.CONFLICT || rejection == null ? CONFLICT : rejection;
   }
 
-  private static JsonValue text(@Nullable String text) {
+  public static JsonValue text(@Nullable String text) {
     return text == null ? JsonValue.NULL : Json.PROVIDER.createValue(text);
   }
 

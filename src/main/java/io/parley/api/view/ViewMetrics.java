@@ -2,6 +2,7 @@ package io.parley.api.view;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.parley.node.statement.Statements;
 import io.parley.node.view.View;
 import io.parley.node.view.ViewStatus;
 import io.parley.node.view.Views;
@@ -22,8 +23,9 @@ public final class ViewMetrics {
    *
    * @param rights selects the streams that the caller may read
    */
-  public static void register(MeterRegistry registry, Views views, EntryFilter rights) {
-    ViewType type = new ViewType(views, rights);
+  public static void register(
+      MeterRegistry registry, Views views, Statements statements, EntryFilter rights) {
+    ViewType type = new ViewType(views, statements, rights);
     for (View view : views.known()) {
       if (type.isVisible(view)) {
         new ViewMetrics(registry, view.name()).add(view.status(rights::matchesStream));

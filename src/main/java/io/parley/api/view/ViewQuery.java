@@ -5,11 +5,11 @@ import io.parley.api.http.QueryFlag;
 import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Quoted;
-import io.parley.archive.format.Layout;
 import io.parley.node.state.EventLog;
 import io.parley.node.state.WholeLog;
+import io.parley.node.statement.ClosedTotals;
+import io.parley.node.statement.Statements;
 import io.parley.node.view.View;
-import io.parley.node.view.ViewBehindException;
 import io.parley.node.view.Views;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryFilter;
@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,8 @@ public final class ViewQuery {
   /** A row with its entry. */
   record Found(ViewRow row, Entry entry) {}
 
+  private final ViewType type;
+  private final Statements statements;
   private final View view;
   private final WholeLog log;
   private final EntryFilter rights;
@@ -54,11 +57,14 @@ public final class ViewQuery {
    */
   public ViewQuery(
       Views views,
+      Statements statements,
       WholeLog log,
       EntryFilter rights,
       String name,
       Map<String, List<String>> parameters) {
-    this.view = new ViewType(views, rights).get(name);
+    this.type = new ViewType(views, statements, rights);
+    this.statements = statements;
+    this.view = type.get(name);
     this.log = log;
     this.rights = rights;
     this.parameters = parameters;
@@ -123,13 +129,20 @@ public final class ViewQuery {
   }
 
   View.Result<ResultPage<Total>> totals(TotalsQuery query, @Nullable String after, int limit) {
-    return read(
-        reader -> {
-          ResultPage<Total> page = reader.totals(query, after, limit);
-          int fitting = fitting(page.items());
-          // Only the reader can make the token that follows a total.
-          return fitting < page.items().size() ? reader.totals(query, after, fitting) : page;
-        });
+    if (!view.hasPeriods()) {
+      return read(reader -> fittingPage(max -> reader.totals(query, after, max), limit));
+    }
+    ClosedTotals closed = type.caughtUp(() -> statements.totals(view, query));
+    View.Result<ResultPage<Total>> page =
+        read(reader -> fittingPage(max -> closed.page(reader, after, max), limit));
+    return new View.Result<>(page.value(), page.partial() || closed.isPartial());
+  }
+
+  private static ResultPage<Total> fittingPage(IntFunction<ResultPage<Total>> pages, int limit) {
+    ResultPage<Total> page = pages.apply(limit);
+    int fitting = fitting(page.items());
+    // Only the reader can make the token that follows a total.
+    return fitting < page.items().size() ? pages.apply(fitting) : page;
   }
 
   /** A page ends with the total that brings its texts to the size of a page's payloads. */
@@ -156,14 +169,7 @@ public final class ViewQuery {
   }
 
   private <T> View.Result<T> read(Function<ViewReader, T> query) {
-    try {
-      return view.read(allowsPartial(), query);
-    } catch (ViewBehindException e) {
-      // The cause may be an object of the archive, whose name has its stream.
-      throw new RequestException(
-          ProblemKind.BEHIND,
-          Layout.hidingStreams(String.valueOf(e.getMessage()), rights::matchesStream));
-    }
+    return type.caughtUp(() -> view.read(allowsPartial(), query));
   }
 
   /** The page ends with the entry that brings it to the size of a page's payloads. */
@@ -200,7 +206,8 @@ public final class ViewQuery {
         .sum();
   }
 
-  private static long chars(List<? extends @Nullable String> texts) {
+  /** The length of some texts together. */
+  public static long chars(List<? extends @Nullable String> texts) {
     long chars = 0;
     for (String text : texts) {
       chars += text == null ? 0 : text.length();

@@ -6,17 +6,15 @@ import io.parley.api.http.QueryFlag;
 import io.parley.api.http.RequestBody;
 import io.parley.api.problem.RequestException;
 import io.parley.api.response.DataWrites;
-import io.parley.api.response.Downloads;
 import io.parley.api.response.PageBudget;
 import io.parley.api.response.Responses;
 import io.parley.api.route.QueryNames;
-import io.parley.api.route.RequestContext;
 import io.parley.api.text.Json;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.Service;
+import io.parley.node.statement.Statements;
 import io.parley.node.view.Views;
-import io.parley.node.writer.Bulkhead;
 import io.parley.persistence.query.LogPage;
 import io.parley.persistence.query.LogReader;
 import io.parley.replica.Entry;
@@ -50,17 +48,14 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @ApplicationScoped
 public class ViewResource {
-  /** A read may hold a server thread for seconds. A server has at least 16 for each processor. */
-  private final Bulkhead reads =
-      new Bulkhead("reads of views", 8 * Runtime.getRuntime().availableProcessors());
-
   @Inject private NodeStatus node;
   @Inject private Service<Views> views;
+  @Inject private Service<Statements> statements;
   @Inject private Service<DataServices> data;
   @Inject private Service<LogReader> logReader;
   @Inject private DataWrites writes;
   @Inject private PageBudget budget;
-  @Inject private Downloads downloads;
+  @Inject private ViewReads reads;
 
   @GET
   public Response list(@Context HttpServletRequest request) {
@@ -162,35 +157,23 @@ public class ViewResource {
       Function<ViewCsv, CsvRequest.Table> table,
       UriInfo uri,
       HttpServletRequest request) {
-    RequestContext call = RequestContext.of(request);
     ViewQuery query =
         new ViewQuery(
             views.get(),
+            statements.get(),
             data.get().wholeLog(),
-            rights(request),
+            ViewReads.rights(request),
             view,
             Map.copyOf(uri.getQueryParameters()));
-    Optional<CsvRequest> csv = CsvRequest.of(call.accept(), query.parameter("separator"));
-    if (csv.isPresent()) {
-      downloads.respond(
-          request, csv.get().download(view + "-" + result, table.apply(new ViewCsv(query))));
-      return null;
-    }
-    Bulkhead.Permit place = reads.take(call.caller().name());
-    try (place) {
-      // The wait for a view that is filling must not hold the budget of all other pages.
-      Supplier<byte[]> rendering = json.apply(query);
-      Response page = budget.page(request, rendering);
-      page.getHeaders().add(HttpHeaders.VARY, HttpHeaders.ACCEPT);
-      return page;
-    }
+    return reads.jsonOrCsv(
+        request,
+        query.parameter("separator"),
+        view + "-" + result,
+        () -> json.apply(query),
+        () -> table.apply(new ViewCsv(query)));
   }
 
   private Definitions definitions(HttpServletRequest request) {
-    return new Definitions(new ViewType(views.get(), rights(request)));
-  }
-
-  private static EntryFilter rights(HttpServletRequest request) {
-    return EntryFilter.ALL.inStreams(RequestContext.of(request).caller().rights().readStreams());
+    return new Definitions(new ViewType(views.get(), statements.get(), ViewReads.rights(request)));
   }
 }

@@ -2,10 +2,14 @@ package io.parley.api.view;
 
 import io.parley.api.definition.DefinitionType;
 import io.parley.api.definition.Definitions;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
 import io.parley.archive.format.Layout;
+import io.parley.node.statement.Statements;
 import io.parley.node.view.DefinitionService;
 import io.parley.node.view.View;
+import io.parley.node.view.ViewBehindException;
 import io.parley.node.view.ViewStatus;
 import io.parley.node.view.Views;
 import io.parley.node.writer.Write;
@@ -18,17 +22,20 @@ import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonReader;
 import java.io.StringReader;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Views as one caller sees them. A view is hidden unless it can hold a stream of the caller's. */
 public final class ViewType implements DefinitionType {
   private final Views views;
+  private final Statements statements;
   private final EntryFilter rights;
 
   /**
    * @param rights selects the streams that the caller may read
    */
-  public ViewType(Views views, EntryFilter rights) {
+  public ViewType(Views views, Statements statements, EntryFilter rights) {
     this.views = views;
+    this.statements = statements;
     this.rights = rights;
   }
 
@@ -43,13 +50,34 @@ public final class ViewType implements DefinitionType {
   }
 
   /** Fails with an {@link io.parley.node.error.UnknownNameException} if it is absent or hidden. */
-  View get(String name) {
+  public View get(String name) {
     return Definitions.find(kind(), shown(), name).view;
+  }
+
+  /** Runs a read that needs a view to reach the end of the log. */
+  public <T> T caughtUp(Supplier<T> read) {
+    try {
+      return read.get();
+    } catch (ViewBehindException e) {
+      throw refusal(e);
+    }
+  }
+
+  public RequestException refusal(ViewBehindException behind) {
+    // The cause may be an object of the archive, whose name has its stream.
+    return new RequestException(
+        ProblemKind.BEHIND,
+        Layout.hidingStreams(String.valueOf(behind.getMessage()), rights::matchesStream));
   }
 
   @Override
   public Write<DefinitionService.Stored> putting(String name, String json) {
-    return views.defining(name, ViewDefinition.parse(json));
+    ViewDefinition definition = ViewDefinition.parse(json);
+    return caughtUp(
+        () -> {
+          statements.requireDefinable(name, definition);
+          return views.defining(name, definition);
+        });
   }
 
   @Override

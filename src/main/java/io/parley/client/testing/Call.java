@@ -7,6 +7,7 @@ import io.parley.api.problem.RequestException;
 import io.parley.api.session.IdempotencyKey;
 import io.parley.node.config.Setting;
 import io.parley.node.config.Settings;
+import java.net.URI;
 import java.net.URLDecoder;
 import java.net.http.HttpRequest;
 import java.util.ArrayList;
@@ -19,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 /** A client's request, with its body. */
 record Call(HttpRequest request, byte[] body) {
   private static final String BASE = "/parley/api/v1/";
+
+  URI base() {
+    return request.uri().resolve(BASE);
+  }
 
   String path() {
     return request.uri().getRawPath();
@@ -64,7 +69,7 @@ record Call(HttpRequest request, byte[] body) {
 
   Map<String, List<String>> query() {
     Map<String, List<String>> query = new HashMap<>();
-    String raw = Queries.withoutEmptyValues(request.uri().getRawQuery());
+    String raw = Queries.withoutEmptyValues(path(), request.uri().getRawQuery());
     for (String pair : Objects.toString(raw, "").split("&", -1)) {
       int equals = pair.indexOf('=');
       if (equals > 0) {

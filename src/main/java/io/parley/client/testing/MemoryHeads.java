@@ -12,6 +12,7 @@ import io.parley.local.MemoryTiles;
 import io.parley.node.head.HeadService;
 import io.parley.node.head.WitnessStatus;
 import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
 import io.parley.replica.ReplicaState;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -94,6 +95,11 @@ final class MemoryHeads {
     @Override
     public Optional<Entry> entry(Origin origin, long sequence) {
       return headers(origin, sequence, sequence + 1).stream().findFirst();
+    }
+
+    @Override
+    public List<Entry> withBodies(List<Entry> headers, EntryFilter filter) {
+      return headers;
     }
 
     @Override

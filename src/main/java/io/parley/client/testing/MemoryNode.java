@@ -5,6 +5,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.local.LocalNetwork;
 import io.parley.local.LocalNode;
 import io.parley.local.MemoryStore;
+import io.parley.local.MemoryTiles;
 import io.parley.node.DataServices;
 import io.parley.node.NodeStatus;
 import io.parley.node.checkpoint.CheckpointService;
@@ -13,7 +14,9 @@ import io.parley.node.config.ArchiveSettings;
 import io.parley.node.config.LimitSettings;
 import io.parley.node.config.Settings;
 import io.parley.node.state.EventLog;
+import io.parley.node.statement.Statements;
 import io.parley.node.view.DefinitionService;
+import io.parley.node.view.View;
 import io.parley.node.view.Views;
 import io.parley.node.writer.NodeClock;
 import io.parley.node.writer.Writes;
@@ -52,6 +55,7 @@ final class MemoryNode implements NodeStatus {
   private final Writes writer;
   private final DataServices data;
   private final Views views;
+  private final Statements statements;
   private boolean needsCleaner;
 
   MemoryNode(String id, LocalNetwork network) {
@@ -78,6 +82,17 @@ final class MemoryNode implements NodeStatus {
     this.views = new Views(definitions, writer, store, data.wholeLog(), rows);
     // The views have read nothing yet, so they do not need the commits of joining.
     store.afterCommit(committed.andThen(rows::committed).andThen(views::committed));
+    this.statements =
+        new Statements(
+            new Statements.Parts(
+                views,
+                writer,
+                store,
+                data.wholeLog(),
+                new MemoryTiles(store),
+                () -> 1,
+                network::time));
+    local.holdFor(statements);
   }
 
   private static boolean causesCleaning(NamedCell cell) {
@@ -131,6 +146,21 @@ final class MemoryNode implements NodeStatus {
     while (more) {
       more = views.advance();
     }
+  }
+
+  Statements statements() {
+    return statements;
+  }
+
+  boolean hasPeriods() {
+    return views.known().stream().anyMatch(View::hasPeriods);
+  }
+
+  /** As {@link #advanceViews}, for the views and their statements. */
+  void advanceStatements() {
+    do {
+      advanceViews();
+    } while (statements.advance());
   }
 
   DataServices data() {

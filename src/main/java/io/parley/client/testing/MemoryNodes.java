@@ -42,6 +42,7 @@ final class MemoryNodes {
   private final Map<String, MemoryNode> byHost = new LinkedHashMap<>();
   private final MemoryStates states;
   private final MemoryHeads heads;
+  private final MemoryStatements statements;
   private final Routes routes;
   private final List<OpenStream> streams = new ArrayList<>();
   private long advanced;
@@ -58,7 +59,8 @@ final class MemoryNodes {
     ids.forEach(id -> byHost.put(address(id).getHost(), new MemoryNode(id, network)));
     states = new MemoryStates(network, byHost.values());
     heads = new MemoryHeads(network, byHost.values());
-    routes = new Routes(states, heads);
+    statements = new MemoryStatements(network, byHost.values());
+    routes = new Routes(states, heads, statements);
   }
 
   /** No resolver knows this name (RFC 2606). */
@@ -167,6 +169,10 @@ final class MemoryNodes {
     network.settle();
     cleanIfDue();
     byHost.values().forEach(MemoryNode::advanceViews);
+    if (statements.settle() && needsCleaner()) {
+      // Retention may have waited for a statement.
+      clean();
+    }
     states.settle();
     streams.removeIf(OpenStream::isClosed);
     streams.forEach(OpenStream::send);

@@ -2,6 +2,7 @@ package io.parley.client.testing;
 
 import io.parley.api.http.MediaTypes;
 import io.parley.api.problem.Problem;
+import io.parley.api.response.Download;
 import io.parley.api.stream.EventSource;
 import io.parley.api.text.Json;
 import io.parley.api.text.Times;
@@ -9,6 +10,9 @@ import io.parley.node.group.Poll;
 import io.parley.node.state.Precondition;
 import io.parley.replica.Cell;
 import jakarta.json.JsonObjectBuilder;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpResponse;
@@ -36,6 +40,16 @@ record Reply(
 
   static Reply of(Problem problem, Call call) {
     return of(Problem.MEDIA_TYPE, problem.body(call.path())).withStatus(problem.status());
+  }
+
+  static Reply of(Download download) {
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    try {
+      download.body().writeTo(body);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return of(download.mediaType(), body.toByteArray());
   }
 
   static Reply json(byte[] json) {

@@ -24,7 +24,7 @@ final class Routes {
 
   private final Map<String, BiFunction<MemoryNode, Call, Reply>> routes = new LinkedHashMap<>();
 
-  Routes(MemoryStates states, MemoryHeads heads) {
+  Routes(MemoryStates states, MemoryHeads heads, MemoryStatements statements) {
     CheckpointRoutes checkpoints = new CheckpointRoutes();
     routes.put("POST batch", Routes::batch);
     routes.put("GET status", (node, call) -> status(node));
@@ -56,6 +56,7 @@ final class Routes {
     routes.put("POST groups/*/members/*/poll", PollRoutes::poll);
     GroupRoutes.addTo(routes);
     ViewRoutes.addTo(routes);
+    new StatementRoutes(statements, heads).addTo(routes);
     new StateRoutes(states).addTo(routes);
     new TlogRoutes(heads).addTo(routes);
   }

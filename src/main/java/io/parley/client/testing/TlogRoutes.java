@@ -6,7 +6,9 @@ import io.parley.access.Rights;
 import io.parley.api.tlog.PolicyText;
 import io.parley.api.tlog.ReceiptRequest;
 import io.parley.api.tlog.SignedLogs;
+import io.parley.api.tlog.TileBodies;
 import io.parley.api.tlog.TlogJson;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 
@@ -47,6 +49,10 @@ final class TlogRoutes {
     String origin = call.segment(1);
     String level = call.segment(3);
     String index = call.request().uri().getPath().replaceFirst(".*?/tile/[^/]*/", "");
+    if (level.equals("bodies")) {
+      List<String> streams = call.query().getOrDefault("stream", List.of());
+      return Reply.of(new TileBodies(logs, origin, index, streams, Rights.ALL).download());
+    }
     return Reply.of(
         SignedLogs.BINARY,
         level.equals("entries")

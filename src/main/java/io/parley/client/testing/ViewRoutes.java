@@ -53,11 +53,16 @@ final class ViewRoutes {
   }
 
   private static Definitions definitions(MemoryNode node) {
-    return new Definitions(new ViewType(node.views(), EntryFilter.ALL));
+    return new Definitions(new ViewType(node.views(), node.statements(), EntryFilter.ALL));
   }
 
   private static ViewQuery query(MemoryNode node, Call call) {
     return new ViewQuery(
-        node.views(), node.data().wholeLog(), EntryFilter.ALL, call.segment(1), call.query());
+        node.views(),
+        node.statements(),
+        node.data().wholeLog(),
+        EntryFilter.ALL,
+        call.segment(1),
+        call.query());
   }
 }

@@ -21,8 +21,10 @@ import io.parley.api.text.Json;
 import io.parley.local.LocalNetwork;
 import io.parley.local.LocalNode;
 import io.parley.local.MemoryStore;
+import io.parley.local.MemoryTiles;
 import io.parley.node.DataServices;
 import io.parley.node.config.Settings;
+import io.parley.node.statement.Statements;
 import io.parley.node.view.DefinitionService;
 import io.parley.node.view.Views;
 import io.parley.replica.Entry;
@@ -78,6 +80,16 @@ class ViewRoutesTest {
           store,
           data.wholeLog(),
           rows);
+  private final Statements statements =
+      new Statements(
+          new Statements.Parts(
+              views,
+              writes,
+              store,
+              data.wholeLog(),
+              new MemoryTiles(store),
+              () -> 1,
+              network::time));
   private EntryFilter rights = EntryFilter.ALL;
 
   @BeforeEach
@@ -115,7 +127,7 @@ class ViewRoutesTest {
   }
 
   private Definitions definitions() {
-    return new Definitions(new ViewType(views, rights));
+    return new Definitions(new ViewType(views, statements, rights));
   }
 
   private JsonObjectBuilder commit(DataWrite<?> write) {
@@ -139,7 +151,7 @@ class ViewRoutesTest {
     for (String one : parameters) {
       query.put(one.split("=", 2)[0], List.of(one.split("=", 2)[1]));
     }
-    return new ViewQuery(views, data.wholeLog(), rights, "usage", query);
+    return new ViewQuery(views, statements, data.wholeLog(), rights, "usage", query);
   }
 
   private String csv(Function<ViewCsv, CsvRequest.Table> table, String... parameters)
@@ -290,7 +302,7 @@ class ViewRoutesTest {
 
   private MeterRegistry scrape() {
     MeterRegistry registry = new SimpleMeterRegistry();
-    ViewMetrics.register(registry, views, rights);
+    ViewMetrics.register(registry, views, statements, rights);
     return registry;
   }
 

@@ -1,0 +1,147 @@
+package io.parley.api.statement;
+
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Quoted;
+import io.parley.api.view.ViewQuery;
+import io.parley.node.state.EventLog;
+import io.parley.replica.EntryFilter;
+import io.parley.statement.Line;
+import io.parley.view.ViewDefinition;
+import io.parley.view.ViewLimits;
+import io.parley.view.index.Cell;
+import io.parley.view.index.Sums;
+import io.parley.view.query.QueryParser;
+import io.parley.view.query.Selection;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Splits the line of a key into the items that a request asks for.
+ *
+ * @param by as in {@link io.parley.view.query.TotalsQuery#by}, without the key
+ */
+record Breakdown(ViewDefinition view, List<Integer> by) {
+  private static final Comparator<@Nullable String> TEXTS =
+      Comparator.nullsFirst(Comparator.naturalOrder());
+
+  /** What an item takes in a page besides its texts. */
+  private static final int ITEM_BYTES = 128;
+
+  /**
+   * The totals of a key, or of a part of its entries.
+   *
+   * @param group for each of {@link Breakdown#by}; null where the entries have no such value
+   */
+  record Item(
+      @Nullable String key,
+      List<@Nullable String> group,
+      long entries,
+      List<@Nullable String> values) {
+    long bytes() {
+      return ITEM_BYTES
+          + Objects.toString(key, "").length()
+          + ViewQuery.chars(group)
+          + ViewQuery.chars(values);
+    }
+  }
+
+  /** The items of so many lines. */
+  record Part(List<Item> items, int lines) {}
+
+  /**
+   * @param by the values of that parameter
+   */
+  static Breakdown of(ViewDefinition view, List<String> by) {
+    return new Breakdown(
+        view,
+        new QueryParser(view, Map.of("by", by))
+            .totals(EntryFilter.ALL).by().stream().filter(one -> one != Selection.KEY).toList());
+  }
+
+  /** Ends with the line that brings the items to the size of a page's payloads. */
+  Part first(List<Line> lines) {
+    List<Item> items = new ArrayList<>();
+    int count = 0;
+    for (long left = EventLog.PAGE_BYTES; left > 0 && count < lines.size(); count++) {
+      for (Item item : items(lines.get(count))) {
+        items.add(item);
+        left -= item.bytes();
+      }
+    }
+    return new Part(items, count);
+  }
+
+  private List<Item> items(Line line) {
+    if (by.isEmpty()) {
+      return List.of(new Item(line.key(), List.of(), line.entries(), line.values()));
+    }
+    if (line.detail() == Line.Detail.NONE) {
+      throw tooDetailed(line, "its line has only the totals; want by=key");
+    }
+    if (line.detail() == Line.Detail.STREAMS && by.stream().anyMatch(one -> one >= 0)) {
+      throw tooDetailed(line, "its line has no fields; want by=key or by=key,stream");
+    }
+    Map<List<@Nullable String>, Sums> groups = new TreeMap<>(Breakdown::compare);
+    for (Cell cell : line.groups()) {
+      for (List<@Nullable String> group : groupsOf(cell)) {
+        groups.computeIfAbsent(group, first -> new Sums(view.values())).add(cell.sums());
+      }
+      if (groups.size() > ViewLimits.GROUPS) {
+        throw tooDetailed(
+            line, "they exceed the %d of a page; want fewer fields".formatted(ViewLimits.GROUPS));
+      }
+    }
+    List<Item> items = new ArrayList<>();
+    groups.forEach(
+        (group, sums) -> items.add(new Item(line.key(), group, sums.count(), values(sums))));
+    return items;
+  }
+
+  /** As in totals, entries are in a group for each element of an array. */
+  private List<List<@Nullable String>> groupsOf(Cell cell) {
+    List<List<@Nullable String>> groups = new ArrayList<>();
+    groups.add(new ArrayList<>());
+    for (int dimension : by) {
+      List<String> texts =
+          dimension == Selection.STREAM ? List.of(cell.stream()) : cell.fields().get(dimension);
+      List<List<@Nullable String>> longer = new ArrayList<>();
+      for (List<@Nullable String> group : groups) {
+        for (int i = 0; i < Math.max(1, texts.size()); i++) {
+          List<@Nullable String> next = new ArrayList<>(group);
+          next.add(texts.isEmpty() ? null : texts.get(i));
+          longer.add(next);
+        }
+      }
+      groups = longer;
+    }
+    return groups;
+  }
+
+  private List<@Nullable String> values(Sums sums) {
+    List<@Nullable String> values = new ArrayList<>();
+    for (int i = 0; i < view.values().size(); i++) {
+      values.add(sums.text(i));
+    }
+    return values;
+  }
+
+  private static int compare(List<@Nullable String> one, List<@Nullable String> other) {
+    int order = 0;
+    for (int i = 0; order == 0 && i < one.size(); i++) {
+      order = TEXTS.compare(one.get(i), other.get(i));
+    }
+    return order;
+  }
+
+  private static RequestException tooDetailed(Line line, String consequence) {
+    String key = line.key();
+    return RequestException.invalid(
+        "by: %s has so many groups that %s"
+            .formatted(key == null ? "the empty key" : "key " + Quoted.of(key), consequence));
+  }
+}

@@ -1,0 +1,112 @@
+package io.parley.api.statement;
+
+import io.parley.api.text.Json;
+import io.parley.api.text.Times;
+import io.parley.api.view.ViewJson;
+import io.parley.node.statement.PeriodStatus;
+import io.parley.statement.Records;
+import io.parley.statement.Statement;
+import io.parley.statement.Summary;
+import io.parley.view.EventTime;
+import io.parley.view.Period;
+import io.parley.view.ViewDefinition;
+import jakarta.json.JsonObjectBuilder;
+import org.jspecify.annotations.Nullable;
+
+/** Periods and statements, as clients see them. */
+final class StatementJson {
+  private StatementJson() {}
+
+  static JsonObjectBuilder period(ViewDefinition view, PeriodStatus status) {
+    JsonObjectBuilder json =
+        Json.object()
+            .add("period", status.period().name())
+            .addAll(bounds(view, status.period()))
+            .add("state", Json.label(status.state()))
+            .add("billed", status.billed())
+            .add("unbilled", status.unbilled())
+            .add("rejected", status.rejected());
+    status.due().ifPresent(due -> json.add("due", Times.rfc3339(due)));
+    return json.add("overdue", status.overdue())
+        .add("missing", Json.strings(status.missing()))
+        .add("statements", Json.array(status.statements(), StatementJson::statement));
+  }
+
+  static JsonObjectBuilder bounds(ViewDefinition view, Period period) {
+    return Json.object()
+        .add("start", EventTime.format(period.start(), view.zone()))
+        .add("end", EventTime.format(period.end(), view.zone()));
+  }
+
+  /** Of a statement that is not superseded. */
+  static String status(Statement statement) {
+    return statement.isSealed() ? "final" : "provisional";
+  }
+
+  static JsonObjectBuilder statement(Statement statement) {
+    Summary summary = statement.summary();
+    ViewDefinition view = statement.heading().definition();
+    JsonObjectBuilder json =
+        statement
+            .heading()
+            .title()
+            .add("status", status(statement))
+            .add("id", statement.id())
+            .addAll(bounds(view, statement.period()))
+            .add("closed", Times.rfc3339(statement.stamp().timestamp()))
+            .add("node", statement.stamp().origin().node());
+    String by = summary.by();
+    if (by != null) {
+      json.add("by", by);
+    }
+    return json.add("forced", summary.forced())
+        .add("missing", Json.strings(summary.missing()))
+        .add("partial", summary.partial())
+        .add("entries", summary.figures().entries())
+        .add("keys", summary.figures().keys())
+        .add("rejected", summary.figures().rejected())
+        .add("values", Records.values(view.values(), summary.figures().values()))
+        .add("origin", statement.stamp().origin().toString())
+        .add("sequence", statement.sequence());
+  }
+
+  static JsonObjectBuilder superseded(Statement statement) {
+    return statement(statement).add("status", "superseded");
+  }
+
+  /** With what it takes to compute the statement again. */
+  static JsonObjectBuilder detailed(Statement statement) {
+    return statement(statement)
+        .add("definition", statement.heading().definition().json())
+        .add("logs", Json.array(statement.summary().logs(), StatementJson::log))
+        .add("hash", statement.summary().place().hash().hex());
+  }
+
+  private static JsonObjectBuilder log(Summary.Log log) {
+    return Json.object()
+        .add("origin", log.origin().toString())
+        .add("version", log.version())
+        .add("size", log.size())
+        .add("root", log.root().hex());
+  }
+
+  static JsonObjectBuilder item(Breakdown breakdown, Period period, Breakdown.Item item) {
+    ViewDefinition view = breakdown.view();
+    JsonObjectBuilder json = bounds(view, period).add("key", ViewJson.text(item.key()));
+    JsonObjectBuilder fields = Json.object();
+    for (int i = 0; i < breakdown.by().size(); i++) {
+      int dimension = breakdown.by().get(i);
+      (dimension < 0 ? json : fields)
+          .add(ViewJson.name(view, dimension), ViewJson.text(item.group().get(i)));
+    }
+    return json.add("entries", item.entries())
+        .add("fields", fields)
+        .add("values", Records.values(view.values(), item.values()));
+  }
+
+  /** The members that end a page. */
+  static JsonObjectBuilder end(@Nullable String next) {
+    return (next == null ? Json.object() : Json.object().add("next", next))
+        .add("more", next != null);
+  }
+}

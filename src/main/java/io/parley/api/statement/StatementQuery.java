@@ -1,0 +1,342 @@
+package io.parley.api.statement;
+
+import io.parley.api.http.Cursor;
+import io.parley.api.http.Paging;
+import io.parley.api.http.Paths;
+import io.parley.api.http.QueryFlag;
+import io.parley.api.log.EntryJson;
+import io.parley.api.problem.ProblemKind;
+import io.parley.api.problem.RequestException;
+import io.parley.api.text.Json;
+import io.parley.api.text.Quoted;
+import io.parley.api.view.ViewType;
+import io.parley.node.statement.Books;
+import io.parley.node.statement.ClosingRefusedException;
+import io.parley.node.statement.PeriodStatus;
+import io.parley.node.statement.StatementReader;
+import io.parley.node.statement.Statements;
+import io.parley.node.view.View;
+import io.parley.node.view.ViewBehindException;
+import io.parley.node.view.Views;
+import io.parley.replica.EntryFilter;
+import io.parley.statement.Chain;
+import io.parley.statement.Heading;
+import io.parley.statement.Line;
+import io.parley.statement.Statement;
+import io.parley.statement.Tally;
+import io.parley.view.Period;
+import io.parley.view.ViewDefinition;
+import io.parley.view.ViewLimits;
+import io.parley.view.index.ViewRow;
+import io.parley.view.query.ResultPage;
+import jakarta.json.JsonObjectBuilder;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request about a view's periods, on a server or in the in-memory cluster. A read may block for
+ * seconds, and then fail with {@link ProblemKind#BEHIND}. Its result makes the JSON, which takes
+ * the most memory. For one thread at a time.
+ */
+public final class StatementQuery {
+  private static final int DEFAULT_KEYS = 1000;
+  private static final char PERIODS = 'p';
+  private static final char LINES = 'l';
+  private static final char UNBILLED = 'u';
+
+  /**
+   * The items of some keys.
+   *
+   * @param erased the lines among them that are gone
+   */
+  record Page(List<Breakdown.Item> items, int erased, @Nullable String next) {}
+
+  private final Statements statements;
+  private final EntryFilter rights;
+  private final ViewType type;
+  private final View view;
+  private final Map<String, List<String>> parameters;
+  private @Nullable Books books;
+
+  /**
+   * @param rights selects the streams that the caller may read
+   * @param parameters decoded. Unknown ones are ignored
+   */
+  public StatementQuery(
+      Views views,
+      Statements statements,
+      EntryFilter rights,
+      String name,
+      Map<String, List<String>> parameters) {
+    this.statements = statements;
+    this.rights = rights;
+    this.type = new ViewType(views, statements, rights);
+    this.view = type.get(name);
+    this.parameters = parameters;
+    StatementRights.require(StatementRights.cover(rights, view.definition()), name);
+  }
+
+  /** A page of the periods that have entries or statements, the latest first. */
+  public Supplier<byte[]> periods() {
+    int limit = Paging.limit(parameter("limit"));
+    long before = periodsBefore();
+    String state = state();
+    List<PeriodStatus> found =
+        read(books()::periods).stream()
+            .filter(one -> one.period().start() < before)
+            .filter(one -> state == null || state.equals(Json.label(one.state())))
+            .limit(limit + 1L)
+            .toList();
+    String next =
+        found.size() > limit
+            ? Cursor.encode(PERIODS, Long.toString(found.get(limit - 1).period().start()))
+            : null;
+    return () ->
+        EntryJson.page(
+            found.subList(0, Math.min(limit, found.size())),
+            one -> Json.bytes(StatementJson.period(view.definition(), one)),
+            StatementJson.end(next));
+  }
+
+  private long periodsBefore() {
+    String after = parameter("after");
+    if (after == null) {
+      return Long.MAX_VALUE;
+    }
+    String start = Cursor.decode(PERIODS, after);
+    if (!start.matches("-?[0-9]{1,18}")) {
+      throw Cursor.notOne(after);
+    }
+    return Long.parseLong(start);
+  }
+
+  private @Nullable String state() {
+    String state = parameter("state");
+    List<String> labels = Stream.of(PeriodStatus.State.values()).map(Json::label).toList();
+    if (state != null && !labels.contains(state)) {
+      throw RequestException.invalid(
+          "state: got %s, want one of %s".formatted(Quoted.of(state), labels));
+    }
+    return state;
+  }
+
+  /** Any period, even one without entries. */
+  public Supplier<byte[]> period(String name) {
+    PeriodStatus status = read(() -> books().status(named(name)));
+    return () -> Json.bytes(StatementJson.period(view.definition(), status));
+  }
+
+  /** A period's statements, without their lines. */
+  public Supplier<byte[]> statements(String name) {
+    Period period = named(name);
+    Chain chain = books().chain();
+    List<Statement> superseded =
+        chain.superseded().stream().filter(one -> one.period().start() == period.start()).toList();
+    return () ->
+        Json.bytes(
+            Json.object()
+                .add("items", Json.array(chain.of(period), StatementJson::statement))
+                .add("superseded", Json.array(superseded, StatementJson::superseded)));
+  }
+
+  /** A statement with a page of its lines. */
+  public Supplier<byte[]> statement(String period, String number) {
+    Statement statement = find(period, number);
+    Breakdown breakdown = breakdown(statement.heading().definition());
+    int limit = limit(DEFAULT_KEYS);
+    return () -> {
+      Page page = lines(statement, breakdown, parameter("after"), limit);
+      return json(
+          breakdown,
+          statement.period(),
+          page,
+          StatementJson.detailed(statement).add("erased", page.erased()));
+    };
+  }
+
+  /** A page of the lines that the period's next statement would have. */
+  public Supplier<byte[]> unbilled(String name) {
+    Period period = named(name);
+    Breakdown breakdown = breakdown(view.definition());
+    Page page = unbilledLines(period, breakdown, parameter("after"), limit(DEFAULT_KEYS));
+    return () -> json(breakdown, period, page, Json.object());
+  }
+
+  private static byte[] json(
+      Breakdown breakdown, Period period, Page page, JsonObjectBuilder rest) {
+    return EntryJson.page(
+        page.items(),
+        item -> Json.bytes(StatementJson.item(breakdown, period, item)),
+        rest.addAll(StatementJson.end(page.next())));
+  }
+
+  Page lines(Statement statement, Breakdown breakdown, @Nullable String after, int limit) {
+    long version = linesAfter(statement, after);
+    String key = key();
+    if (key != null) {
+      List<Line> line =
+          line(statement, key).map(StatementReader.StoredLine::line).stream().toList();
+      return new Page(breakdown.first(line).items(), 0, null);
+    }
+    StatementReader.Lines lines = books().reader().lines(statement, version, limit);
+    Breakdown.Part part =
+        breakdown.first(lines.items().stream().map(StatementReader.StoredLine::line).toList());
+    if (part.lines() < lines.items().size()) {
+      // Only the reader can tell how many lines are gone from a shorter page.
+      return lines(statement, breakdown, after, part.lines());
+    }
+    return new Page(
+        part.items(),
+        lines.removed(),
+        lines.next().isEmpty()
+            ? null
+            : Cursor.encode(LINES, statement.id() + " " + lines.next().getAsLong()));
+  }
+
+  /** A cursor names its statement, because a rival can take the number between two pages. */
+  private static long linesAfter(Statement statement, @Nullable String after) {
+    if (after == null) {
+      return 0;
+    }
+    String[] parts = Cursor.decode(LINES, after).split(" ", -1);
+    if (parts.length != 2 || !parts[1].matches("[0-9]{1,18}")) {
+      throw Cursor.notOne(after);
+    }
+    if (!parts[0].equals(statement.id())) {
+      throw RequestException.invalid(
+          "after: got the next of statement %s, want one of %s. If that has superseded it, start again"
+              .formatted(Quoted.of(parts[0]), statement.id()));
+    }
+    return Long.parseLong(parts[1]);
+  }
+
+  Page unbilledLines(Period period, Breakdown breakdown, @Nullable String after, int limit) {
+    String previous = after == null ? null : Cursor.decode(UNBILLED, after);
+    ResultPage<Line> lines = read(() -> books().unbilled(period, previous, limit));
+    Breakdown.Part part = breakdown.first(lines.items());
+    String last =
+        part.lines() < lines.items().size()
+            ? Objects.requireNonNullElse(lines.items().get(part.lines() - 1).key(), Tally.NO_KEY)
+            : lines.next();
+    return new Page(part.items(), 0, last == null ? null : Cursor.encode(UNBILLED, last));
+  }
+
+  Optional<StatementReader.StoredLine> line(Statement statement, String key) {
+    return read(() -> books().reader().line(statement, key));
+  }
+
+  void forEachEntry(Statement statement, String key, Consumer<ViewRow> action) {
+    read(
+        () -> {
+          books().forEachEntry(statement, key, action);
+          return true;
+        });
+  }
+
+  /** Orders the period's next statement, and does not wait for it. */
+  public CompletableFuture<Statements.Closed> close(String period, String by) {
+    return statements
+        .close(view, period, isForced(), by)
+        .exceptionally(
+            failure -> {
+              throw refusal(failure);
+            });
+  }
+
+  private RuntimeException refusal(Throwable failure) {
+    if (failure instanceof ClosingRefusedException refused) {
+      String detail = String.valueOf(refused.getMessage());
+      return refused.missing().isEmpty()
+          ? new RequestException(ProblemKind.PERIOD_OPEN, detail)
+          : new RequestException(
+              ProblemKind.PERIOD_WAITING,
+              detail,
+              Json.object().add("missing", Json.strings(refused.missing())).build());
+    }
+    return failure instanceof ViewBehindException behind
+        ? type.refusal(behind)
+        : new CompletionException(failure);
+  }
+
+  boolean isForced() {
+    return QueryFlag.of("force", parameter("force"));
+  }
+
+  /** The body of the response to a closing. */
+  public static byte[] json(Statements.Closed closed) {
+    return Json.bytes(StatementJson.statement(closed.statement()));
+  }
+
+  /** Where a statement is, given the API's base. */
+  public static URI location(URI base, Statement statement) {
+    Heading heading = statement.heading();
+    return Paths.under(
+        base,
+        "views",
+        heading.view(),
+        "periods",
+        heading.period().name(),
+        "statements",
+        Integer.toString(heading.number()));
+  }
+
+  Books books() {
+    if (books == null) {
+      Books found = read(() -> statements.books(view));
+      StatementRights.require(
+          StatementRights.cover(rights, found.chain().all())
+              && StatementRights.cover(rights, found.chain().superseded()),
+          view.name());
+      books = found;
+    }
+    return books;
+  }
+
+  Period named(String period) {
+    return books().definition().periodNamed(period);
+  }
+
+  Statement find(String period, String number) {
+    if (!number.matches("[1-9][0-9]{0,8}")) {
+      throw RequestException.invalid(
+          "statement: got %s, want a whole number from 1".formatted(Quoted.of(number)));
+    }
+    return books().statement(named(period), Integer.parseInt(number));
+  }
+
+  Breakdown breakdown(ViewDefinition definition) {
+    return Breakdown.of(definition, parameters.getOrDefault("by", List.of()));
+  }
+
+  int limit(int byDefault) {
+    return Paging.limit(parameter("limit"), byDefault, ViewLimits.GROUPS);
+  }
+
+  /** A script whose variable is empty would otherwise get the figures of all customers. */
+  @Nullable String key() {
+    if (parameters.getOrDefault("key", List.of()).contains("")) {
+      throw RequestException.invalid("key: got \"\", want a value");
+    }
+    return parameter("key");
+  }
+
+  @Nullable String parameter(String name) {
+    return parameters.getOrDefault(name, List.of()).stream()
+        .filter(value -> !value.isEmpty())
+        .findFirst()
+        .orElse(null);
+  }
+
+  private <T> T read(Supplier<T> query) {
+    return type.caughtUp(query);
+  }
+}

@@ -1,0 +1,75 @@
+package io.parley.api.tlog;
+
+import io.parley.access.Rights;
+import io.parley.api.http.MediaTypes;
+import io.parley.api.log.EntryAccess;
+import io.parley.api.response.Download;
+import io.parley.api.text.Json;
+import io.parley.replica.Absence;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.StreamPattern;
+import jakarta.json.JsonObjectBuilder;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Base64;
+import java.util.List;
+
+/** The bodies of the selected entries of one bundle, as JSON Lines. */
+public final class TileBodies {
+  private static final String INCOMPLETE = "INCOMPLETE: the download failed here\n";
+
+  private final LogEntries entries;
+  private final EntryFilter filter;
+  private final List<Entry> selected;
+
+  /**
+   * Fails as a request for the bundle does.
+   *
+   * @param streams names or patterns; none for all
+   */
+  public TileBodies(
+      SignedLogs logs, String origin, String index, List<String> streams, Rights rights) {
+    this.entries = logs.entries();
+    this.filter =
+        streams.isEmpty()
+            ? EntryFilter.ALL
+            : EntryFilter.ALL.inStreams(streams.stream().map(StreamPattern::new).toList());
+    this.selected =
+        logs.bundled(origin, index, rights).stream()
+            .filter(header -> filter.matchesStream(header.stream()))
+            .toList();
+  }
+
+  public Download download() {
+    return new Download(MediaTypes.LINES, null, this::writeTo, INCOMPLETE);
+  }
+
+  private void writeTo(OutputStream out) throws IOException {
+    int done = 0;
+    while (done < selected.size()) {
+      Entry next = selected.get(done);
+      List<Entry> page = entries.withBodies(selected.subList(done, selected.size()), filter);
+      if (page.isEmpty()) {
+        throw SignedLogs.mismatch(next.origin());
+      }
+      for (Entry entry : page) {
+        if (!entry.leaf().equals(selected.get(done++).leaf())) {
+          throw SignedLogs.mismatch(next.origin());
+        }
+        out.write(Json.bytes(json(entry)));
+        out.write('\n');
+      }
+    }
+  }
+
+  private JsonObjectBuilder json(Entry entry) {
+    EntryAccess.requireVerified(entries.state(), entry);
+    JsonObjectBuilder json = Json.object().add("sequence", entry.sequence());
+    Absence absence = entry.absence();
+    return absence != null
+        ? json.add("absent", Json.label(absence.cause()))
+        : json.add("prefix", Base64.getEncoder().encodeToString(entry.salt()))
+            .add("payload", Base64.getEncoder().encodeToString(entry.payload()));
+  }
+}

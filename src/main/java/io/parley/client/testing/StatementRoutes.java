@@ -1,0 +1,93 @@
+package io.parley.client.testing;
+
+import io.parley.api.csv.CsvRequest;
+import io.parley.api.http.AcceptHeader;
+import io.parley.api.statement.CustomerFile;
+import io.parley.api.statement.StatementCsv;
+import io.parley.api.statement.StatementQuery;
+import io.parley.node.statement.Statements;
+import io.parley.replica.EntryFilter;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
+/** The periods of views, and their statements. */
+final class StatementRoutes {
+  private static final String PERIOD = "views/*/periods/*";
+
+  private final MemoryStatements statements;
+  private final MemoryHeads heads;
+
+  StatementRoutes(MemoryStatements statements, MemoryHeads heads) {
+    this.statements = statements;
+    this.heads = heads;
+  }
+
+  void addTo(Map<String, BiFunction<MemoryNode, Call, Reply>> routes) {
+    routes.put(
+        "GET views/*/periods", (node, call) -> Reply.json(query(node, call).periods().get()));
+    routes.put(
+        "GET " + PERIOD,
+        (node, call) -> Reply.json(query(node, call).period(call.segment(3)).get()));
+    routes.put("GET " + PERIOD + "/unbilled", StatementRoutes::unbilled);
+    routes.put(
+        "GET " + PERIOD + "/statements",
+        (node, call) -> Reply.json(query(node, call).statements(call.segment(3)).get()));
+    routes.put("POST " + PERIOD + "/statements", this::close);
+    routes.put("GET " + PERIOD + "/statements/*", StatementRoutes::statement);
+    routes.put("GET " + PERIOD + "/statements/*/receipt", this::receipt);
+  }
+
+  private static Reply unbilled(MemoryNode node, Call call) {
+    StatementQuery query = query(node, call);
+    String period = call.segment(3);
+    return jsonOrCsv(
+        call, () -> query.unbilled(period).get(), () -> new StatementCsv(query).unbilled(period));
+  }
+
+  private static Reply statement(MemoryNode node, Call call) {
+    StatementQuery query = query(node, call);
+    String period = call.segment(3);
+    String number = call.segment(5);
+    return jsonOrCsv(
+        call,
+        () -> query.statement(period, number).get(),
+        () -> new StatementCsv(query).statement(period, number));
+  }
+
+  private static Reply jsonOrCsv(
+      Call call, Supplier<byte[]> json, Supplier<CsvRequest.Table> table) {
+    return AcceptHeader.parse(call.request().headers().allValues("Accept"))
+        .flatMap(accept -> CsvRequest.of(accept, call.parameter("separator")))
+        .map(csv -> Reply.of(csv.download(call.segment(1), table.get())))
+        .orElseGet(() -> Reply.json(json.get()));
+  }
+
+  private Reply close(MemoryNode node, Call call) {
+    CompletableFuture<Statements.Closed> closing =
+        query(node, call).close(call.segment(3), Routes.CALLER.name());
+    statements.finish(node);
+    Statements.Closed closed = closing.join();
+    Reply reply = Reply.json(StatementQuery.json(closed));
+    return closed.created()
+        ? reply
+            .withStatus(201)
+            .with("Location", StatementQuery.location(call.base(), closed.statement()).toString())
+        : reply;
+  }
+
+  /** Does not wait, because only the test can bring another witness into reach. */
+  private Reply receipt(MemoryNode node, Call call) {
+    CustomerFile file =
+        new CustomerFile(
+            query(node, call), heads.of(node), Routes.CALLER, call.segment(3), call.segment(5));
+    return Reply.json(file.bytes())
+        .with("Content-Disposition", "attachment; filename=\"" + file.name() + "\"");
+  }
+
+  private static StatementQuery query(MemoryNode node, Call call) {
+    return new StatementQuery(
+        node.views(), node.statements(), EntryFilter.ALL, call.segment(1), call.query());
+  }
+}

@@ -1,0 +1,195 @@
+package io.parley.api.statement;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.parley.api.log.LocalWrites;
+import io.parley.api.problem.Problems;
+import io.parley.local.LocalNetwork;
+import io.parley.local.LocalNode;
+import io.parley.local.MemoryStore;
+import io.parley.local.MemoryTiles;
+import io.parley.node.DataServices;
+import io.parley.node.config.Settings;
+import io.parley.node.statement.Statements;
+import io.parley.node.view.DefinitionService;
+import io.parley.node.view.Views;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.NewEntry;
+import io.parley.replica.StreamPattern;
+import io.parley.view.ViewDefinition;
+import io.parley.view.index.MemoryRows;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What the in-memory cluster cannot show: rights, metrics and slow closings. */
+class StatementQueryTest {
+  private static final String PERIOD = "2020-01";
+
+  private final LocalNetwork network = new LocalNetwork(1_800_000_000_000_000L, 1);
+  private final MemoryStore store = new MemoryStore();
+  private final LocalNode local = network.join("a", store);
+  private final LocalWrites writes = new LocalWrites(local);
+  private final DataServices data =
+      DataServices.of(
+          Settings.read(name -> Optional.empty(), "a"),
+          writes,
+          store,
+          store.index(),
+          null,
+          network::time);
+  private final MemoryRows rows = new MemoryRows();
+  private final Views views =
+      new Views(
+          new DefinitionService(data.cells(), store, store.index()::generation),
+          writes,
+          store,
+          data.wholeLog(),
+          rows);
+  private final Statements statements =
+      new Statements(
+          new Statements.Parts(
+              views,
+              writes,
+              store,
+              data.wholeLog(),
+              new MemoryTiles(store),
+              () -> 1,
+              network::time));
+
+  @BeforeEach
+  void fill() {
+    store.afterCommit(
+        changes -> {
+          rows.committed(changes);
+          views.committed(changes);
+        });
+    define("usage.*");
+    append();
+  }
+
+  private void define(String streams) {
+    String json = "{\"streams\":[\"%s\"],\"time\":\"/at\",\"period\":\"month\"}".formatted(streams);
+    data.batches().commit(views.defining("usage", ViewDefinition.parse(json)));
+  }
+
+  private void append() {
+    byte[] json = "{\"at\":\"2020-01-05T10:00:00Z\"}".getBytes(UTF_8);
+    local.write(
+        batch ->
+            batch.append(
+                new NewEntry(
+                    "usage.a", "application/json", json, new EntryAttributes("acme", null, null))));
+  }
+
+  private void work() {
+    for (int i = 0; i < 10; i++) {
+      network.round();
+      views.advance();
+      statements.advance();
+    }
+  }
+
+  private static EntryFilter rights(String... patterns) {
+    return EntryFilter.ALL.inStreams(Stream.of(patterns).map(StreamPattern::new).toList());
+  }
+
+  private StatementQuery query(String... patterns) {
+    return new StatementQuery(views, statements, rights(patterns), "usage", Map.of());
+  }
+
+  private int status(String... patterns) {
+    try {
+      query(patterns).periods().get();
+      return 200;
+    } catch (RuntimeException e) {
+      return Problems.of(e).status();
+    }
+  }
+
+  private MeterRegistry scrape(String pattern) {
+    MeterRegistry registry = new SimpleMeterRegistry();
+    StatementMetrics.register(registry, views, statements, rights(pattern));
+    return registry;
+  }
+
+  private void close() {
+    CompletableFuture<Statements.Closed> closing = query("**").close(PERIOD, "admin");
+    work();
+    assertTrue(closing.getNow(null).created());
+  }
+
+  @Test
+  void readingNeedsEveryStreamThatTheViewCanMatch() {
+    assertEquals(200, status("usage.*"));
+    assertEquals(200, status("other", "usage.**"));
+    assertEquals(403, status("usage.a"));
+    assertEquals(404, status("other"));
+  }
+
+  @Test
+  void aNarrowerDefinitionDoesNotRevealEarlierStatements() {
+    close();
+    define("usage.a");
+    work();
+    assertEquals(403, status("usage.a"));
+    assertEquals(List.of(), scrape("usage.a").getMeters());
+    assertEquals(200, status("usage.*"));
+    // The status hides warnings with this beginning from restricted callers.
+    assertEquals(
+        List.of(true),
+        statements.warnings().stream().map(one -> one.startsWith("view \"")).toList());
+  }
+
+  @Test
+  void metricsCountPeriodsAndLateEntries() {
+    work();
+    assertEquals(
+        1, scrape("**").get("parley.view.periods").tag("state", "waiting").gauge().value());
+    assertEquals(0, scrape("**").get("parley.view.unbilled.entries").gauge().value());
+    close();
+    append();
+    work();
+    MeterRegistry registry = scrape("usage.*");
+    assertEquals(1, registry.get("parley.view.periods").tag("state", "closed").gauge().value());
+    assertEquals(1, registry.get("parley.view.unbilled.entries").gauge().value());
+    assertEquals(0, registry.get("parley.view.provisional.statements").gauge().value());
+    assertEquals(List.of(), scrape("usage.a").getMeters());
+  }
+
+  @Test
+  void aRepeatedRequestJoinsTheClosingThatGoesOn() {
+    SlowClosings closings = new SlowClosings();
+    List<Runnable> timers = new ArrayList<>();
+    Supplier<CompletableFuture<Optional<Statements.Closed>>> post =
+        () ->
+            closings.await(
+                new SlowClosings.Order("usage", PERIOD, false),
+                () -> query("**").close(PERIOD, "admin"),
+                task -> {
+                  timers.add(task);
+                  return new CompletableFuture<>();
+                });
+    var first = post.get();
+    timers.get(0).run();
+    assertEquals(Optional.empty(), first.getNow(null));
+    var second = post.get();
+    work();
+    assertTrue(second.getNow(null).orElseThrow().created());
+    var third = post.get();
+    work();
+    assertFalse(third.getNow(null).orElseThrow().created());
+  }
+}
