@@ -214,6 +214,13 @@ groups:
         annotations:
           summary: "A view cannot follow the log at {{ $labels.instance }}. GET /views says why."
 
+      - alert: ParleyPeriodOverdue
+        expr: parley_periods_overdue > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "A statement is overdue at {{ $labels.instance }}. GET /status says which."
+
       - alert: ParleyBackupFailed
         expr: parley_backup_failure > 0
         labels: {severity: ticket}

@@ -221,6 +221,19 @@ tests:
             exp_annotations: {summary: "A view cannot follow the log at n1. GET /views says why."}
       - {eval_time: 11m, alertname: ParleyViewFailing, exp_alerts: []}
 
+  - name: a period is overdue, for long or briefly
+    interval: 1m
+    input_series:
+      - {series: 'parley_periods_overdue{instance="n1"}', values: 1x20 0}
+      - {series: 'parley_periods_overdue{instance="n2"}', values: 0x9 1x10 0}
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ParleyPeriodOverdue
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: "A statement is overdue at n1. GET /status says which."}
+      - {eval_time: 21m, alertname: ParleyPeriodOverdue, exp_alerts: []}
+
   - name: backups fail and become overdue, until one succeeds
     interval: 1m
     input_series:

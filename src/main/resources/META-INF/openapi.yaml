@@ -1236,6 +1236,37 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/tlog/{origin}/tile/bodies/{index}:
+    get:
+      operationId: getTileBodies
+      tags: [tlog]
+      summary: The bodies of the entries in a bundle
+      description: Needs `parley-reader`, and the right to read all streams. Archived bodies are included.
+      parameters:
+      - $ref: '#/components/parameters/origin'
+      - $ref: '#/components/parameters/tileIndex'
+      - $ref: '#/components/parameters/streams'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: 'One line for each selected entry. It has `sequence`, and either `prefix` and `payload` in Base64, whose SHA-256 together is the leaf''s digest, or `absent`: `erased`, `expired` or `lost`'
+          content:
+            application/x-ndjson: {schema: {type: string}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /api/v1/streams:
     get:
       operationId: listStreams
@@ -5556,7 +5587,7 @@ paths:
       operationId: putView
       tags: [views]
       summary: Define a view, or try a definition
-      description: Needs `parley-admin`, and is audited. A changed view is built again. While a registered peer is too old for views, the response is 503.
+      description: Needs `parley-admin`, and is audited. A changed view is built again. Once it has statements, only its grace can change. While a registered peer is too old for views, the response is 503.
       parameters:
       - $ref: '#/components/parameters/view'
       - {name: dryRun, in: query, description: 'Stores nothing, and responds with what the definition makes of the latest entries', schema: {type: boolean}}
@@ -5748,6 +5779,247 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/periods:
+    get:
+      operationId: listPeriods
+      tags: [views]
+      summary: The periods that have entries or statements, the latest first
+      description: Needs the right to read every stream that the view can match. A view without a period gives 400.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - {name: state, in: query, description: Only periods in this state, schema: {type: string, enum: [open, waiting, closed]}}
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/PeriodPage'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/periods/{period}:
+    get:
+      operationId: getPeriod
+      tags: [views]
+      summary: One period, even without entries
+      description: Needs the right to read every stream that the view can match.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - $ref: '#/components/parameters/period'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The period at this node
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Period'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/periods/{period}/unbilled:
+    get:
+      operationId: listUnbilled
+      tags: [views]
+      summary: What the period's next statement would hold
+      description: Needs the right to read every stream that the view can match.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - $ref: '#/components/parameters/period'
+      - $ref: '#/components/parameters/lineBy'
+      - $ref: '#/components/parameters/lineLimit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/separator'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page, by key; all pages as CSV
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/UnbilledPage'}}
+            text/csv: {schema: {$ref: '#/components/schemas/Csv'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/periods/{period}/statements:
+    get:
+      operationId: listStatements
+      tags: [views]
+      summary: A period's statements, without their lines
+      description: Needs the right to read every stream that the view can match.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - $ref: '#/components/parameters/period'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The statements at this node
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/StatementList'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: closePeriod
+      tags: [views]
+      summary: Make the period's next statement
+      description: Needs `parley-admin`, and is audited. It waits for all nodes to report, and then for the statement to become final.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - $ref: '#/components/parameters/period'
+      - {name: force, in: query, description: Closes although the period has not ended or nodes are missing, schema: {type: boolean}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Nothing is new; the period's last statement
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Statement'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '201':
+          description: The new statement
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Statement'}}
+          headers:
+            Location: {description: The statement with its lines, schema: {type: string}}
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '202':
+          description: The closing takes longer than 20 s and goes on. Repeat the request to wait again
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Period'}}
+          headers:
+            Retry-After: {description: Seconds, schema: {type: integer}}
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/ClosingConflict'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/periods/{period}/statements/{number}:
+    get:
+      operationId: getStatement
+      tags: [views]
+      summary: A statement with its lines
+      description: Needs the right to read every stream that the view can match. In CSV, each line that is gone leaves a row with the status `erased`.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - $ref: '#/components/parameters/period'
+      - $ref: '#/components/parameters/statementNumber'
+      - {name: key, in: query, description: Only the line of this key, schema: {type: string}}
+      - $ref: '#/components/parameters/lineBy'
+      - $ref: '#/components/parameters/lineLimit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/separator'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page, by key; all pages as CSV
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/StatementPage'}}
+            text/csv: {schema: {$ref: '#/components/schemas/Csv'}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/views/{view}/periods/{period}/statements/{number}/receipt:
+    get:
+      operationId: getStatementFile
+      tags: [views]
+      summary: One key's line with its receipts, which can be verified offline
+      description: Needs the right to read every stream that the view can match. It waits for signatures as an entry's receipt does. A key without a line gives 404.
+      parameters:
+      - $ref: '#/components/parameters/view'
+      - $ref: '#/components/parameters/period'
+      - $ref: '#/components/parameters/statementNumber'
+      - {name: key, in: query, required: true, schema: {type: string}}
+      - {name: entries, in: query, description: Adds the receipts of the key's entries that still exist, schema: {type: boolean}}
+      - {name: witnesses, in: query, description: The minimum number of witnesses, schema: {type: integer, minimum: 0}}
+      - {name: wait, in: query, description: The timeout; more than 25 s counts as 25 s, schema: {type: string, default: PT5S}}
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The file, as an attachment
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/StatementFile'}}
+          headers:
+            Content-Disposition: {description: Names the file, schema: {type: string}}
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '410': {$ref: '#/components/responses/Gone'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
 components:
   schemas:
     Status:
@@ -5776,7 +6048,7 @@ components:
                 description: Where clients reach that node, if it advertises an address
         features:
           type: array
-          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry; `archive`: archive policies; `views`: views, and policies by pattern'
+          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry; `archive`: archive policies; `views`: views, and policies by pattern; `statements`: periods and their statements'
           items:
             type: string
         ready:
@@ -6295,6 +6567,7 @@ components:
         entry: {$ref: '#/components/schemas/Entry'}
         firstSequence: {type: integer, format: int64, description: 'With `expired`, below the cut: the first entry that this node has of the log'}
         name: {type: string, description: 'With `backup-running`: that backup'}
+        missing: {type: array, items: {type: string}, description: 'With `period-waiting`: the nodes; `*` for nodes that this one has never met'}
         position: {type: integer, format: int64, description: 'From an import: the offset in the file'}
         first: {type: string, description: 'With `cursor-expired` and `cursor-forked`: the cursor to continue with'}
       required:
@@ -6542,8 +6815,8 @@ components:
       required: [kind, since]
       properties:
         stream: {$ref: '#/components/schemas/StreamName'}
-        kind: {type: string, enum: [peer, group, state, parked, stream, identity], description: With `stream` and `identity` only headers stay}
-        name: {type: string, description: 'The peer, group or other stream; `*` for nodes that this one has never met. Absent if the caller may not read it'}
+        kind: {type: string, enum: [peer, group, state, parked, stream, identity, statement], description: With `stream` and `identity` only headers stay}
+        name: {type: string, description: 'The peer, group, view or other stream; `*` for nodes that this one has never met. Absent if the caller may not read it'}
         since: {$ref: '#/components/schemas/Time'}
     RetentionStatus:
       type: object
@@ -7756,6 +8029,8 @@ components:
         where: {type: object, additionalProperties: {type: array, items: {type: string}}, description: 'For each path, the values of which an entry must have one'}
         time: {type: string, description: 'The path of the event''s time. Default: the entry''s timestamp'}
         zone: {type: string, description: The time zone of windows and local times, example: Europe/Berlin}
+        period: {type: string, enum: [day, month], description: What a statement closes. Without it the view has no statements}
+        grace: {type: string, description: 'How long after its end a period closes by itself. Default: only on request', example: P3D}
         key: {type: string, description: 'The path of the key. Default: the entry''s key'}
         fields: {type: object, additionalProperties: {type: string}, description: Names and paths of what entries are grouped and found by}
         values: {type: object, additionalProperties: {$ref: '#/components/schemas/ViewValue'}}
@@ -7826,7 +8101,7 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/Total'}}
         next: {$ref: '#/components/schemas/Next'}
         more: {type: boolean}
-        partial: {type: boolean, description: True if the view has not reached the end of the log}
+        partial: {type: boolean, description: 'True if the view has not reached the end of the log, or if entries have expired and no statement has what was asked'}
     ViewEntry:
       allOf:
       - $ref: '#/components/schemas/Entry'
@@ -7846,6 +8121,125 @@ components:
         next: {$ref: '#/components/schemas/Next'}
         more: {type: boolean}
         partial: {type: boolean, description: True if the view has not reached the end of the log}
+    Period:
+      type: object
+      required: [period, start, end, state, billed, unbilled, rejected, overdue, missing, statements]
+      properties:
+        period: {type: string}
+        start: {type: string, format: date-time}
+        end: {type: string, format: date-time}
+        state: {type: string, enum: [open, waiting, closed]}
+        billed: {type: integer, format: int64, description: The entries in its statements}
+        unbilled: {type: integer, format: int64, description: The counted entries that are in none of them}
+        rejected: {type: integer, format: int64, description: The entries that were appended in it and that the view cannot read}
+        due: {type: string, format: date-time, description: When its next statement is made without a request}
+        overdue: {type: boolean}
+        missing: {type: array, items: {type: string}, description: The unreachable nodes that it waits for}
+        statements: {type: array, items: {$ref: '#/components/schemas/Statement'}}
+    PeriodPage:
+      type: object
+      required: [items, more]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Period'}}
+        next: {$ref: '#/components/schemas/Next'}
+        more: {type: boolean}
+    Statement:
+      type: object
+      required: [view, period, number, status, id, start, end, closed, node, forced, missing, partial, entries, keys, rejected, values, origin, sequence]
+      properties:
+        view: {type: string}
+        period: {type: string}
+        number: {type: integer, description: Those after the first are supplements}
+        status: {type: string, enum: [final, provisional, superseded]}
+        id: {type: string}
+        start: {type: string, format: date-time}
+        end: {type: string, format: date-time}
+        closed: {$ref: '#/components/schemas/Time'}
+        node: {type: string}
+        by: {type: string, description: Who asked for it. Absent if it was due}
+        forced: {type: boolean}
+        missing: {type: array, items: {type: string}, description: The nodes that had not reported when it was forced}
+        partial: {type: boolean, description: True if entries may have expired before it was made}
+        entries: {type: integer, format: int64}
+        keys: {type: integer, format: int64}
+        rejected: {type: integer, format: int64}
+        values: {$ref: '#/components/schemas/StatementValues'}
+        origin: {$ref: '#/components/schemas/Origin'}
+        sequence: {type: integer, format: int64, description: Of the entry with its summary}
+    StatementValues:
+      type: object
+      description: Numbers are exact decimals. `unique` is null except for a whole key. In a supplement it counts only new values, and is null if earlier entries are gone
+      additionalProperties: {type: string, nullable: true}
+    StatementList:
+      type: object
+      required: [items, superseded]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Statement'}}
+        superseded: {type: array, items: {$ref: '#/components/schemas/Statement'}}
+    StatementItem:
+      type: object
+      description: '`stream` and each field are there if `by` names them'
+      required: [start, end, key, entries, fields, values]
+      properties:
+        start: {type: string, format: date-time}
+        end: {type: string, format: date-time}
+        key: {type: string, nullable: true}
+        stream: {$ref: '#/components/schemas/StreamName'}
+        entries: {type: integer, format: int64}
+        fields: {type: object, additionalProperties: {type: string, nullable: true}}
+        values: {$ref: '#/components/schemas/StatementValues'}
+    StatementLog:
+      type: object
+      description: How far a statement has read a log
+      required: [origin, version, size, root]
+      properties:
+        origin: {$ref: '#/components/schemas/Origin'}
+        version: {type: integer, format: int64}
+        size: {type: integer, format: int64}
+        root: {$ref: '#/components/schemas/Hash'}
+    StatementPage:
+      allOf:
+      - $ref: '#/components/schemas/Statement'
+      - type: object
+        required: [definition, logs, hash, items, erased, more]
+        properties:
+          definition: {$ref: '#/components/schemas/ViewDefinition'}
+          logs: {type: array, items: {$ref: '#/components/schemas/StatementLog'}}
+          hash: {$ref: '#/components/schemas/Hash'}
+          items: {type: array, items: {$ref: '#/components/schemas/StatementItem'}}
+          erased: {type: integer, description: The lines of this page that are gone}
+          next: {$ref: '#/components/schemas/Next'}
+          more: {type: boolean}
+    UnbilledPage:
+      type: object
+      required: [items, more]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/StatementItem'}}
+        next: {$ref: '#/components/schemas/Next'}
+        more: {type: boolean}
+    StatementFile:
+      type: object
+      description: The members before `receipts` are a readable copy of what the opening and the line say. Each receipt is a C2SP tlog-proof with its body
+      required: [format, view, period, number, start, end, status, key, entries, values, receipts]
+      properties:
+        format: {type: string, example: parley-statement@v1}
+        view: {type: string}
+        period: {type: string}
+        number: {type: integer}
+        start: {type: string, format: date-time}
+        end: {type: string, format: date-time}
+        status: {type: string, enum: [final, provisional]}
+        key: {type: string}
+        entries: {type: integer, format: int64}
+        values: {$ref: '#/components/schemas/StatementValues'}
+        receipts:
+          type: object
+          required: [opening, line]
+          properties:
+            opening: {type: string}
+            line: {type: string}
+            seal: {type: string, description: Only if the statement is final}
+        entryReceipts: {type: array, items: {type: string}, description: Only with `entries=true`}
     StreamOrPattern:
       type: string
       description: A stream's name, or a pattern in which `*` is one token and a final `**` all remaining ones
@@ -8381,6 +8775,9 @@ components:
       description: '`stale-epoch`: the group was rewound or created again. `not-owner`: the member is not live, or does not hold the partition.
         `state-missing`: this node does not keep a state with that root; upload it again. `merge-conflict`: the request contradicts the group''s settings or state.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    ClosingConflict:
+      description: '`period-open`: the period has not ended. `period-waiting`: the nodes in `missing` have not reported. `merge-conflict`: no statement can follow the view''s others.'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     BackupConflict:
       description: '`backup-running`: wait for the backup `name`. `backup-unavailable`: the folder is not set, missing or read-only, or the database is not H2.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
@@ -8707,6 +9104,10 @@ components:
         format: int64
         minimum: 1
     view: {name: view, in: path, required: true, schema: {$ref: '#/components/schemas/GroupName'}}
+    period: {name: period, in: path, required: true, description: 'A month such as `2027-01`, or a day such as `2027-01-05`', schema: {type: string}}
+    statementNumber: {name: number, in: path, required: true, schema: {type: integer, minimum: 1}}
+    lineBy: {name: by, in: query, description: 'Splits each key further: `stream` and names of fields, separated by commas', schema: {type: string}}
+    lineLimit: {name: limit, in: query, description: 'The maximum number of keys in a page; 1,000 by default', schema: {type: integer, minimum: 1, maximum: 10000}}
     eventFrom: {name: from, in: query, description: Only events at or after this time. A date or a local time is in the view's time zone, schema: {type: string}}
     eventTo: {name: to, in: query, description: Only events before this time, schema: {type: string}}
     viewKey: {name: key, in: query, description: Only entries with this key in the view, schema: {type: string}}
