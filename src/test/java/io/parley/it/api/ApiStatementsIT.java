@@ -1,23 +1,22 @@
 package io.parley.it.api;
 
-import org.junit.jupiter.api.AfterEach;
-import jakarta.json.JsonObject;
-import io.parley.it.PayaraShortSuite;
-import io.parley.tlog.Policy;
-import io.parley.tlog.Receipt;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import io.parley.it.Tier;
-import io.parley.tlog.Tile;
-import java.lang.reflect.Type;
-import java.util.UUID;
+import static io.parley.it.support.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static io.parley.it.support.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.parley.it.PayaraShortSuite;
+import io.parley.it.Tier;
 import io.parley.it.api.ApiClient.Answer;
+import io.parley.tlog.Policy;
+import io.parley.tlog.Receipt;
+import io.parley.tlog.Tile;
+import jakarta.json.JsonObject;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Statements over HTTP. */
 @Tag(Tier.DEFAULT)
@@ -35,7 +34,8 @@ class ApiStatementsIT extends ApiTest {
   @Test
   void aMonthIsClosedAuditedAndGivenToACustomer() {
     String definition =
-        "{'streams':['%s'],'time':'/at','key':'/k','period':'month','values':{'n':{'sum':'/n'}}}".formatted(id);
+        "{'streams':['%s'],'time':'/at','key':'/k','period':'month','values':{'n':{'sum':'/n'}}}"
+            .formatted(id);
     String lines =
         """
         {"at":"2020-01-05T10:00:00Z","k":"acme","n":1.5}
@@ -44,7 +44,8 @@ class ApiStatementsIT extends ApiTest {
     api.post("/streams/" + id + "/entries", LINES, lines).is(201);
     api.call("PUT", view, bytes(definition.replace('\'', '"')), "Content-Type", JSON).is(201);
     eventually("the view is filled", () -> api.get(view + "/periods").is(200));
-    assertNull(fault(api.call("POST", view + "/periods/2200-01/statements", null), 409, "period-open"));
+    assertNull(
+        fault(api.call("POST", view + "/periods/2200-01/statements", null), 409, "period-open"));
 
     Answer created = api.call("POST", statements, null).is(201);
     assertTrue(created.header("Location").endsWith("/api/v1" + statements + "/1"));
@@ -64,9 +65,14 @@ class ApiStatementsIT extends ApiTest {
 
     long summary = created.json().getJsonNumber("sequence").longValue();
     Tile tile = new Tile(0, summary / Tile.WIDTH, (int) (summary % Tile.WIDTH) + 1);
-    String bodies = "/tlog/%s/%s?stream=_statements.%s"
-        .formatted(created.json().getString("origin"), tile.bundlePath().replace("entries", "bodies"), id);
-    assertTrue(api.get(bodies).is(200).text().contains("{\"sequence\":" + summary + ",\"prefix\":"));
+    String bodies =
+        "/tlog/%s/%s?stream=_statements.%s"
+            .formatted(
+                created.json().getString("origin"),
+                tile.bundlePath().replace("entries", "bodies"),
+                id);
+    assertTrue(
+        api.get(bodies).is(200).text().contains("{\"sequence\":" + summary + ",\"prefix\":"));
 
     assertTrue(api.get("/metrics").text().contains("parley_view_unbilled_entries{view=\"" + id));
     eventually("the audit", () -> api.get("/audit").text(), text -> text.contains(statements));

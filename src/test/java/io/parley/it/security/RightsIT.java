@@ -178,32 +178,44 @@ class RightsIT extends ApiTest {
   }
 
   @Test
-void statementsNeedAllStreamsOfTheirView() {
-String view = "/views/" + id;
-String period = "/periods/2020-01";
-String line = period + "/statements/1";
-String other = own + "-other";
-String definition = "{'streams':['%s','%s'],'time':'/at','key':'/k','period':'month'}";
-try {
-call(null, "PUT", view, definition.formatted(own, other)).is(201);
-call(null, "POST", "/streams/" + own + "/entries", "{'at':'2020-01-05T10:00:00Z','k':'a'}").is(201);
-eventually("the period is closed", () -> call(null, "POST", view + period + "/statements", null).status(), status -> status == 200 || status == 201);
-String all = Tokens.restricted("readStreams=" + own + "," + other);
-String some = Tokens.restricted("readStreams=" + own);
-String none = Tokens.restricted("readStreams=");
-for (String path : List.of("/periods", period, period + "/unbilled", period + "/statements", line, line + "/receipt?key=a&entries=true")) {
-call(all, "GET", view + path, null).is(200);
-call(some, "GET", view + path, null).is(403);
-call(none, "GET", view + path, null).is(404);
-}
-assertTrue(!call(some, "GET", "/metrics", null).is(200).text().contains("parley_view_periods"));
-} finally {
-call(null, "DELETE", view, null);
-}
-}
+  void statementsNeedAllStreamsOfTheirView() {
+    String view = "/views/" + id;
+    String period = "/periods/2020-01";
+    String line = period + "/statements/1";
+    String other = own + "-other";
+    String definition = "{'streams':['%s','%s'],'time':'/at','key':'/k','period':'month'}";
+    try {
+      call(null, "PUT", view, definition.formatted(own, other)).is(201);
+      call(null, "POST", "/streams/" + own + "/entries", "{'at':'2020-01-05T10:00:00Z','k':'a'}")
+          .is(201);
+      eventually(
+          "the period is closed",
+          () -> call(null, "POST", view + period + "/statements", null).status(),
+          status -> status == 200 || status == 201);
+      String all = Tokens.restricted("readStreams=" + own + "," + other);
+      String some = Tokens.restricted("readStreams=" + own);
+      String none = Tokens.restricted("readStreams=");
+      for (String path :
+          List.of(
+              "/periods",
+              period,
+              period + "/unbilled",
+              period + "/statements",
+              line,
+              line + "/receipt?key=a&entries=true")) {
+        call(all, "GET", view + path, null).is(200);
+        call(some, "GET", view + path, null).is(403);
+        call(none, "GET", view + path, null).is(404);
+      }
+      assertTrue(
+          !call(some, "GET", "/metrics", null).is(200).text().contains("parley_view_periods"));
+    } finally {
+      call(null, "DELETE", view, null);
+    }
+  }
 
-@Test
-void aViewShowsOnlyReadableStreams() {
+  @Test
+  void aViewShowsOnlyReadableStreams() {
     String caller = Tokens.restricted("readStreams=" + own);
     String view = "/views/" + id;
     String other = "/views/" + hidden;

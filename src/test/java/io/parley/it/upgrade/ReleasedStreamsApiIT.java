@@ -30,8 +30,8 @@ class ReleasedStreamsApiIT extends ApiTest {
     signedLogs(shapes);
     policies(shapes);
     views(shapes);
-statements(shapes);
-erasures(shapes);
+    statements(shapes);
+    erasures(shapes);
     shapes.assertCoverSince(Released.FORMAT_3, "responses-of-streams.txt");
   }
 
@@ -90,7 +90,7 @@ erasures(shapes);
     Tile tile = new Tile(0, last / Tile.WIDTH, (int) (last % Tile.WIDTH) + 1);
     shapes.let("index", tile.path().substring("tile/0/".length()));
     shapes.get("/tlog/{origin}/tile/0/{index}");
-shapes.get("/tlog/{origin}/tile/bodies/{index}?stream=@.a");
+    shapes.get("/tlog/{origin}/tile/bodies/{index}?stream=@.a");
     shapes.get("/tlog/{origin}/tile/entries/{index}", "Accept-Encoding", "gzip");
   }
 
@@ -144,28 +144,28 @@ shapes.get("/tlog/{origin}/tile/bodies/{index}?stream=@.a");
   }
 
   private static void statements(ResponseShapes shapes) {
-String period = "/views/@.s/periods/2020-01";
-shapes.json("POST", "/streams/@.s/entries", "{'at':'2020-01-05T10:00:00Z'}", "Parley-Key", "k");
-try {
-shapes.json("PUT", "/views/@.s", "{'streams':['@.s'],'time':'/at','period':'month'}");
-eventually("the view is filled", () -> shapes.peek(period).is(200));
-shapes.get(period + "/unbilled");
-shapes.call("POST", "/views/@.s/periods/2200-01/statements", null, null);
-shapes.call("POST", period + "/statements", null, null).is(201);
-shapes.call("POST", period + "/statements", null, null).is(200);
-shapes.get("/views/@.s/periods");
-shapes.get(period);
-shapes.get(period + "/statements");
-shapes.get(period + "/statements/1?by=key,stream");
-shapes.get(period + "/statements/1/receipt?key=k&entries=true");
-String csv = shapes.get(period + "/statements/1#csv", "Accept", "text/csv").is(200).text();
-shapes.value("the columns of a statement", csv.substring(1, csv.indexOf('\r')));
-} finally {
-shapes.call("DELETE", "/views/@.s", null, null);
-}
-}
+    String period = "/views/@.s/periods/2020-01";
+    shapes.json("POST", "/streams/@.s/entries", "{'at':'2020-01-05T10:00:00Z'}", "Parley-Key", "k");
+    try {
+      shapes.json("PUT", "/views/@.s", "{'streams':['@.s'],'time':'/at','period':'month'}");
+      eventually("the view is filled", () -> shapes.peek(period).is(200));
+      shapes.get(period + "/unbilled");
+      shapes.call("POST", "/views/@.s/periods/2200-01/statements", null, null);
+      shapes.call("POST", period + "/statements", null, null).is(201);
+      shapes.call("POST", period + "/statements", null, null).is(200);
+      shapes.get("/views/@.s/periods");
+      shapes.get(period);
+      shapes.get(period + "/statements");
+      shapes.get(period + "/statements/1?by=key,stream");
+      shapes.get(period + "/statements/1/receipt?key=k&entries=true");
+      String csv = shapes.get(period + "/statements/1#csv", "Accept", "text/csv").is(200).text();
+      shapes.value("the columns of a statement", csv.substring(1, csv.indexOf('\r')));
+    } finally {
+      shapes.call("DELETE", "/views/@.s", null, null);
+    }
+  }
 
-private static void erasures(ResponseShapes shapes) {
+  private static void erasures(ResponseShapes shapes) {
     shapes.call("DELETE", "/log/entries/{origin}/{sequence}/payload?reason=@", null, null);
     shapes.json("POST", "/log/erasures", "{'key':'@','stream':'@.a','reason':'@'}");
     shapes.get("/log/entries/{origin}/{sequence}");
