@@ -10,6 +10,7 @@ final class Arguments {
   private static final Pattern NAME = Pattern.compile("([\\w-]+\\.)*[\\w-]+");
   private static final Pattern PATTERN = Pattern.compile("(([\\w-]+|\\*)\\.)*([\\w-]+|\\*\\*?)");
   private static final Pattern GROUP_NAME = Pattern.compile("[A-Za-z0-9][\\w.-]{0,127}");
+  private static final Pattern PERIOD = Pattern.compile("\\d{4}-\\d\\d(-\\d\\d)?");
 
   private Arguments() {}
 
@@ -29,6 +30,23 @@ final class Arguments {
           "%s: got %s, want %s to %s".formatted(field, value, min, max));
     }
     return value;
+  }
+
+  /** The name of a month or a day. A node checks the calendar. */
+  static String period(String name) {
+    if (!PERIOD.matcher(Objects.requireNonNull(name, "period")).matches()) {
+      throw new IllegalArgumentException(
+          "period: got \"%s\", want a month such as 2027-01, or a day such as 2027-01-05"
+              .formatted(name));
+    }
+    return name;
+  }
+
+  static String witnesses(int count) {
+    if (count < 0) {
+      throw new IllegalArgumentException("witnesses: got " + count + ", want 0 or more");
+    }
+    return Integer.toString(count);
   }
 
   static String stream(String name) {

@@ -9,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -154,6 +155,16 @@ final class Calls {
     return inSession(request(node, call, timeout), timeout);
   }
 
+  /** Reads in this session, and gives a successful response's body to {@code body}. */
+  CompletableFuture<HttpResponse<byte[]>> stream(
+      URI node, String path, BodySubscriber<byte[]> body, Duration forHeaders) {
+    return within(
+        forHeaders,
+        send(
+            withSession(HttpRequest.newBuilder(Addresses.url(node, path))),
+            response -> response.statusCode() == 200 ? body : BodySubscribers.ofByteArray()));
+  }
+
   /** Appends entries with identities at whichever node responds, even one behind this session. */
   CompletableFuture<HttpResponse<byte[]>> identified(
       URI node, SingleCall.Request call, ReplicationLevel level, Duration timeout) {
@@ -185,9 +196,12 @@ final class Calls {
 
   private CompletableFuture<HttpResponse<byte[]>> inSession(
       HttpRequest.Builder request, Duration patience) {
+    return within(patience, send(withSession(request)));
+  }
+
+  private HttpRequest.Builder withSession(HttpRequest.Builder request) {
     String seen = session.text();
-    return within(
-        patience, send(seen.isEmpty() ? request : request.header(SessionCursor.HEADER, seen)));
+    return seen.isEmpty() ? request : request.header(SessionCursor.HEADER, seen);
   }
 
   /** Applies a timeout to the whole response. Java's own timeout ends with the headers. */

@@ -65,6 +65,11 @@ final class JsonObject {
         .stream().map(Json::text).toList();
   }
 
+  /** A string's characters; empty if the member is null or absent. */
+  Optional<String> findText(String name) {
+    return texts(name).stream().findFirst();
+  }
+
   /** A whole number, which may be in a string. */
   long number(String name) {
     return Long.parseLong(json(name).replace("\"", ""));

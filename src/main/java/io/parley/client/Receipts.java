@@ -35,10 +35,7 @@ public final class Receipts {
    * Waits for at least so many cosignatures. By default, a node waits briefly for its live peers.
    */
   public Receipts withWitnesses(int count) {
-    if (count < 0) {
-      throw new IllegalArgumentException("witnesses: got " + count + ", want 0 or more");
-    }
-    return new Receipts(nodes, Integer.toString(count), payload);
+    return new Receipts(nodes, Arguments.witnesses(count), payload);
   }
 
   /** Leaves out payload, writer, key and identity, as a node does for auditors. */

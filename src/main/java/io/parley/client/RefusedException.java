@@ -48,6 +48,8 @@ public class RefusedException extends ParleyException {
               this, problem.number("entries"), problem.number("bytes"));
       case EntryGoneException.ERASED, EntryGoneException.EXPIRED, EntryGoneException.LOST ->
           new EntryGoneException(this, problem);
+      case PeriodWaitingException.TYPE ->
+          new PeriodWaitingException(this, problem.texts("missing"));
       default -> this;
     };
   }

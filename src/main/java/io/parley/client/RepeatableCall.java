@@ -20,6 +20,11 @@ final class RepeatableCall {
   /** A node works on a view for this long before it says that the view is behind. */
   private static final Duration VIEW_WAIT = Duration.ofSeconds(5);
 
+  /** A node waits for a closing for this long before it says that the closing goes on. */
+  private static final Duration CLOSING_WAIT = Duration.ofSeconds(20);
+
+  private static final int ACCEPTED = 202;
+
   private static final Duration PROBE_AFTER = Duration.ofSeconds(1);
 
   private final Nodes nodes;
@@ -51,24 +56,36 @@ final class RepeatableCall {
 
   /** Reads views, at a node that has what the application has seen. */
   static CompletableFuture<JsonObject> readView(Nodes nodes, String path) {
-    return ofView(nodes, (lane, time) -> nodes.calls().read(lane.node(), path, "", time, time));
+    return ofView(nodes, (lane, time) -> nodes.calls().read(lane.node(), path, "", time, time))
+        .thenApply(Calls::object);
   }
 
   /** As {@link #readView(Nodes, String)}, by a request with a body that changes nothing. */
   static CompletableFuture<JsonObject> readView(Nodes nodes, SingleCall.Request request) {
-    return ofView(nodes, (lane, time) -> nodes.calls().read(lane.node(), request, time));
+    return ofView(nodes, (lane, time) -> nodes.calls().read(lane.node(), request, time))
+        .thenApply(Calls::object);
   }
 
-  private static CompletableFuture<JsonObject> ofView(
+  /** As {@link #readView(Nodes, String)}, with the caller's own way to ask one node. */
+  static CompletableFuture<HttpResponse<byte[]>> ofView(
       Nodes nodes, BiFunction<Lane, Duration, CompletableFuture<HttpResponse<byte[]>>> sender) {
     return new RepeatableCall(nodes, Feature.VIEWS, false, VIEW_WAIT, sender).start();
   }
 
+  /** Closes a period at a node that has the application's entries. A repeat bills none twice. */
+  static CompletableFuture<JsonObject> closePeriod(Nodes nodes, SingleCall.Request request) {
+    return new RepeatableCall(
+            nodes,
+            Feature.VIEWS,
+            true,
+            CLOSING_WAIT,
+            (lane, time) -> nodes.calls().read(lane.node(), request, time))
+        .start()
+        .thenApply(Calls::object);
+  }
+
   /** Appends CloudEvents, whose identities let any node recognize a retry. */
   static CompletableFuture<JsonObject> appendEvents(Nodes nodes, SingleCall.Request request) {
-    if (nodes.isClosed()) {
-      return CompletableFuture.failedFuture(new UnavailableException("it was closed", null));
-    }
     ReplicationLevel level = nodes.level();
     return new RepeatableCall(
             nodes,
@@ -76,11 +93,14 @@ final class RepeatableCall {
             true,
             level.needsPeers() ? level.timeout() : Duration.ZERO,
             (lane, time) -> nodes.calls().identified(lane.node(), request, level, time))
-        .start();
+        .start()
+        .thenApply(Calls::object);
   }
 
-  private CompletableFuture<JsonObject> start() {
-    return attempt(nodes.choice(), 0, false).thenApply(Calls::object);
+  private CompletableFuture<HttpResponse<byte[]>> start() {
+    return writes && nodes.isClosed()
+        ? CompletableFuture.failedFuture(new UnavailableException("it was closed", null))
+        : attempt(nodes.choice(), 0, false);
   }
 
   /**
@@ -93,6 +113,13 @@ final class RepeatableCall {
     return send(lane, nodes.turn(Math.min(round, Nodes.MAX_DOUBLINGS)).plus(wait))
         .thenCompose(
             read -> {
+              HttpResponse<byte[]> response = read.answer();
+              // For an append, this status means that it is below its level.
+              if (feature == Feature.VIEWS
+                  && response != null
+                  && response.statusCode() == ACCEPTED) {
+                return awaitClosing(lanes, round, response);
+              }
               if (read.isSuccess()) {
                 return SingleCall.outcome(read);
               }
@@ -101,6 +128,26 @@ final class RepeatableCall {
                   ? CompletableFuture.failedFuture(failure.get())
                   : next(lanes.subList(1, lanes.size()), round, behind || read.isBehind());
             });
+  }
+
+  /** Asks the same node again, because another would start a rival statement. */
+  private CompletableFuture<HttpResponse<byte[]>> awaitClosing(
+      List<Lane> lanes, int round, HttpResponse<byte[]> response) {
+    UnconfirmedException unfinished =
+        new UnconfirmedException(
+            lanes.get(0).node(),
+            new IOException("The node was still closing the period; call again for the result"));
+    doubt = unfinished;
+    Duration pause =
+        response
+            .headers()
+            .firstValue("Retry-After")
+            .filter(seconds -> seconds.matches("[1-9]\\d{0,5}"))
+            .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds)))
+            .orElse(Nodes.PAUSE);
+    return end - System.nanoTime() < pause.plus(Nodes.PAUSE).toNanos()
+        ? CompletableFuture.failedFuture(unfinished)
+        : nodes.calls().after(pause).thenCompose(later -> attempt(lanes, round, false));
   }
 
   private CompletableFuture<HttpResponse<byte[]>> next(List<Lane> rest, int round, boolean behind) {
@@ -157,7 +204,7 @@ final class RepeatableCall {
 
   /** Takes note of a failed attempt, and returns the call's failure if none is to follow. */
   private Optional<ParleyException> note(Lane lane, Read read) {
-    if (writes && SingleCall.mayBeTaken(read)) {
+    if (writes && doubt == null && SingleCall.mayBeTaken(read)) {
       doubt = new UnconfirmedException(lane.node(), read.trouble());
     }
     RefusedException refusal = read.refusal();
@@ -174,6 +221,9 @@ final class RepeatableCall {
       return Optional.empty();
     }
     if (doubt != null) {
+      if (refused != null) {
+        doubt.addSuppressed(refused);
+      }
       return Optional.of(doubt);
     }
     return Optional.of(isFinal && refusal != null ? refusal : late(read));

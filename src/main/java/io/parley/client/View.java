@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * A named index over some streams, from which every node computes totals and searches. Defining,
- * trying and deleting it need the role {@code parley-admin}. Immutable.
+ * trying and deleting it, and closing its periods, need the role {@code parley-admin}. Immutable.
  *
  * <pre>{@code
  * View usage = parley.view("usage");
@@ -20,7 +20,7 @@ public final class View extends ViewQuery {
   private final String name;
 
   View(Nodes nodes, String name) {
-    super(nodes, "views/" + Arguments.name("view", name), ViewSelection.ALL, List.of());
+    super(nodes, "views/" + Arguments.name("view", name), ViewSelection.ALL, List.of(), false);
     this.name = name;
   }
 
@@ -33,8 +33,10 @@ public final class View extends ViewQuery {
    * Creates or replaces the view, which then fills from the log in the background. An equal
    * definition changes nothing, so an application may call this at each start.
    *
-   * @param definition in JSON
-   * @throws RefusedException naming the field that is wrong
+   * @param definition in JSON. With a {@code "period"}, the view has statements, and with a {@code
+   *     "grace"} they are made without a request
+   * @throws RefusedException naming the field that is wrong, or if the view has statements and
+   *     anything but its grace would change
    */
   public ViewStatus define(String definition) {
     return Outcome.of(defineAsync(definition));
@@ -75,6 +77,78 @@ public final class View extends ViewQuery {
    */
   public Stream<ViewEntry> rejected() {
     return entries(path + "/rejected");
+  }
+
+  /** The periods that have entries or statements, the latest first. */
+  public Stream<ViewPeriod> periods() {
+    return new ViewPages(nodes, path + "/periods").items(period -> new ViewPeriod(nodes, period));
+  }
+
+  /**
+   * A period with its statements, even if it has no entries.
+   *
+   * @param period such as {@code 2027-01} for a month, or {@code 2027-01-05} for a day
+   * @throws RefusedException if the view has no period, or one of the other length
+   */
+  public ViewPeriod period(String period) {
+    return Outcome.of(periodAsync(period));
+  }
+
+  /** As {@link #period}, without waiting. */
+  public CompletableFuture<ViewPeriod> periodAsync(String period) {
+    return RepeatableCall.readView(nodes, pathOf(period))
+        .thenApply(found -> new ViewPeriod(nodes, found));
+  }
+
+  /**
+   * The lines that a period's next statement would have now.
+   *
+   * @param by as in {@link ViewStatement#lines}
+   */
+  public Stream<StatementLine> unbilled(String period, String... by) {
+    return new ViewPages(nodes, StatementLine.splitBy(pathOf(period) + "/unbilled", by))
+        .items(StatementLine::new);
+  }
+
+  /**
+   * Puts a period's unbilled entries into its next statement, and returns its last statement. That
+   * is an earlier one if nothing is new, so the call is safe to repeat at any node. To miss none
+   * that another call or the grace has made, bill from {@link ViewPeriod#statements}.
+   *
+   * @throws PeriodWaitingException with the nodes that have not reported
+   * @throws RefusedException if the period has not ended
+   * @throws UnconfirmedException if the closing may have been done, or outlasts the client's
+   *     timeout. It then goes on; call again for its result
+   */
+  public ViewStatement closePeriod(String period) {
+    return Outcome.of(closePeriodAsync(period));
+  }
+
+  /** As {@link #closePeriod}, without waiting. */
+  public CompletableFuture<ViewStatement> closePeriodAsync(String period) {
+    return close(pathOf(period) + "/statements");
+  }
+
+  /**
+   * As {@link #closePeriod}, even if the period has not ended or nodes are missing. The entries
+   * that it lacks go into a supplement. While a node is missing, the statement is not final.
+   */
+  public ViewStatement forceClosePeriod(String period) {
+    return Outcome.of(forceClosePeriodAsync(period));
+  }
+
+  /** As {@link #forceClosePeriod}, without waiting. */
+  public CompletableFuture<ViewStatement> forceClosePeriodAsync(String period) {
+    return close(pathOf(period) + "/statements?force=true");
+  }
+
+  private CompletableFuture<ViewStatement> close(String query) {
+    return RepeatableCall.closePeriod(nodes, MemberCalls.request("POST", query, ""))
+        .thenApply(statement -> new ViewStatement(nodes, statement));
+  }
+
+  private String pathOf(String period) {
+    return path + "/periods/" + Arguments.period(period);
   }
 
   /**

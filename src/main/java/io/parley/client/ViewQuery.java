@@ -5,8 +5,6 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -16,23 +14,31 @@ import java.util.stream.Stream;
  * <p>Results are lazy streams that need no closing. A stream is no snapshot: it requests further
  * pages as it is consumed, each with its own timeout. If the view is still filling when that
  * expires, it throws an {@link UnavailableException} that says how far the view is.
+ *
+ * <p>A view with a period takes the totals of expired entries from its statements. Where those lack
+ * the detail, the call or its stream throws a {@link PartialResultException}.
  */
 public class ViewQuery {
   /** A search often needs only the first few entries. */
   private static final int FIRST_PAGE = 100;
 
-  private static final int PAGE = 1000;
-
   final Nodes nodes;
   final String path;
   private final ViewSelection selection;
   private final List<String> values;
+  private final boolean allowsPartial;
 
-  ViewQuery(Nodes nodes, String path, ViewSelection selection, List<String> values) {
+  ViewQuery(
+      Nodes nodes,
+      String path,
+      ViewSelection selection,
+      List<String> values,
+      boolean allowsPartial) {
     this.nodes = nodes;
     this.path = path;
     this.selection = selection;
     this.values = values;
+    this.allowsPartial = allowsPartial;
   }
 
   ViewSelection selection() {
@@ -40,7 +46,7 @@ public class ViewQuery {
   }
 
   ViewQuery selecting(ViewSelection other) {
-    return new ViewQuery(nodes, path, other, values);
+    return new ViewQuery(nodes, path, other, values, allowsPartial);
   }
 
   /** Only the entries of the streams that match any pattern, as in {@link Parley#streams}. */
@@ -95,7 +101,12 @@ public class ViewQuery {
 
   /** Totals have only these of the view's values. Leaving out a {@code unique} one saves time. */
   public ViewQuery withValues(String... names) {
-    return new ViewQuery(nodes, path, selection, names("value", names));
+    return new ViewQuery(nodes, path, selection, names("value", names), allowsPartial);
+  }
+
+  /** Totals may lack expired entries, instead of throwing a {@link PartialResultException}. */
+  public ViewQuery allowPartial() {
+    return new ViewQuery(nodes, path, selection, values, true);
   }
 
   /**
@@ -133,7 +144,16 @@ public class ViewQuery {
             .with("by", List.of(String.join(",", names("by", by))))
             .with("values", List.of(String.join(",", values)))
             .addTo(path + "/totals");
-    return pages(query, PAGE, total -> new ViewTotal(total, this));
+    return new ViewPages(nodes, query, this::requireWhole)
+        .items(total -> new ViewTotal(total, this));
+  }
+
+  private void requireWhole(JsonObject page) {
+    if (!allowsPartial && page.isTrue("partial")) {
+      throw new PartialResultException(
+          "These totals may be too low: entries have expired, and no statement has what was asked."
+              + " Ask for whole periods without unique values, or call allowPartial()");
+    }
   }
 
   private static List<String> names(String what, String[] names) {
@@ -146,19 +166,6 @@ public class ViewQuery {
   }
 
   Stream<ViewEntry> entries(String query) {
-    return pages(query, FIRST_PAGE, ViewEntry::of);
-  }
-
-  private <T> Stream<T> pages(String query, int first, Function<JsonObject, T> item) {
-    return Stream.iterate(
-            Optional.of(page(query, first, "")),
-            Optional::isPresent,
-            last -> last.orElseThrow().find("next").map(after -> page(query, PAGE, after)))
-        .flatMap(page -> page.orElseThrow().objects("items", item).stream());
-  }
-
-  private JsonObject page(String query, int limit, String after) {
-    String limited = Nodes.withParameter(query, "limit", Integer.toString(limit));
-    return Outcome.of(RepeatableCall.readView(nodes, Nodes.withParameter(limited, "after", after)));
+    return new ViewPages(nodes, query).items(FIRST_PAGE, ViewEntry::of);
   }
 }

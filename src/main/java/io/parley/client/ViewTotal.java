@@ -2,8 +2,6 @@ package io.parley.client;
 
 import java.math.BigDecimal;
 import java.time.OffsetDateTime;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,12 +44,12 @@ public final class ViewTotal {
 
   /** The fields that the totals are by, except those that this group's entries lack. */
   public Map<String, String> fields() {
-    return present(total.object("fields"));
+    return ViewValues.present(total.object("fields"));
   }
 
   /** The values as text, except optional ones that none of its entries has. */
   public Map<String, String> values() {
-    return present(total.object("values"));
+    return ViewValues.present(total.object("values"));
   }
 
   /**
@@ -61,18 +59,7 @@ public final class ViewTotal {
    *     that is not a number
    */
   public Optional<BigDecimal> number(String value) {
-    JsonObject all = total.object("values");
-    if (!all.has(value)) {
-      throw new IllegalArgumentException(
-          "value: got \"%s\", want one of %s".formatted(value, all.names()));
-    }
-    List<String> text = all.texts(value);
-    try {
-      return text.stream().findFirst().map(BigDecimal::new);
-    } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(
-          "%s: got \"%s\", want a number".formatted(value, text.get(0)), e);
-    }
+    return ViewValues.number(total.object("values"), value);
   }
 
   /** The entries behind it, newest first, as the view has them now. */
@@ -99,13 +86,7 @@ public final class ViewTotal {
   }
 
   private Optional<String> text(String name) {
-    return total.texts(name).stream().findFirst();
-  }
-
-  private static Map<String, String> present(JsonObject members) {
-    Map<String, String> all = new LinkedHashMap<>();
-    members.names().forEach(name -> members.texts(name).forEach(text -> all.put(name, text)));
-    return Collections.unmodifiableMap(all);
+    return total.findText(name);
   }
 
   private List<Object> content() {

@@ -42,6 +42,7 @@ class InMemoryClusterTest
         ReceiptsContract,
         RetentionContract,
         ViewsContract,
+        StatementsContract,
         CloudEventsContract {
   private final InMemoryCluster cluster = InMemoryCluster.start(3);
 

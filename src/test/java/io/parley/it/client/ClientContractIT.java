@@ -8,6 +8,7 @@ import io.parley.client.testing.CloudEventsContract;
 import io.parley.client.testing.ProcessorsContract;
 import io.parley.client.testing.ReceiptsContract;
 import io.parley.client.testing.RetentionContract;
+import io.parley.client.testing.StatementsContract;
 import io.parley.client.testing.StreamsContract;
 import io.parley.client.testing.ViewsContract;
 import io.parley.it.Tier;
@@ -31,6 +32,7 @@ class ClientContractIT extends ClusterTest
         ReceiptsContract,
         RetentionContract,
         ViewsContract,
+        StatementsContract,
         CloudEventsContract {
   private final String prefix = "contract-" + UUID.randomUUID() + ".";
   private final Map<String, Parley> clients = new HashMap<>();

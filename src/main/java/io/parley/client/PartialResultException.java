@@ -1,0 +1,17 @@
+package io.parley.client;
+
+/**
+ * Totals or a statement may be too low, because entries have expired or lines were erased. A retry
+ * does not help.
+ *
+ * @see ViewQuery#allowPartial
+ * @see ViewStatement#allowPartial
+ */
+public final class PartialResultException extends ParleyException {
+  private static final long serialVersionUID = 1;
+
+  /** Takes a message that says what is missing. */
+  public PartialResultException(String message) {
+    super(message, null);
+  }
+}

@@ -1,0 +1,83 @@
+package io.parley.client;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Objects;
+import java.util.UUID;
+
+/**
+ * Fetches one key's line of a statement with its receipts, which {@code parley verify} and the web
+ * page check without a node. It shows nothing of other keys. Immutable.
+ *
+ * <p>A fetch retries until a node has the signatures, or the client's timeout expires. The file
+ * itself is streamed, and the timeout then applies to each pause in it.
+ */
+public final class StatementFile {
+  private final Nodes nodes;
+  private final String path;
+  private final Runnable precondition;
+  private final boolean entries;
+
+  /** Empty for the node's default. */
+  private final String witnesses;
+
+  StatementFile(Nodes nodes, String path, Runnable precondition) {
+    this(nodes, path, precondition, false, "");
+  }
+
+  private StatementFile(
+      Nodes nodes, String path, Runnable precondition, boolean entries, String witnesses) {
+    this.nodes = nodes;
+    this.path = path;
+    this.precondition = precondition;
+    this.entries = entries;
+    this.witnesses = witnesses;
+  }
+
+  /** Includes the key's entries that still exist, so that the customer can add them up again. */
+  public StatementFile withEntries() {
+    return new StatementFile(nodes, path, precondition, true, witnesses);
+  }
+
+  /** As {@link Receipts#withWitnesses}. */
+  public StatementFile withWitnesses(int count) {
+    return new StatementFile(nodes, path, precondition, entries, Arguments.witnesses(count));
+  }
+
+  /**
+   * Creates or replaces a file, whose name should end in {@code .statement.json}. After a failure,
+   * the file is as it was before.
+   *
+   * @throws RefusedException if the key has no line
+   * @throws IOException if the file cannot be written, or the transfer breaks off
+   */
+  public void save(Path file) throws IOException {
+    Path part = file.resolveSibling("." + UUID.randomUUID() + ".part");
+    try {
+      try (OutputStream out = Files.newOutputStream(part, StandardOpenOption.CREATE_NEW)) {
+        writeTo(out);
+      }
+      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(part);
+    }
+  }
+
+  /**
+   * Writes the file to a stream, and leaves that open.
+   *
+   * @throws RefusedException if the key has no line
+   * @throws IOException if the stream fails, or the transfer breaks off. The stream may then have a
+   *     part of the file; after any other exception it has nothing
+   */
+  public void writeTo(OutputStream out) throws IOException {
+    Objects.requireNonNull(out, "out");
+    precondition.run();
+    String query = entries ? path + "&entries=true" : path;
+    Download.copy(nodes, Nodes.withParameter(query, "witnesses", witnesses), out);
+  }
+}

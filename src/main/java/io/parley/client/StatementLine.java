@@ -1,0 +1,98 @@
+package io.parley.client;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The totals of one key in a statement, or of a part of them if the lines are split further. Two
+ * are equal if their periods, groups and figures are. Immutable.
+ */
+public final class StatementLine {
+  private final JsonObject line;
+
+  StatementLine(JsonObject line) {
+    this.line = line;
+  }
+
+  /** Asks for lines that are split further, if there are any names. */
+  static String splitBy(String path, String[] by) {
+    if (by.length == 0) {
+      return path;
+    }
+    return Nodes.withParameter(
+        path,
+        "by",
+        Stream.concat(Stream.of("key"), Stream.of(by).map(name -> Arguments.name("by", name)))
+            .distinct()
+            .collect(Collectors.joining(",")));
+  }
+
+  /** Empty for the entries that have no key. */
+  public Optional<String> key() {
+    return line.findText("key");
+  }
+
+  /** Empty unless the lines are split by stream. */
+  public Optional<String> stream() {
+    return line.findText("stream");
+  }
+
+  /** The fields that the lines are split by, except those that this one's entries lack. */
+  public Map<String, String> fields() {
+    return ViewValues.present(line.object("fields"));
+  }
+
+  /** The number of its entries. */
+  public long entries() {
+    return line.number("entries");
+  }
+
+  /**
+   * The values as text. It lacks an optional value that none of its entries has. It also lacks a
+   * {@code unique} one if the lines are split, or in a supplement whose earlier entries are gone.
+   */
+  public Map<String, String> values() {
+    return ViewValues.present(line.object("values"));
+  }
+
+  /**
+   * A value as an exact number; empty if {@link #values} lacks it.
+   *
+   * @throws IllegalArgumentException as {@link ViewTotal#number} does
+   */
+  public Optional<BigDecimal> number(String value) {
+    return ViewValues.number(line.object("values"), value);
+  }
+
+  private List<Object> content() {
+    return List.of(
+        line.text("start"), line.text("end"), key(), stream(), fields(), entries(), values());
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof StatementLine that && content().equals(that.content());
+  }
+
+  @Override
+  public int hashCode() {
+    return content().hashCode();
+  }
+
+  @Override
+  public String toString() {
+    StringJoiner text = new StringJoiner(", ", "StatementLine[", "]");
+    key().ifPresent(key -> text.add("key=" + key));
+    stream().ifPresent(stream -> text.add("stream=" + stream));
+    return text.add("fields=" + fields())
+        .add("entries=" + entries())
+        .add("values=" + values())
+        .toString();
+  }
+}

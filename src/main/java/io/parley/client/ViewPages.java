@@ -1,0 +1,44 @@
+package io.parley.client;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Reads the pages of a view's result: the first at once, and the others as they are consumed.
+ *
+ * @param check sees each page before its items are used, even an empty one, and may throw
+ */
+record ViewPages(Nodes nodes, String query, Consumer<JsonObject> check) {
+  private static final int PAGE = 1000;
+
+  ViewPages(Nodes nodes, String query) {
+    this(nodes, query, page -> {});
+  }
+
+  <T> Stream<T> items(Function<JsonObject, T> item) {
+    return items(PAGE, item);
+  }
+
+  /**
+   * @param first the size of the first page
+   */
+  <T> Stream<T> items(int first, Function<JsonObject, T> item) {
+    return Stream.iterate(
+            Optional.of(page(first, "")),
+            Optional::isPresent,
+            last ->
+                last.orElseThrow()
+                    .find("next")
+                    .map(after -> page(PAGE, "&after=" + Nodes.segment(after))))
+        .flatMap(page -> page.orElseThrow().objects("items", item).stream());
+  }
+
+  private JsonObject page(int limit, String position) {
+    String path = Nodes.withParameter(query, "limit", Integer.toString(limit)) + position;
+    JsonObject page = Outcome.of(RepeatableCall.readView(nodes, path));
+    check.accept(page);
+    return page;
+  }
+}

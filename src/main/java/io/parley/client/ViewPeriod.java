@@ -1,0 +1,80 @@
+package io.parley.client;
+
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Optional;
+
+/** A day or month of a view that has a period, as the responding node had it. Immutable. */
+public final class ViewPeriod {
+  private final Nodes nodes;
+  private final JsonObject period;
+
+  ViewPeriod(Nodes nodes, JsonObject period) {
+    this.nodes = nodes;
+    this.period = period;
+  }
+
+  /** Such as {@code 2027-01} for a month, or {@code 2027-01-05} for a day. */
+  public String name() {
+    return period.text("period");
+  }
+
+  /** Its start, in the view's time zone. */
+  public OffsetDateTime start() {
+    return OffsetDateTime.parse(period.text("start"));
+  }
+
+  /** The start of the next period. */
+  public OffsetDateTime end() {
+    return OffsetDateTime.parse(period.text("end"));
+  }
+
+  /**
+   * It is {@code open} until it and its grace have ended, then {@code waiting}, and {@code closed}
+   * once it has a statement.
+   */
+  public String state() {
+    return period.text("state");
+  }
+
+  /** The number of entries in its statements. */
+  public long billed() {
+    return period.number("billed");
+  }
+
+  /** The number of counted entries that are in none of its statements. */
+  public long unbilled() {
+    return period.number("unbilled");
+  }
+
+  /** The number of entries that were appended in it, and that the view cannot read. */
+  public long rejected() {
+    return period.number("rejected");
+  }
+
+  /** When its next statement will be made without a request; empty if none is planned. */
+  public Optional<OffsetDateTime> due() {
+    return period.findText("due").map(OffsetDateTime::parse);
+  }
+
+  /** Whether that time has long passed. */
+  public boolean overdue() {
+    return period.isTrue("overdue");
+  }
+
+  /** The nodes that it waits for, as in {@link PeriodWaitingException#missing}. */
+  public List<String> missing() {
+    return period.texts("missing");
+  }
+
+  /** Its statement and supplements, by number. Superseded ones are left out. */
+  public List<ViewStatement> statements() {
+    return period.objects("statements", statement -> new ViewStatement(nodes, statement));
+  }
+
+  @Override
+  public String toString() {
+    return "ViewPeriod[name=%s, state=%s, billed=%s, unbilled=%s]"
+        .formatted(name(), state(), billed(), unbilled());
+  }
+}
