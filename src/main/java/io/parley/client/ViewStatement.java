@@ -118,7 +118,7 @@ public final class ViewStatement {
     return read(StatementLine.splitBy(path(), by));
   }
 
-  /** As {@link #lines}, for one key. It is empty if the key has no entries in this statement. */
+  /** As {@link #lines}, for one key. It is empty if the key has no line, or that was erased. */
   public Stream<StatementLine> linesOf(String key, String... by) {
     return read(StatementLine.splitBy(withKey(path(), key), by));
   }
