@@ -1,6 +1,7 @@
 import {Refusal, call, get, isLoggedIn, logIn, logOut, loginName, whenLoggedOut} from './client.js';
 import {el, show} from './dom.js';
 import {button, field, hint, icon, input, submit} from './ui.js';
+import {verifyFileButton} from './verify-file.js';
 import {View, messageOf} from './view.js';
 import {administration} from './views/administration.js';
 import {checkpoints} from './views/checkpoints.js';
@@ -135,6 +136,9 @@ function showLogin(problem = '') {
     logIn(String(form.get('name')).trim(), form.get('secret'));
     start();
   };
+  // A customer who checks a statement has no login.
+  const dialogs = el('div');
+  const guest = new View(dialogs, {name: '', node: '', playground: [], may: () => false}, () => {});
   main.replaceChildren(
     el(
       'form',
@@ -146,7 +150,9 @@ function showLogin(problem = '') {
       field('Password', input('secret', {type: 'password', autocomplete: 'current-password'})),
       submit('Log in'),
       hint('To use a token, leave the username empty and paste the token as the password.'),
+      verifyFileButton(guest),
     ),
+    dialogs,
   );
   main.querySelector(name ? '[name=secret]' : 'input').focus();
 }

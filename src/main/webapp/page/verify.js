@@ -70,10 +70,10 @@ export function verifyEntry(view, shown) {
 }
 
 /** @type {(tone: Tone, title: string, ...sentences: unknown[]) => HTMLElement} */
-const verdict = (tone, title, ...sentences) => notice(tone, el('strong', {}, title), sentences.filter(Boolean).map(text => el('p', {}, text)));
+export const verdict = (tone, title, ...sentences) => notice(tone, el('strong', {}, title), sentences.filter(Boolean).map(text => el('p', {}, text)));
 
 /** @type {(title: string, ...content: unknown[]) => HTMLElement} */
-const section = (title, ...content) => el('section', {'data-key': title}, el('h3', {}, title), content);
+export const section = (title, ...content) => el('section', {'data-key': title}, el('h3', {}, title), content);
 
 /** @type {(receipt: string, shown: Shown, node: string) => Promise<HTMLElement[]>} */
 async function check(receipt, shown, node) {
@@ -103,7 +103,7 @@ async function check(receipt, shown, node) {
 }
 
 /** @param {ProvedEntry} entry */
-const entryFacts = entry =>
+export const entryFacts = entry =>
   facts({
     Origin: el('code', {}, entry.origin),
     Sequence: number(entry.sequence),
@@ -120,7 +120,7 @@ const entryFacts = entry =>
   });
 
 /** @param {Signers} signers */
-function witnessList({witnesses, unchecked}) {
+export function witnessList({witnesses, unchecked}) {
   const items = [
     ...witnesses.map(({name, seconds}) => [badge('good', 'Cosigned'), ` ${name} at `, timeOf(seconds)]),
     ...unchecked.map(name => [badge('neutral', 'Not checked'), ` ${name}: its key is not in the policy`]),

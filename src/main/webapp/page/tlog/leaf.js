@@ -3,7 +3,7 @@
 import {Mismatch} from '../proof.js';
 import {Reader} from './bytes.js';
 
-/** @typedef {{origin: string, sequence: bigint, timestamp: string, mediaType: string, size: number, digest: Uint8Array, stream: string}} Leaf */
+/** @typedef {{origin: string, version: bigint, sequence: bigint, micros: bigint, timestamp: string, mediaType: string, size: number, digest: Uint8Array, stream: string}} Leaf */
 /** @typedef {{writer?: string, key?: string, id?: string, source?: string, sourceSequence?: bigint, copyOf?: string}} Attributes */
 
 const SALT_BYTES = 16;
@@ -14,13 +14,13 @@ const CONSTANTS = new Map([[0xf4, false], [0xf5, true], [0xf6, undefined]]);
 
 /** @type {(bytes: Uint8Array) => Leaf} */
 export function decodeLeaf(bytes) {
-  const [node, incarnation, , micros, header] = fields('leaf', bytes);
+  const [node, incarnation, version, micros, header] = fields('leaf', bytes);
   const [tag, sequence, mediaType, size, digest, stream = 'default'] = Array.isArray(header) ? header : [];
-  if (tag !== TAG || !are('string', node, mediaType, stream) || !are('bigint', incarnation, micros, sequence, size) || !(digest instanceof Uint8Array)) {
+  if (tag !== TAG || !are('string', node, mediaType, stream) || !are('bigint', incarnation, version, micros, sequence, size) || !(digest instanceof Uint8Array)) {
     throw new Error('The leaf is not that of a log entry.');
   }
   const timestamp = new Date(Number(micros / 1000n)).toISOString().replace('Z', `${String(micros % 1000n).padStart(3, '0')}Z`);
-  return {origin: `${node}~${incarnation.toString(16).padStart(16, '0')}`, sequence, timestamp, mediaType, size: Number(size), digest, stream};
+  return {origin: `${node}~${incarnation.toString(16).padStart(16, '0')}`, version, sequence, micros, timestamp, mediaType, size: Number(size), digest, stream};
 }
 
 /** @type {(prefix: Uint8Array) => Attributes} */

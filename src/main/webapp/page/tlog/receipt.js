@@ -13,7 +13,7 @@ import {parseHead} from './note.js';
 
 const FORMAT = 'c2sp.org/tlog-proof@v1';
 
-/** @type {(receipt: string, policy: Policy) => Promise<Proved>} */
+/** @type {(receipt: string, policy: Pick<Policy, 'verify'>) => Promise<Proved>} */
 export async function verifyReceipt(receipt, policy) {
   const {leafBytes, body, index, path, head} = parse(receipt);
   const signers = await policy.verify(head);

@@ -18,6 +18,10 @@ const KINDS = {
   group: {holder: group, advice: 'It has not processed the entries. Start its consumers, rewind it to now, or delete it.'},
   state: {holder: group, advice: 'Restoring an older checkpoint needs the entries. Request new checkpoints, or keep fewer.'},
   parked: {holder: group, advice: 'It has parked entries. Replay or discard them.'},
+  statement: {
+    holder: name => (name ? ['View ', el('a', {href: `#views?${new URLSearchParams({view: name, show: 'periods'})}`}, name)] : 'A view'),
+    advice: 'The entries are in none of its statements yet. Close their periods, or give the view a grace so that they close by themselves.',
+  },
   stream: {
     holder: name => (name ? `Stream ${name}` : 'Another stream'),
     advice: 'It keeps an older entry, so the log cannot be cut. Give it a shorter retention.',

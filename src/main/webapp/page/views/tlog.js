@@ -6,6 +6,7 @@ import {table} from '../table.js';
 import {capitalised, number} from '../text.js';
 import {trustButton} from '../trust.js';
 import {badge, button, empty, field, heading, input, originName, panel, timestamp, toolbar} from '../ui.js';
+import {verifyFileButton} from '../verify-file.js';
 import {verifyEntry} from '../verify.js';
 
 /** @import {View} from '../view.js' */
@@ -33,7 +34,7 @@ export function signedLogs(view) {
     const trust = trustButton(view, () => view.toast('good', 'Trusted keys updated.'));
     const policy = download(view, 'Download policy', 'tlog/policy', 'policy.txt');
     view.show(
-      heading('Signed logs', `Heads and keys as ${view.user.node} reports them`, trust),
+      heading('Signed logs', `Heads and keys as ${view.user.node} reports them`, verifyFileButton(view), trust),
       evidence.items.length > 0 && panel({title: 'Evidence', description: 'Signed heads that a copy of the log contradicts'}, evidenceTable(evidence.items)),
       panel({title: 'Latest heads'}, logs.content(logTable(view, logs.items), none)),
       keys.items.length > 0 && panel({title: 'Public keys', tools: policy}, keyTable(keys.items)),

@@ -1,9 +1,9 @@
 /** Downloading a whole result as CSV. */
 
-import {call, path} from '../../client.js';
+import {call} from '../../client.js';
 import {save} from '../../payload.js';
 import {button, keyed, select, toolbar} from '../../ui.js';
-import {parametersOf, sectionOf} from './query.js';
+import {isBilling, parametersOf, routeOf, sectionOf} from './query.js';
 
 /** @import {View} from '../../view.js' */
 
@@ -24,14 +24,15 @@ export function csvTools(tab, query, enabled) {
 
 /** @param {URLSearchParams} query */
 async function download(query) {
-  const [name, section] = [query.get('view'), sectionOf(query)];
+  const section = sectionOf(query);
+  const name = [query.get('view'), isBilling(query) && query.get('period'), section === 'statement' ? query.get('number') : section].filter(Boolean).join('-');
   const parameters = new URLSearchParams([...parametersOf(query), ['separator', separator]]);
-  const response = await call('GET', `${path('views', name, section)}?${parameters}`, {headers: {Accept: 'text/csv'}, timeout: TIMEOUT});
+  const response = await call('GET', `${routeOf(query)}?${parameters}`, {headers: {Accept: 'text/csv'}, timeout: TIMEOUT});
   // The status is sent before the rows. After a later failure the node ends in mid-line and hangs up, which a proxy may hide.
   const file = await response.blob().catch(() => undefined);
   if (!file || !(await file.slice(-1).text()).endsWith('\n')) {
     throw new Error('The download broke off, so no file was saved. Try again.');
   }
-  save(file, `${name}-${section}.csv`);
-  return `Downloaded ${name}-${section}.csv.`;
+  save(file, `${name}.csv`);
+  return `Downloaded ${name}.csv.`;
 }

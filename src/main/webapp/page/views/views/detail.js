@@ -2,7 +2,8 @@ import {Refusal, get, path, send} from '../../client.js';
 import {el} from '../../dom.js';
 import {count, number} from '../../text.js';
 import {button, heading, keyed, loading, notice} from '../../ui.js';
-import {addressOf, changed, sectionOf} from './query.js';
+import {periods, unbilled} from './periods.js';
+import {addressOf, changed, isBilling, sectionOf} from './query.js';
 import {rows} from './rows.js';
 import {searchForm} from './search.js';
 import {stateOf, warnings} from './status.js';
@@ -27,8 +28,11 @@ import {totals} from './totals.js';
 
 const POLL_MILLIS = 2000;
 
+/** @type {Record<string, (context: Context) => Section>} */
+const SECTIONS = {totals, entries: rows, rejected: rows, periods, unbilled};
+
 /**
- * One view, with its totals, its entries or the entries that it leaves out.
+ * One view, with its totals, its entries, its periods or the entries that it leaves out.
  * @param {View} tab
  * @param {string} name
  * @param {URLSearchParams} query
@@ -52,7 +56,7 @@ export function detail(tab, name, query) {
       heading(name, summary(status, tab.user.node), keyed('/state', el('div', {}, stateOf(status))), all, tab.user.may('parley-admin') && adminTools(tab, name)),
       warnings(status, addressOf({view: name, show: 'rejected'})),
       sectionLinks(query, status),
-      searchForm(status.definition, query, search),
+      !isBilling(query) && searchForm(status.definition, query, search),
       section.render(),
     );
     section.drawn?.();
@@ -73,7 +77,7 @@ export function detail(tab, name, query) {
     ending = new AbortController();
     const signal = AbortSignal.any([tab.signal, ending.signal]);
     const isReady = () => status?.state === 'ready';
-    section = status && (sectionOf(query) === 'totals' ? totals : rows)({tab, query, definition: status.definition, isReady, draw, signal});
+    section = status && SECTIONS[sectionOf(query)]({tab, query, definition: status.definition, isReady, draw, signal});
     draw();
     // The next poll reports a failure.
     section?.poll().catch(() => {});
@@ -106,12 +110,13 @@ const summary = ({definition, entries, duplicates}, node) =>
   `${count(entries, 'entry', 'entries')} of ${definition.streams?.join(' ')}${duplicates > 0 ? `, not counting ${count(duplicates, 'duplicate')}` : ''}, as seen from ${node}`;
 
 /** @type {(query: URLSearchParams, status: Status) => HTMLElement} */
-function sectionLinks(query, {rejected, conflicts}) {
-  const titles = {totals: 'Totals', entries: 'Entries', rejected: `Rejected (${number(rejected + conflicts)})`};
+function sectionLinks(query, {definition, rejected, conflicts}) {
+  const titles = {totals: 'Totals', entries: 'Entries', rejected: `Rejected (${number(rejected + conflicts)})`, ...(definition.period && {periods: 'Periods'})};
+  const current = isBilling(query) ? 'periods' : sectionOf(query);
   return el(
     'div',
     {class: 'sections', role: 'navigation', 'aria-label': 'Parts of the view', 'data-key': '/sections'},
-    Object.entries(titles).map(([show, title]) => el('a', {href: addressOf(changed(query, {show})), 'aria-current': show === sectionOf(query) && 'page'}, title)),
+    Object.entries(titles).map(([show, title]) => el('a', {href: addressOf(changed(query, {show})), 'aria-current': show === current && 'page'}, title)),
   );
 }
 

@@ -3,15 +3,17 @@
 import {exact} from '../../client.js';
 
 /** @typedef {Partial<Record<string, string | boolean>>} Measure such as {sum: '/amount', optional: true} */
-/** @typedef {{streams?: string[], where?: Record<string, string[]>, time?: string, zone?: string, key?: string, fields?: Record<string, string>, values?: Record<string, Measure>}} Definition */
+/** @typedef {{streams?: string[], where?: Record<string, string[]>, time?: string, zone?: string, period?: string, grace?: string, key?: string, fields?: Record<string, string>, values?: Record<string, Measure>}} Definition */
 /** @typedef {{path: string, value: string}} Condition conditions with one path are alternatives */
 /** @typedef {{name: string, path: string}} Field */
 /** @typedef {Field & {kind: string, optional: boolean}} Value */
-/** @typedef {{streams: string, zone: string, time: string, key: string, where: Condition[], fields: Field[], values: Value[]}} Draft */
+/** @typedef {{streams: string, zone: string, period: string, grace: string, time: string, key: string, where: Condition[], fields: Field[], values: Value[]}} Draft */
 
 export const KINDS = {count: 'Count', sum: 'Sum', min: 'Minimum', max: 'Maximum', unique: 'Unique', latest: 'Latest'};
 
-const MEMBERS = ['streams', 'where', 'time', 'zone', 'key', 'fields', 'values'];
+export const PERIODS = {'': 'None', day: 'Day', month: 'Month'};
+
+const MEMBERS = ['streams', 'where', 'time', 'zone', 'period', 'grace', 'key', 'fields', 'values'];
 
 /** The node refuses these as names of fields and values. */
 const RESERVED = ['key', 'stream', 'site', 'start', 'end', 'time', 'origin', 'sequence', 'payload'];
@@ -20,6 +22,8 @@ const RESERVED = ['key', 'stream', 'site', 'start', 'end', 'time', 'origin', 'se
 export const newDraft = () => ({
   streams: '',
   zone: Intl.DateTimeFormat().resolvedOptions().timeZone ?? 'UTC',
+  period: '',
+  grace: '',
   time: '',
   key: '',
   where: [],
@@ -32,13 +36,15 @@ export const patternsOf = draft => draft.streams.split(/[\s,]+/).filter(Boolean)
 
 /** @param {Draft} draft */
 export function jsonOf(draft) {
-  const {where, time, zone, key, fields, values} = draft;
+  const {where, time, zone, period, grace, key, fields, values} = draft;
   const alternatives = where.map(({path}) => [path, where.filter(one => one.path === path).map(one => one.value)]);
   const definition = {
     streams: patternsOf(draft),
     where: where.length > 0 ? Object.fromEntries(alternatives) : undefined,
     time: time || undefined,
     zone: zone.trim() || undefined,
+    period: period || undefined,
+    grace: (period && grace.trim()) || undefined,
     key: key || undefined,
     fields: Object.fromEntries(fields.map(({name, path}) => [name, path])),
     values: Object.fromEntries(values.map(({name, kind, path, optional}) => [name, kind === 'count' ? {count: true} : {[kind]: path, optional: optional || undefined}])),
@@ -92,9 +98,13 @@ export function draftOf(json) {
     ensure(Object.keys(all).every(name => MEMBERS.includes(name)) && all.time !== '' && all.key !== '');
     const streams = [all.streams ?? []].flat().map(text);
     ensure(streams.every(pattern => /^[^\s,]+$/.test(pattern)));
+    const [period, grace] = [text(all.period ?? ''), text(all.grace ?? '')];
+    ensure(Object.hasOwn(PERIODS, period) && (period !== '' || grace === ''));
     return {
       streams: streams.join(' '),
       zone: text(all.zone ?? ''),
+      period,
+      grace,
       time: text(all.time ?? ''),
       key: text(all.key ?? ''),
       where: members(all.where).flatMap(([path, anyOf]) => conditionsOf(path, [anyOf].flat())),

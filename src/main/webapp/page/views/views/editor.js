@@ -143,12 +143,16 @@ function edit(tab, head, present, streams) {
       {title: 'Dry run', tools: button('Dry run', tab.action(tryOut), {class: !rows && 'primary'})},
       el('div', {class: 'form verdict', role: 'status', 'data-key': '/verdict'}, problem ? el('p', {class: 'notice bad'}, problem) : rows && verdict(rows)),
       rows ? rows.length > 0 && outcomes(rows, json) : !problem && untried,
-      footer(hint(present ? 'A changed view is filled again from the start.' : ''), toolbar(button('Save view', tab.action(save), {class: 'primary', disabled: !rows}))),
+      footer(hint(present ? changeHint(present) : ''), toolbar(button('Save view', tab.action(save), {class: 'primary', disabled: !rows}))),
     );
   }
 
   draw();
 }
+
+/** @param {Status} status */
+const changeHint = ({definition}) =>
+  definition.period ? 'Once the view has a statement, only its grace can change.' : 'A changed view is filled again from the start.';
 
 /** @type {(id: string, values: string[]) => HTMLElement} */
 const suggestions = (id, values) => el('datalist', {id}, values.map(value => el('option', {value})));

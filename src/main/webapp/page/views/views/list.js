@@ -3,16 +3,18 @@ import {el} from '../../dom.js';
 import {table} from '../../table.js';
 import {number} from '../../text.js';
 import {badge, button, empty, heading, loading, panel} from '../../ui.js';
+import {verifyFileButton} from '../../verify-file.js';
 import {detail} from './detail.js';
 import {editor} from './editor.js';
-import {addressOf} from './query.js';
+import {addressOf, sectionOf} from './query.js';
+import {statementPage} from './statement.js';
 import {stateOf} from './status.js';
 
 /** @import {View} from '../../view.js' */
 /** @import {Status} from './status.js' */
 
 /**
- * The list of views, or the view or the editor that the address names.
+ * The list of views, or the view, statement or editor that the address names.
  * @param {View} tab
  */
 export function views(tab) {
@@ -20,6 +22,8 @@ export function views(tab) {
   const name = query.get('view');
   if (query.get('show') === 'editor' && tab.user.may('parley-admin')) {
     editor(tab, name);
+  } else if (name && sectionOf(query) === 'statement') {
+    statementPage(tab, query);
   } else if (name) {
     detail(tab, name, query);
   } else {
@@ -38,7 +42,7 @@ function overview(tab) {
       ? 'Append some JSON entries to a stream, then press Define view and pick what to count from one of them.'
       : 'Ask an administrator to define one.';
     tab.show(
-      heading('Views', 'Totals and searches over the contents of entries', isAdmin && button('Define view', define, {class: 'primary'})),
+      heading('Views', 'Totals and searches over the contents of entries', verifyFileButton(tab), isAdmin && button('Define view', define, {class: 'primary'})),
       panel({title: 'Views', description: `As seen from ${tab.user.node}`}, all ? (all.length > 0 ? viewTable(all) : empty('No views yet', advice)) : loading()),
     );
   }

@@ -1,8 +1,8 @@
-/** The form of a definition's time, key, filters, fields and values. */
+/** The form of a definition's time, key, period, filters, fields and values. */
 
 import {el} from '../../dom.js';
 import {button, checkbox, field, hint, input, select} from '../../ui.js';
-import {KINDS, nameFor} from './draft.js';
+import {KINDS, PERIODS, nameFor} from './draft.js';
 
 /** @import {Draft} from './draft.js' */
 
@@ -64,6 +64,12 @@ export function partsForm(draft, onChanged) {
     ];
   }
 
+  /** @param {{target: HTMLSelectElement}} event */
+  function periodChanged(event) {
+    draft.period = event.target.value;
+    onChanged();
+  }
+
   const named = () => ({name: nameFor(draft, ''), path: ''});
   return el(
     'div',
@@ -73,6 +79,12 @@ export function partsForm(draft, onChanged) {
       {class: 'fields'},
       field('Time', bound(draft, 'time', onChanged), 'A path. If empty, the time of the append counts.'),
       field('Key', bound(draft, 'key', onChanged), 'A path. If empty, the entry’s own key counts.'),
+    ),
+    el(
+      'div',
+      {class: 'fields'},
+      field('Period', select(Object.entries(PERIODS), draft.period, {name: 'period', onchange: periodChanged}), 'Each one is closed into a statement.'),
+      field('Grace', bound(draft, 'grace', onChanged, {disabled: !draft.period}), 'How long after its end a period closes, such as P3D. If empty, only on request.'),
     ),
     group('Field', 'Totals can be grouped by them, and entries found by them', draft.fields, named, one => [text(one, 'name', 'Name'), text(one, 'path', 'Path')]),
     group('Value', 'An entry that lacks one is rejected, unless it is optional', draft.values, () => ({...named(), kind: 'sum', optional: false}), valueControls),

@@ -1,5 +1,6 @@
-/** What the address says about one view. Apart from `view`, `show` and `chart`, it has the API's parameters. */
+/** What the address says about one view. Apart from `view`, `show`, `chart`, `period` and `number`, it has the API's parameters. */
 
+import {path} from '../../client.js';
 import {isBefore, parseTime} from './times.js';
 
 /** @typedef {{start?: string, end?: string, key?: string | null, stream?: string, fields: Record<string, string | null>, values: Record<string, string | null>}} Total */
@@ -17,8 +18,27 @@ export function changed(query, changes) {
   return copy;
 }
 
+const BILLING = ['periods', 'unbilled', 'statement'];
+
 /** @param {URLSearchParams} query */
-export const sectionOf = query => ['entries', 'rejected'].find(one => one === query.get('show')) ?? 'totals';
+export const sectionOf = query => ['entries', 'rejected', ...BILLING].find(one => one === query.get('show')) ?? 'totals';
+
+/**
+ * Whether the section is about periods and statements, to which no search applies.
+ * @param {URLSearchParams} query
+ */
+export const isBilling = query => BILLING.includes(sectionOf(query));
+
+/**
+ * The path of the request for the section shown.
+ * @param {URLSearchParams} query
+ */
+export function routeOf(query) {
+  const section = sectionOf(query);
+  const period = ['periods', query.get('period')];
+  const parts = section === 'statement' ? [...period, 'statements', query.get('number')] : section === 'unbilled' ? [...period, section] : [section];
+  return path('views', query.get('view'), ...parts);
+}
 
 /** @param {URLSearchParams} query */
 export const windowOf = query => query.get('window') || 'month';
@@ -36,6 +56,11 @@ export const isSelection = name => ['stream', 'key', 'from', 'to', 'missing'].in
  */
 export function parametersOf(query) {
   const section = sectionOf(query);
+  if (isBilling(query)) {
+    const by = section === 'periods' ? [] : listOf(query, 'by').filter(name => name !== 'key');
+    const key = section === 'statement' && query.get('key');
+    return [...(key ? [['key', key]] : []), ...(by.length > 0 ? [['by', ['key', ...by].join(',')]] : [])];
+  }
   const parameters = [...query].filter(([name]) => (section === 'rejected' ? name === 'stream' : isSelection(name)));
   if (section === 'totals') {
     parameters.push(['window', windowOf(query) === ALL_TIME ? '' : windowOf(query)], ['by', listOf(query, 'by').join(',')]);

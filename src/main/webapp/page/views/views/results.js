@@ -1,29 +1,37 @@
-import {Refusal, call, exact, path} from '../../client.js';
+import {Refusal, call, exact} from '../../client.js';
 import {el} from '../../dom.js';
 import {isInvalid} from '../../entries.js';
 import {List} from '../../list.js';
 import {badge, empty, keyed, notice} from '../../ui.js';
 import {messageOf} from '../../view.js';
-import {parametersOf, sectionOf, timeProblem} from './query.js';
+import {isBilling, parametersOf, routeOf, timeProblem} from './query.js';
 
 /** @import {View} from '../../view.js' */
 
 /** After a read, the page rests this many times as long, so that an open tab does not keep a node busy. */
 const REST = 10;
 
+const EXPIRED =
+  'These totals are partial. Statements stand in for expired entries only in whole periods, not for unique values, and not if the entries expired before the period was closed.';
+
 /**
- * One page of the totals, the entries or the rejected entries that a query asks for.
+ * One page of the totals, the entries or the periods that a query asks for.
  * @template T
  */
 export class Results {
   #list;
   #draw;
   #isReady;
+  #isBilling;
   #partial = false;
+  #expired = false;
   #due = 0;
 
   /** @type {string | undefined} why the query is invalid */
   #problem;
+
+  /** @type {string | undefined} why the node does not give the results for now */
+  #obstacle;
 
   /** @type {string | undefined} an earlier end for the query's range, which keeps new entries out */
   until;
@@ -36,9 +44,10 @@ export class Results {
   constructor(tab, query, {pageSize, isReady, draw}) {
     this.#draw = draw;
     this.#isReady = isReady;
+    this.#isBilling = isBilling(query);
     this.#problem = timeProblem(query);
     /** @type {List<T>} */
-    const list = new List(tab, path('views', query.get('view'), sectionOf(query)), draw, {
+    const list = new List(tab, routeOf(query), draw, {
       pageSize,
       parameters: parametersOf(query),
       read: where => this.#read(where, tab.signal),
@@ -59,18 +68,39 @@ export class Results {
       query.set('to', this.until);
     }
     /** @param {boolean} partial */
-    const read = async partial => exact(await (await call('GET', `${route}?${query}${partial ? '&partial=true' : ''}`, {signal})).text());
-    try {
-      const page = await read(!this.#isReady()).catch(failure => (isBehind(failure) ? read(true) : Promise.reject(failure)));
-      this.#partial = page.partial === true;
+    const read = async partial => {
+      const page = exact(await (await call('GET', `${route}?${query}${partial ? '&partial=true' : ''}`, {signal})).text());
+      // Without being asked for a part, the node gives one only if entries have expired.
+      this.#partial = page.partial === true && partial;
+      this.#expired = page.partial === true && !partial;
+      this.#obstacle = undefined;
       return page;
+    };
+    try {
+      return await (this.#isBilling ? read(false) : read(!this.#isReady()).catch(failure => (isBehind(failure) ? read(true) : Promise.reject(failure))));
     } catch (failure) {
       if (isInvalid(failure)) {
         this.#problem = messageOf(failure);
         this.#draw();
+      } else if (this.#isObstacle(failure)) {
+        this.#obstacle = messageOf(failure);
+        this.#draw();
       }
       throw failure;
     }
+  }
+
+  /**
+   * Statements need the whole view, and the right to read all its streams. Lacking either is no outage.
+   * @param {unknown} failure
+   */
+  #isObstacle(failure) {
+    return this.#isBilling && (isBehind(failure) || (failure instanceof Refusal && failure.status === 403));
+  }
+
+  /** Loads ahead of the next poll, which reports any failure. */
+  refresh() {
+    this.#list.refresh();
   }
 
   /** Reads the page again if that is due. */
@@ -85,7 +115,7 @@ export class Results {
       this.#due = performance.now() + REST * (performance.now() - started);
     } catch (failure) {
       this.#due = 0;
-      if (!isInvalid(failure)) {
+      if (!isInvalid(failure) && !this.#isObstacle(failure)) {
         throw failure;
       }
     }
@@ -101,7 +131,13 @@ export class Results {
     if (this.#problem) {
       return el('div', {class: 'form', 'data-key': '/problem'}, notice('bad', el('strong', {}, 'Invalid search'), el('p', {}, this.#problem)));
     }
-    return this.#list.content(table, this.#partial ? empty('Nothing so far', 'The view has not read the whole log yet.') : empty(title, advice));
+    if (this.#obstacle) {
+      return empty('Not available', this.#obstacle);
+    }
+    return [
+      this.#expired && el('div', {class: 'form', 'data-key': '/expired'}, notice('warning', el('strong', {}, 'Expired entries are missing'), el('p', {}, EXPIRED))),
+      this.#list.content(table, this.#partial ? empty('Nothing so far', 'The view has not read the whole log yet.') : empty(title, advice)),
+    ];
   }
 }
 

@@ -1,0 +1,214 @@
+/** Checks a customer's statement file. It makes no request, and must agree with `parley verify`. */
+
+import {Mismatch, Unsupported, hex} from '../proof.js';
+import {verifyReceipt} from '../tlog/receipt.js';
+import {isSame, parseJson, shown} from './json.js';
+import {STATEMENT_WRITER, isKnown, measuresOf, readerOf} from './reading.js';
+import {Sums} from './sums.js';
+import {parseEventTime} from './time.js';
+
+/** @import {Head} from '../tlog/note.js' */
+/** @import {Policy, Signers} from '../tlog/policy.js' */
+/** @import {Proved, ProvedEntry} from '../tlog/receipt.js' */
+/** @import {Definition} from '../views/views/draft.js' */
+/** @typedef {Pick<Policy, 'verify'>} Verifier */
+/** @typedef {Proved & {json: Map<string, unknown>}} SignedRecord */
+/** @typedef {{view: string, period: string, number: number, start: string, end: string, definition: Definition}} Opening */
+/** @typedef {{key: string | null, entries: number, values: Record<string, string | null>}} Line */
+/** @typedef {(done: number, all: number) => unknown} Progress is awaited after each entry, and may fail to end the check */
+
+/**
+ * What was found out about the file's entries. They were added up only if none is absent.
+ * @typedef {object} Recount
+ * @property {number} absent
+ * @property {number} undated those whose time the page cannot read
+ * @property {string[]} uncheckedLatest names of values
+ * @property {string[]} uncheckedUnique names of values
+ */
+
+/** @typedef {{opening: Opening, line: Line, final: boolean, proved: Proved, recount?: Recount}} Checked `proved` is the line's receipt */
+
+const FORMAT = 'parley-statement@v1';
+const TITLE = ['view', 'period', 'number'];
+const MEMBERS = ['format', ...TITLE, 'start', 'end', 'status', 'key', 'entries', 'values', 'receipts', 'entryReceipts'];
+
+/** @type {(text: string, policy: Policy, progress: Progress) => Promise<Checked>} */
+export async function checkStatement(text, policy, progress) {
+  const file = objectOf('file', parseJson('file', text));
+  if (file.get('format') !== FORMAT) {
+    throw new Mismatch('format', shown(file.get('format')), FORMAT);
+  }
+  requireOnly('file', file, MEMBERS);
+  const receipts = objectOf('receipts', file.get('receipts'));
+  requireOnly('receipts', receipts, ['opening', 'line', 'seal']);
+
+  const verifier = remembering(policy);
+  const opening = await recordOf('opening', receipts, verifier);
+  const line = await recordOf('line', receipts, verifier, opening);
+  const final = receipts.has('seal');
+  if (final) {
+    await recordOf('seal', receipts, verifier, opening);
+  }
+  if (line.entry.origin !== opening.entry.origin || line.entry.sequence <= opening.entry.sequence) {
+    throw new Error('The line does not follow the opening in its log.');
+  }
+  compareReadable(file, opening.json, line.json, final);
+
+  /** @type {Checked} */
+  const checked = {opening: payloadOf(opening), line: payloadOf(line), final, proved: line};
+  return file.has('entryReceipts') ? {...checked, recount: await recount(file.get('entryReceipts'), checked, verifier, progress)} : checked;
+}
+
+/** @param {Proved} proved */
+const payloadOf = ({entry}) => JSON.parse(new TextDecoder().decode(entry.payload));
+
+/** @type {(what: string, value: unknown) => Map<string, unknown>} */
+function objectOf(what, value) {
+  if (!(value instanceof Map)) {
+    throw new Mismatch(what, shown(value), 'an object');
+  }
+  return value;
+}
+
+/** @type {(what: string, object: Map<string, unknown>, names: string[]) => void} */
+function requireOnly(what, object, names) {
+  const unknown = [...object.keys()].find(name => !names.includes(name));
+  if (unknown !== undefined) {
+    throw new Mismatch(what, `the member ${shown(unknown)}`, `only ${names.join(', ')}`);
+  }
+}
+
+/**
+ * Thousands of receipts share a few heads, whose signatures take most of the time.
+ * @type {(policy: Policy) => Verifier}
+ */
+function remembering(policy) {
+  /** @type {Map<string, Signers>} */
+  const known = new Map();
+  return {
+    /** @param {Head} head */
+    async verify(head) {
+      const note = JSON.stringify([head.text, head.signatures.map(({name, id, bytes}) => [name, id, hex(bytes)])]);
+      const signers = known.get(note) ?? (await policy.verify(head));
+      known.set(note, signers);
+      return signers;
+    },
+  };
+}
+
+/** @type {<T>(what: string, task: () => Promise<T>) => Promise<T>} names the part of the file in an error */
+const within = (what, task) => task().catch(failure => Promise.reject(failure instanceof Unsupported ? failure : new Error(`${what}: ${failure.message}`)));
+
+/** @type {(receipt: unknown, verifier: Verifier) => Promise<Proved>} */
+async function withBody(receipt, verifier) {
+  if (typeof receipt !== 'string') {
+    throw new Error(`got ${shown(receipt)}, want the text of a receipt`);
+  }
+  const proved = await verifyReceipt(receipt, verifier);
+  if (!proved.entry.payload) {
+    throw new Error('got a receipt without a body, want one with it');
+  }
+  return proved;
+}
+
+/** @type {(what: string, got: unknown, want: unknown) => void} */
+function requireSame(what, got, want) {
+  if (!isSame(got, want)) {
+    throw new Mismatch(what, shown(got), shown(want));
+  }
+}
+
+/** @type {(type: string, receipts: Map<string, unknown>, verifier: Verifier, opening?: SignedRecord) => Promise<SignedRecord>} */
+const recordOf = (type, receipts, verifier, opening) =>
+  within(`receipts.${type}`, async () => {
+    const proved = await withBody(receipts.get(type), verifier);
+    requireSame('writer', proved.entry.writer, STATEMENT_WRITER);
+    const json = objectOf('payload', parseJson('payload', proved.entry.payload ?? ''));
+    requireSame('type', json.get('type'), type);
+    requireSame('stream', proved.entry.stream, `_statements.${json.get('view')}`);
+    if (opening) {
+      requireSame('statement', json.get('statement'), `${opening.entry.origin}~${opening.entry.version}`);
+      TITLE.forEach(name => requireSame(name, json.get(name), opening.json.get(name)));
+    }
+    return {...proved, json};
+  });
+
+/** @type {(file: Map<string, unknown>, opening: Map<string, unknown>, line: Map<string, unknown>, final: boolean) => void} */
+function compareReadable(file, opening, line, final) {
+  /** @type {(name: string, readable: unknown, signed: unknown) => void} */
+  function compare(name, readable, signed) {
+    if (!isSame(readable, signed)) {
+      throw new Error(`The file gives ${shown(readable)} for ${name}, but the signed statement has ${shown(signed)}.`);
+    }
+  }
+  [...TITLE, 'start', 'end'].forEach(name => compare(name, file.get(name), opening.get(name)));
+  ['key', 'entries'].forEach(name => compare(name, file.get(name), line.get(name)));
+  const [readable, signed] = [file, line].map(one => objectOf('values', one.get('values')));
+  new Set([...signed.keys(), ...readable.keys()]).forEach(name => compare(`values.${name}`, readable.get(name), signed.get(name)));
+  const status = final ? 'final' : 'provisional';
+  if (file.get('status') !== status) {
+    throw new Error(`The file gives ${shown(file.get('status'))} for status, but ${final ? 'with' : 'without'} a seal the statement is ${shown(status)}.`);
+  }
+}
+
+/** @type {(receipts: unknown, checked: Checked, verifier: Verifier, progress: Progress) => Promise<Recount>} */
+async function recount(receipts, {opening, line}, verifier, progress) {
+  if (!Array.isArray(receipts)) {
+    throw new Mismatch('entryReceipts', shown(receipts), 'an array');
+  }
+  if (receipts.length > line.entries) {
+    throw new Mismatch('entryReceipts', `${receipts.length} entries`, `at most the ${line.entries} of the signed line`);
+  }
+  if (!isKnown(opening.definition)) {
+    throw new Unsupported('The statement’s definition is from a later release than this page, which cannot add its entries up.');
+  }
+  const measures = measuresOf(opening.definition);
+  const read = readerOf(opening.definition);
+  const [start, end] = [opening.start, opening.end].map(bound => parseEventTime('period', bound) ?? 0n);
+  const sums = new Sums(measures);
+  const seen = new Map();
+  let undated = 0;
+  for (const [i, receipt] of receipts.entries()) {
+    await within(`entryReceipts[${i}]`, async () => {
+      const {entry} = await withBody(receipt, verifier);
+      const reading = read(entry);
+      requireSame('key', reading.key, line.key);
+      if (reading.time === undefined) {
+        undated++;
+      } else if (reading.time < start || reading.time >= end) {
+        throw new Mismatch('time', new Date(Number(reading.time / 1000n)).toJSON(), `one in the period ${opening.period}`);
+      }
+      requireNew(entry, i, seen);
+      sums.add(entry, reading);
+    });
+    await progress(i + 1, receipts.length);
+  }
+
+  const named = (/** @type {string} */ kind) => measures.filter(one => one.kind === kind).map(one => one.name);
+  // A supplement counts only the values that no earlier statement has.
+  const uncheckedUnique = opening.number > 1 ? named('unique') : [];
+  const uncheckedLatest = undated > 0 ? named('latest') : [];
+  const absent = line.entries - receipts.length;
+  measures.forEach(({name}, i) => {
+    if (absent === 0 && ![...uncheckedUnique, ...uncheckedLatest].includes(name) && sums.text(i) !== line.values[name]) {
+      throw new Error(`The entries give ${shown(sums.text(i))} for values.${name}, but the signed statement has ${shown(line.values[name])}.`);
+    }
+  });
+  return {absent, undated, uncheckedLatest, uncheckedUnique};
+}
+
+/** @type {(entry: ProvedEntry, index: number, seen: Map<string, number>) => void} */
+function requireNew({origin, sequence, stream, id, source, sourceSequence}, index, seen) {
+  const marks = {
+    entry: `${origin}/${sequence}`,
+    identity: (id ?? source) !== undefined && JSON.stringify([stream, id, source, String(sourceSequence)]),
+  };
+  for (const [what, mark] of Object.entries(marks)) {
+    if (mark) {
+      if (seen.has(mark)) {
+        throw new Error(`got the same ${what} as in entryReceipts[${seen.get(mark)}], want each once`);
+      }
+      seen.set(mark, index);
+    }
+  }
+}

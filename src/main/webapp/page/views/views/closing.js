@@ -1,0 +1,69 @@
+/** Closing a period on request. */
+
+import {Refusal, call, path} from '../../client.js';
+import {el} from '../../dom.js';
+import {count} from '../../text.js';
+import {button} from '../../ui.js';
+import {nodeList, titleOf} from './marks.js';
+
+/** @import {View} from '../../view.js' */
+/** @import {Statement} from './marks.js' */
+/** @import {Period} from './periods.js' */
+
+/** The node responds with 202 well before this. */
+const TIMEOUT = 120_000;
+
+/** @type {(tab: View, view: string, period: Period, closed: () => void) => HTMLElement} */
+export function closeButton(tab, view, {period, state, unbilled}, closed) {
+  const isSupplement = state === 'closed';
+  const where = path('views', view, 'periods', period, 'statements');
+
+  function open() {
+    const text = `This puts the ${count(unbilled, 'unbilled entry', 'unbilled entries')} of ${period} into a signed ${isSupplement ? 'supplement' : 'statement'}, which never changes.`;
+    const content = [el('p', {}, text), !isSupplement && el('p', {}, 'Later entries go into a supplement. Once a view has a statement, only its grace can be edited.')];
+    tab.dialog({title: `Close ${period}`, verb: 'Close period', content}, async () => {
+      const message = await close(tab, where).catch(async failure => {
+        await tab.confirm('Force closing', consequences(failure));
+        return close(tab, `${where}?force=true`);
+      });
+      closed();
+      return message;
+    });
+  }
+
+  return button(isSupplement ? 'Add supplement' : 'Close', open);
+}
+
+/**
+ * What forcing means after this refusal. Fails if forcing would not help.
+ * @param {unknown} failure
+ */
+function consequences(failure) {
+  const {type, detail, missing = []} = failure instanceof Refusal ? failure.problem : /** @type {Record<string, any>} */ ({});
+  const isOpen = type === 'urn:parley:problem:period-open';
+  if (!isOpen && type !== 'urn:parley:problem:period-waiting') {
+    throw failure;
+  }
+  return [
+    detail,
+    isOpen
+      ? 'If you force it, the statement has only the entries so far. Those of the rest of the period go into a supplement.'
+      : `If you force it, entries that this node has not received from ${nodeList(missing)} go into a supplement. The statement stays provisional until those nodes are back or removed, and a rival may supersede it.`,
+    'The statement is marked as forced for good.',
+  ].map(text => el('p', {}, text));
+}
+
+/** @type {(tab: View, where: string) => Promise<string>} */
+async function close(tab, where) {
+  for (let waited = false; ; waited = true) {
+    const response = await call('POST', where, {signal: tab.signal, timeout: TIMEOUT});
+    if (response.status !== 202) {
+      /** @type {Statement} */
+      const statement = await response.json();
+      const outcome = `${titleOf(statement)} of ${statement.period} is ${statement.status}.`;
+      // A closing that ended between two requests leaves nothing new for the second.
+      return response.status === 201 || waited ? outcome : `Nothing is new. ${outcome}`;
+    }
+    await new Promise(resolve => setTimeout(resolve, 1000 * (Number(response.headers.get('Retry-After')) || 1)));
+  }
+}

@@ -1,0 +1,60 @@
+/** How the page names a statement, and says what to know before relying on it. */
+
+import {el} from '../../dom.js';
+import {count} from '../../text.js';
+import {badge, keyed, notice} from '../../ui.js';
+import {addressOf} from './query.js';
+
+/** @import {Tone} from '../../ui.js' */
+
+/**
+ * @typedef {object} Statement
+ * @property {string} view
+ * @property {string} period
+ * @property {number} number
+ * @property {string} status
+ * @property {string} id
+ * @property {string} start
+ * @property {string} end
+ * @property {string} closed
+ * @property {string} node
+ * @property {string} [by]
+ * @property {boolean} forced
+ * @property {string[]} missing
+ * @property {boolean} partial
+ * @property {number} entries
+ * @property {number} keys
+ * @property {number} rejected
+ * @property {Record<string, string | null>} values
+ */
+
+/** @typedef {{label: string, tone: Tone, text: string}} Mark */
+
+/** @param {{number: number}} statement */
+export const titleOf = ({number}) => `${number > 1 ? 'Supplement' : 'Statement'} ${number}`;
+
+/** @type {(statement: Statement, more?: Record<string, string>) => string} */
+export const statementAddress = ({view, period, number}, more) => addressOf({view, show: 'statement', period, number: String(number), ...more});
+
+/** @param {string[]} nodes */
+export const nodeList = nodes => nodes.map(name => (name === '*' ? 'nodes that have never connected' : name)).join(', ');
+
+/** @type {(statement: Statement, erased?: number) => Mark[]} */
+export function marksOf({status, forced, missing, partial}, erased = 0) {
+  const without = missing.length > 0 ? `It was closed without waiting for ${nodeList(missing)}.` : 'It was closed without waiting for the period’s end or for other nodes.';
+  /** @type {(Mark | false)[]} */
+  const marks = [
+    status === 'provisional' && {label: 'Provisional', tone: 'warning', text: 'Not all nodes have confirmed it. If another node has closed this period too, its statement may supersede this one.'},
+    status === 'superseded' && {label: 'Superseded', tone: 'bad', text: 'Another statement has taken its place. Do not bill this one.'},
+    forced && {label: 'Forced', tone: 'warning', text: `${without} Entries that arrive later go into a supplement.`},
+    partial && {label: 'Partial', tone: 'warning', text: 'Entries may have expired before it was made. They are not in its figures.'},
+    erased > 0 && {label: 'Lines erased', tone: 'warning', text: `It lacks ${count(erased, 'erased or expired line')}. The totals of all keys still include those figures.`},
+  ];
+  return marks.filter(mark => mark !== false);
+}
+
+/** @type {(statement: Statement, marks: Mark[]) => unknown[]} */
+export const badges = ({status}, marks) => [status === 'final' && badge('good', 'Final'), marks.map(({tone, label, text}) => badge(tone, label, text))];
+
+/** @param {Mark[]} marks */
+export const explained = marks => marks.map(({tone, label, text}) => keyed(`/${label}`, notice(tone, el('strong', {}, label), el('p', {}, text))));

@@ -1,0 +1,82 @@
+/** A view's periods with their statements, and what is still unbilled in one. */
+
+import {el} from '../../dom.js';
+import {table} from '../../table.js';
+import {capitalised, number} from '../../text.js';
+import {badge, hint, panel} from '../../ui.js';
+import {closeButton} from './closing.js';
+import {csvTools} from './csv.js';
+import {lineColumns} from './lines.js';
+import {badges, marksOf, nodeList, statementAddress, titleOf} from './marks.js';
+import {addressOf, listOf} from './query.js';
+import {Results} from './results.js';
+import {readable, wallTime} from './times.js';
+
+/** @import {Column} from '../../table.js' */
+/** @import {Tone} from '../../ui.js' */
+/** @import {Context, Section} from './detail.js' */
+/** @import {Line} from './lines.js' */
+/** @import {Statement} from './marks.js' */
+/** @typedef {{period: string, state: string, billed: number, unbilled: number, rejected: number, due?: string, overdue: boolean, missing: string[], statements: Statement[]}} Period */
+
+/** @type {Record<string, Tone>} */
+const TONES = {open: 'info', waiting: 'warning', closed: 'good'};
+
+/** @type {(context: Context) => Section} */
+export function periods({tab, query, definition, isReady, draw}) {
+  /** @type {Results<Period>} */
+  const results = new Results(tab, query, {pageSize: 50, isReady, draw});
+  const view = query.get('view') ?? '';
+  const zone = definition.zone ?? 'UTC';
+
+  /** @type {(entries: number, where: Record<string, string>) => unknown} */
+  const linked = (entries, where) => (entries > 0 ? el('a', {href: addressOf({view, ...where})}, number(entries)) : '0');
+
+  /** @type {Column<Period>[]} */
+  const columns = [
+    ['Period', one => el('strong', {}, one.period)],
+    ['State', stateOf, 'text'],
+    ['Statements', one => (one.statements.length > 0 ? one.statements.map(statementLink) : '–'), 'fill'],
+    ['Billed', one => number(one.billed), 'number'],
+    ['Unbilled', one => linked(one.unbilled, {show: 'unbilled', period: one.period}), 'number'],
+    ['Rejected', one => linked(one.rejected, {show: 'rejected'}), 'number'],
+    ['Due', ({due}) => (due ? el('time', {datetime: due, title: due}, readable(wallTime(due, zone)).slice(0, 16)) : '–')],
+  ];
+  if (tab.user.may('parley-admin')) {
+    columns.push(['Actions', one => (one.state !== 'closed' || one.unbilled > 0) && closeButton(tab, view, one, () => results.refresh()), 'actions']);
+  }
+
+  const closes = definition.grace ? `by itself after a grace of ${definition.grace}` : 'only on request';
+  return {
+    render: () =>
+      panel(
+        {title: 'Periods', description: `Each ${definition.period} closes ${closes}. Times are in ${zone}.`},
+        results.content(table(results.items, {label: 'Periods and their statements', key: one => one.period, stacked: true, columns}), 'No periods yet', 'A period appears with its first entry.'),
+      ),
+    poll: () => results.poll(),
+  };
+}
+
+/** @param {Period} period */
+const stateOf = ({state, overdue, missing}) => [
+  el('div', {class: 'marks'}, badge(TONES[state] ?? 'neutral', capitalised(state)), overdue && badge('bad', 'Overdue')),
+  missing.length > 0 && hint(`Waits for ${nodeList(missing)}`),
+];
+
+/** @param {Statement} statement */
+const statementLink = statement => el('div', {class: 'marks'}, el('a', {href: statementAddress(statement)}, titleOf(statement)), badges(statement, marksOf(statement)));
+
+/** @type {(context: Context) => Section} */
+export function unbilled({tab, query, definition, isReady, draw}) {
+  /** @type {Results<Line>} */
+  const results = new Results(tab, query, {pageSize: 500, isReady, draw});
+  const columns = lineColumns(definition, listOf(query, 'by'));
+  return {
+    render: () =>
+      panel(
+        {title: `Unbilled in ${query.get('period')}`, description: 'What the period’s next statement would hold. These figures can still change.', tools: csvTools(tab, query, isReady())},
+        results.content(table(results.items, {label: 'Unbilled totals', columns}), 'Nothing is unbilled', 'Every counted entry of this period is in a statement.'),
+      ),
+    poll: () => results.poll(),
+  };
+}

@@ -1,0 +1,190 @@
+/** One statement as a page of its own, for all keys or for one. */
+
+import {Refusal, call, get} from '../../client.js';
+import {el} from '../../dom.js';
+import {save} from '../../payload.js';
+import {table} from '../../table.js';
+import {count, number} from '../../text.js';
+import {button, checkbox, empty, facts, field, footer, heading, hint, input, keyed, notice, panel, submit} from '../../ui.js';
+import {csvTools} from './csv.js';
+import {figureColumns, lineColumns} from './lines.js';
+import {badges, explained, marksOf, statementAddress, titleOf} from './marks.js';
+import {addressOf, listOf, parametersOf, routeOf} from './query.js';
+import {readable, wallTime} from './times.js';
+
+/** @import {View} from '../../view.js' */
+/** @import {Definition} from './draft.js' */
+/** @import {Line} from './lines.js' */
+/** @import {Mark, Statement} from './marks.js' */
+/** @typedef {Statement & {definition: Definition, hash: string, items: Line[], erased: number, next?: string}} Whole */
+
+const POLL_MILLIS = 2000;
+const PAGE_SIZE = 10_000;
+const DOWNLOAD_TIMEOUT = 3_600_000;
+
+/** A printed table with more columns may break its numbers, or the paper's edge would cut them off. */
+const ROOMY_COLUMNS = 7;
+
+/**
+ * @param {View} tab
+ * @param {URLSearchParams} query
+ */
+export function statementPage(tab, query) {
+  const view = query.get('view') ?? '';
+  const key = query.get('key') || undefined;
+  const by = listOf(query, 'by').filter(name => name !== 'key');
+  const back = () => el('a', {href: addressOf({view, show: 'periods'}), class: 'screen-only'}, 'All periods');
+
+  /** @type {Whole | undefined} */
+  let whole;
+  let isInvalid = false;
+
+  /** @param {unknown[]} content */
+  const showInstead = (...content) => tab.show(heading(`${view}: ${query.get('period')}`, 'Statement', back()), content);
+
+  /** @type {(limit: number, after?: string) => Promise<Whole>} */
+  const read = (limit, after) =>
+    get(`${routeOf(query)}?${new URLSearchParams([...parametersOf(query), ['limit', String(limit)], ...(after ? [['after', after]] : [])])}`, {signal: tab.signal});
+
+  /** Nothing is shown before the last page, so that nobody prints a part. */
+  async function readAll() {
+    const all = await read(PAGE_SIZE);
+    while (all.next) {
+      showInstead(empty('Loading…', `${count(all.items.length, 'line')} so far`));
+      const page = await read(PAGE_SIZE, all.next);
+      if (page.id !== all.id) {
+        throw new Error('Another statement has superseded this one.');
+      }
+      Object.assign(all, {items: all.items.concat(page.items), erased: all.erased + page.erased, next: page.next});
+    }
+    return all;
+  }
+
+  async function poll() {
+    if (isInvalid || whole?.status === 'final') {
+      return;
+    }
+    try {
+      const now = whole && (await read(1));
+      if (!now || now.id !== whole?.id || now.status !== whole.status) {
+        whole = undefined;
+        showInstead(empty('Loading…'));
+        whole = await readAll();
+        draw(whole);
+      }
+    } catch (failure) {
+      // An unknown or forbidden statement is no outage, so it gets no banner.
+      if (!(failure instanceof Refusal && [400, 403, 404].includes(failure.status))) {
+        throw failure;
+      }
+      whole = undefined;
+      isInvalid = failure.status === 400;
+      const unsplit = by.length > 0 && el('p', {}, el('a', {href: addressOf(new URLSearchParams([...query].filter(([name]) => name !== 'by')))}, 'Show it without the split'));
+      showInstead(notice('bad', failure.message, unsplit));
+    }
+  }
+
+  /** @param {Whole} statement */
+  function draw(statement) {
+    // The number of erased lines is about other keys.
+    const marks = marksOf(statement, key ? 0 : statement.erased);
+    const title = `${view}: ${statement.period}, ${titleOf(statement).toLowerCase()}`;
+    const print = button('Print', () => window.print(), {class: 'primary'});
+    tab.show(
+      el(
+        'div',
+        {class: 'stack statement', 'data-key': '/statement'},
+        heading(title, key ? `For the key ${key}` : 'For all keys', badges(statement, marks), back(), print),
+        explained(marks),
+        selection(statement),
+        panel({title: 'Details'}, el('div', {class: 'form'}, details(statement, !key))),
+        !key && panel({title: 'Totals of all keys'}, fitted(table([statement], {label: 'Totals', columns: figureColumns(statement.definition)}))),
+        lines(statement, title, marks),
+      ),
+    );
+  }
+
+  /** @param {Whole} statement */
+  function selection(statement) {
+    /** @param {Event} event */
+    function onsubmit(event) {
+      event.preventDefault();
+      const form = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
+      const chosen = [['key', String(form.get('key'))], ['by', form.getAll('by').join(',')]];
+      location.hash = statementAddress(statement, Object.fromEntries(chosen.filter(([, value]) => value)));
+    }
+    const boxes = ['stream', ...Object.keys(statement.definition.fields ?? {})].map(name => checkbox(name, {name: 'by', value: name, checked: by.includes(name)}));
+    return el(
+      'form',
+      {class: 'panel form selection screen-only', 'data-key': '/selection', onsubmit},
+      el(
+        'div',
+        {class: 'choices'},
+        field('Key', input('key', {required: false, value: key, placeholder: 'All keys', autocapitalize: 'off', spellcheck: 'false'})),
+        el('fieldset', {}, el('legend', {}, 'Split by'), el('div', {}, boxes)),
+        el('div', {class: 'end'}, submit('Show')),
+      ),
+    );
+  }
+
+  /** @type {(statement: Whole, title: string, marks: Mark[]) => HTMLElement} */
+  function lines(statement, title, marks) {
+    const {definition, items} = statement;
+    const link = (/** @type {string} */ one) => el('a', {href: statementAddress(statement, {key: one})}, one);
+    const columns = lineColumns(definition, by, key ? undefined : link);
+    const rows = fitted(table(items, {label: 'Lines by key', columns}));
+    // It is repeated with the header, so that each printed sheet says what it belongs to.
+    const running = [title, ...marks.map(mark => mark.label)].join(' · ');
+    rows.querySelector('thead')?.prepend(el('tr', {class: 'print-only'}, el('td', {colspan: columns.length}, running)));
+
+    const files = key && items.length > 0 && [fileButton('Download file', statement, key, false), fileButton('Download file with entries', statement, key, true)];
+    const none = key ? empty('No line for this key', 'The statement has no entry with this key, or its line was erased.') : empty('No lines');
+    const hasUnique = Object.values(definition.values ?? {}).some(how => how.unique !== undefined);
+    const unique = by.length > 0 ? 'Unique values are not counted in a split line.' : statement.number > 1 && 'Unique counts only values that no earlier statement of the period has.';
+    return panel(
+      {title: 'Lines', tools: el('div', {class: 'toolbar screen-only'}, files, csvTools(tab, query, true))},
+      items.length > 0 ? rows : none,
+      hasUnique && unique && footer(hint(unique)),
+    );
+  }
+
+  /** @type {(label: string, statement: Statement, key: string, entries: boolean) => HTMLElement} */
+  function fileButton(label, statement, key, entries) {
+    async function download() {
+      const parameters = new URLSearchParams({key, ...(entries && {entries: 'true'})});
+      const response = await call('GET', `${routeOf(query)}/receipt?${parameters}`, {timeout: DOWNLOAD_TIMEOUT});
+      // The status is sent before the entries, and a proxy may hide a later failure.
+      const file = await response.blob().catch(() => undefined);
+      if (!file || !(entries ? /\]\s*\}\s*$/ : /\}\s*\}\s*$/).test(await file.slice(-32).text())) {
+        throw new Error('The download broke off, so no file was saved. Try again.');
+      }
+      const name = `${view}-${statement.period}-${statement.number}.statement.json`;
+      save(file, name);
+      return `Downloaded ${name}.`;
+    }
+    return keyed(label, button(label, tab.action(download), {title: 'With receipts, which its receiver can verify'}));
+  }
+
+  showInstead(empty('Loading…'));
+  tab.every(POLL_MILLIS, poll);
+}
+
+/** @param {HTMLElement} rows a table */
+function fitted(rows) {
+  rows.classList.toggle('dense', rows.querySelectorAll('th').length > ROOMY_COLUMNS);
+  return rows;
+}
+
+/** @type {(statement: Whole, allKeys: boolean) => HTMLElement} */
+function details({definition, start, end, closed, node, by, id, keys, rejected, hash}, allKeys) {
+  const zone = definition.zone ?? 'UTC';
+  const time = (/** @type {string} */ at) => readable(wallTime(at, zone));
+  return facts({
+    From: time(start),
+    'Until, exclusive': time(end),
+    'Time zone': zone,
+    Closed: `${time(closed)} at ${node}`,
+    ID: el('code', {}, id),
+    ...(allKeys && {'Closed by': by ?? 'The schedule', Keys: number(keys), 'Rejected entries': number(rejected), 'Hash of the lines': el('code', {}, hash)}),
+  });
+}
