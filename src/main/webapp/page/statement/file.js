@@ -15,7 +15,7 @@ import {parseEventTime} from './time.js';
 /** @typedef {Proved & {json: Map<string, unknown>}} SignedRecord */
 /** @typedef {{view: string, period: string, number: number, start: string, end: string, definition: Definition}} Opening */
 /** @typedef {{key: string | null, entries: number, values: Record<string, string | null>}} Line */
-/** @typedef {(done: number, all: number) => unknown} Progress is awaited after each entry, and may fail to end the check */
+/** @typedef {(done: number, all: number) => Promise<void>} Progress is awaited after each entry, and may fail to end the check */
 
 /**
  * What was found out about the file's entries. They were added up only if none is absent.

@@ -1,0 +1,81 @@
+package io.parley.it.page;
+
+import static io.parley.it.page.WebPage.keyed;
+import static io.parley.it.support.Eventually.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.parley.it.Tier;
+import io.parley.it.api.ApiTest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Closes a month on the page of a running node. {@link StatementFileTest} has the bad files. */
+@NullMarked
+@Tag(Tier.DEFAULT)
+class PageStatementsIT extends ApiTest {
+  private static final String MONTH = keyed("2020-01");
+  private static final String LINE_ROWS = keyed("Lines") + " tbody";
+
+  @RegisterExtension final WebPage page = new WebPage();
+
+  private final String name = "billed-" + System.nanoTime();
+
+  @AfterEach
+  void deleteTheView() {
+    api.call("DELETE", "/views/" + name, null);
+  }
+
+  @Test
+  void aMonthIsClosedAndACustomersFileVerifies(@TempDir Path downloads) {
+    String calls =
+        """
+        {"at":"2020-01-05T10:00:00Z","user":"acme","tokens":9007199254740993.25}
+        {"at":"2020-01-06T10:00:00Z","user":"acme","tokens":"0.25"}
+        {"at":"2020-01-07T10:00:00Z","user":"bolt","tokens":7}
+        """;
+    api.post("/streams/" + name + "/entries", LINES, calls).is(201);
+    String definition =
+        """
+        {"streams":["%s"],"time":"/at","key":"/user","period":"month",
+         "values":{"tokens":{"sum":"/tokens"}}}
+        """
+            .formatted(name);
+    api.call("PUT", "/views/" + name, bytes(definition), "Content-Type", JSON).is(201);
+
+    page.logIn(server);
+    page.browser().get(server.url() + "/parley/#views?view=" + name + "&show=periods");
+    page.see(MONTH, "Waiting");
+    page.press(MONTH, "Close");
+    page.press("Close period");
+    page.seeMatch(MONTH, ".*Closed.*Statement 1\\s+Final.*");
+    page.click(MONTH + " .marks a");
+    page.seeMatch(LINE_ROWS, "acme\\s+2\\s+9007199254740993.50\\s+bolt\\s+1\\s+7\\s*");
+    page.click(LINE_ROWS + " a");
+    page.seeMatch(LINE_ROWS, "acme\\s+2\\s+9007199254740993.50\\s*");
+    assertFalse(page.text("main").contains("9007199254741000.50"));
+
+    page.browser()
+        .executeCdpCommand(
+            "Page.setDownloadBehavior",
+            Map.of("behavior", "allow", "downloadPath", downloads.toString()));
+    page.press("Download file with entries");
+    Path file = downloads.resolve(name + "-2020-01-1.statement.json");
+    eventually("the file", () -> Files.exists(file) && file.toFile().length() > 0, saved -> saved);
+
+    page.press("Log out");
+    page.press("Verify a file");
+    page.press("Trusted keys");
+    page.find("[name=trust]").sendKeys(new String(api.get("/tlog/policy").is(200).body(), UTF_8));
+    page.press("Save");
+    page.find("[type=file]").sendKeys(file.toString());
+    page.see(".receipt", "Adding up its 2 entries again gives the same totals.");
+  }
+}
