@@ -58,8 +58,9 @@ export function parametersOf(query) {
   const section = sectionOf(query);
   if (isBilling(query)) {
     const by = section === 'periods' ? [] : listOf(query, 'by').filter(name => name !== 'key');
-    const key = section === 'statement' && query.get('key');
-    return [...(key ? [['key', key]] : []), ...(by.length > 0 ? [['by', ['key', ...by].join(',')]] : [])];
+    // An empty key is sent too, so that a customer's faulty link gets an error and not all keys.
+    const key = section === 'statement' ? query.get('key') : null;
+    return [...(key === null ? [] : [['key', key]]), ...(by.length > 0 ? [['by', ['key', ...by].join(',')]] : [])];
   }
   const parameters = [...query].filter(([name]) => (section === 'rejected' ? name === 'stream' : isSelection(name)));
   if (section === 'totals') {

@@ -51,10 +51,10 @@ export function statementPage(tab, query) {
     const all = await read(PAGE_SIZE);
     while (all.next) {
       showInstead(empty('Loading…', `${count(all.items.length, 'line')} so far`));
-      const page = await read(PAGE_SIZE, all.next);
-      if (page.id !== all.id) {
-        throw new Error('Another statement has superseded this one.');
-      }
+      // The node refuses the cursor of a statement that a rival has replaced. The next poll then starts again.
+      const page = await read(PAGE_SIZE, all.next).catch(async failure => {
+        throw (await read(1)).id === all.id ? failure : new Error('Another statement has superseded this one.');
+      });
       Object.assign(all, {items: all.items.concat(page.items), erased: all.erased + page.erased, next: page.next});
     }
     return all;
