@@ -37,6 +37,8 @@
     <slf4j.version>1.7.36</slf4j.version>
     <picocli.version>4.7.7</picocli.version>
     <gson.version>2.13.2</gson.version>
+    <json-api.version>2.1.3</json-api.version>
+    <parsson.version>1.1.7</parsson.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.21.0</commons-io.version>
     <commons-codec.version>1.21.0</commons-codec.version>
@@ -305,6 +307,19 @@
       <version>${gson.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- JSON-P without a server, for the command line and the tests. -->
+    <dependency>
+      <groupId>jakarta.json</groupId>
+      <artifactId>jakarta.json-api</artifactId>
+      <version>${json-api.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.parsson</groupId>
+      <artifactId>parsson</artifactId>
+      <version>${parsson.version}</version>
+      <scope>provided</scope>
+    </dependency>
 
     <!-- What the tests need. -->
     <dependency>
@@ -370,12 +385,6 @@
       <groupId>com.zaxxer</groupId>
       <artifactId>HikariCP</artifactId>
       <version>5.1.0</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.eclipse.parsson</groupId>
-      <artifactId>parsson</artifactId>
-      <version>1.1.7</version>
       <scope>test</scope>
     </dependency>
     <!-- Hibernate asks for it outside a server, because the JSON-B API is on the class path. -->
@@ -1196,10 +1205,15 @@
                   <filterchain><expandproperties/></filterchain>
                 </copy>
                 <jar destfile="${project.build.directory}/parley-cli.jar" update="false">
-                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/archive/**,io/parley/cli/**,io/parley/text/**,io/parley/verify/**"/>
+                  <fileset dir="${project.build.outputDirectory}" includes="io/parley/archive/**,io/parley/cli/**,io/parley/statement/**,io/parley/text/**,io/parley/verify/**,io/parley/view/**"/>
                   <zipfileset src="${project.build.directory}/parley-core.jar" includes="io/**"/>
                   <zipfileset src="${info.picocli:picocli:jar}" includes="picocli/**"/>
                   <zipfileset src="${com.google.code.gson:gson:jar}" includes="com/**,META-INF/maven/**"/>
+                  <zipfileset src="${jakarta.json:jakarta.json-api:jar}" includes="jakarta/**,META-INF/maven/**"/>
+                  <zipfileset src="${jakarta.json:jakarta.json-api:jar}" includes="META-INF/NOTICE.md" fullpath="META-INF/json-p/NOTICE-api.md"/>
+                  <zipfileset src="${org.eclipse.parsson:parsson:jar}" includes="org/**,META-INF/maven/**,META-INF/services/*"/>
+                  <zipfileset src="${org.eclipse.parsson:parsson:jar}" includes="META-INF/NOTICE.md" fullpath="META-INF/json-p/NOTICE-parsson.md"/>
+                  <zipfileset src="${org.eclipse.parsson:parsson:jar}" includes="META-INF/LICENSE.md" fullpath="META-INF/json-p/LICENSE.md"/>
                   <zipfileset src="${org.apache.commons:commons-csv:jar}" includes="org/**,META-INF/maven/**"/>
                   <zipfileset src="${commons-io:commons-io:jar}" includes="org/**,META-INF/maven/**"/>
                   <zipfileset src="${commons-codec:commons-codec:jar}" includes="org/**,META-INF/maven/**"/>

@@ -2,6 +2,7 @@ package io.parley.cli;
 
 import io.parley.archive.ArchiveException;
 import io.parley.archive.ObjectStore;
+import io.parley.archive.format.BodyObject;
 import io.parley.archive.format.Layout;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
@@ -12,6 +13,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
@@ -61,6 +64,15 @@ record ArchiveSource(ObjectStore objects) {
       throw new VerificationException(key + " is damaged: want a number of entries");
     }
     return text.map(Long::valueOf);
+  }
+
+  /** The items of a {@link BodyObject} by their sequence; none if there is no such object. */
+  SortedMap<Long, BodyObject.Item> bodies(String key) {
+    try {
+      return get(key).map(BodyObject::decode).orElseGet(TreeMap::new);
+    } catch (IllegalArgumentException e) {
+      throw new VerificationException(key + " is damaged: " + e.getMessage());
+    }
   }
 
   Optional<byte[]> get(String key) {

@@ -17,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -76,7 +75,8 @@ final class BodyAudit implements EntryWalk.Visitor {
                   leaves.size() < Tile.WIDTH
                       ? headers.get(0).sequence() + leaves.size()
                       : Long.MAX_VALUE;
-              items(key)
+              archive
+                  .bodies(key)
                   .headMap(end)
                   .forEach(
                       (sequence, item) ->
@@ -85,7 +85,7 @@ final class BodyAudit implements EntryWalk.Visitor {
     return () -> headers.forEach(header -> count(header, stored.get(header.sequence())));
   }
 
-  private static Entry header(byte[] leaf) {
+  static Entry header(byte[] leaf) {
     try {
       return Entry.decode(leaf);
     } catch (IllegalArgumentException e) {
@@ -102,14 +102,6 @@ final class BodyAudit implements EntryWalk.Visitor {
   private Optional<String> firstObject(Entry ofStream) {
     String prefix = Layout.bodies(ofStream.origin(), ofStream.stream());
     return archive.first(prefix, prefix + "0");
-  }
-
-  private SortedMap<Long, BodyObject.Item> items(String key) {
-    try {
-      return archive.get(key).map(BodyObject::decode).orElseGet(TreeMap::new);
-    } catch (IllegalArgumentException e) {
-      throw new VerificationException(key + " is damaged: " + e.getMessage());
-    }
   }
 
   /** Returns the entry without its body, which would fill the heap. */
@@ -156,7 +148,7 @@ final class BodyAudit implements EntryWalk.Visitor {
         && lasts(
             () ->
                 firstObject(entry)
-                    .filter(key -> !items(key).headMap(firstSequence).isEmpty())
+                    .filter(key -> !archive.bodies(key).headMap(firstSequence).isEmpty())
                     .isPresent())) {
       hole(
           "stream %s has bodies before entry %s, but their headers are missing"
@@ -186,7 +178,7 @@ final class BodyAudit implements EntryWalk.Visitor {
   }
 
   private boolean isStored(Entry entry) {
-    return items(Layout.body(entry)).containsKey(entry.sequence());
+    return archive.bodies(Layout.body(entry)).containsKey(entry.sequence());
   }
 
   /** Nodes upload and delete several objects at once, so a hole may be about to close. */

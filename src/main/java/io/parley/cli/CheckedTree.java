@@ -84,7 +84,7 @@ final class CheckedTree implements TileSource {
   }
 
   /** The root of the first {@code size} entries. */
-  private Hash rootAt(long size) {
+  Hash rootAt(long size) {
     if (size == 0) {
       return MerkleTree.emptyRoot();
     }

@@ -40,9 +40,10 @@ final class EntryWalk {
   private record Checked(long end, Runnable rest) {}
 
   private final LogSource source;
-  private final TreeHead head;
+  private final String name;
   private final CheckedTree tree;
   private final long from;
+  private final long to;
   private final Visitor visitor;
 
   /** The starts of the ranges that were cut, by their ends. */
@@ -52,22 +53,28 @@ final class EntryWalk {
 
   /** For the entries from index {@code from} on. */
   EntryWalk(LogSource source, TreeHead head, CheckedTree tree, long from, Visitor visitor) {
+    this(source, head.name(), tree, from, head.size(), visitor);
+  }
+
+  /** Stops after the bundle that has the entry before index {@code to}. */
+  EntryWalk(LogSource source, String name, CheckedTree tree, long from, long to, Visitor visitor) {
     this.source = source;
-    this.head = head;
+    this.name = name;
     this.tree = tree;
     this.from = from;
+    this.to = to;
     this.visitor = visitor;
     this.done = from;
   }
 
   /** Skips what is cut, also meanwhile, and reports the first fault in the log's order. */
   void check(ProgressBar progress) {
-    while (done < head.size()) {
+    while (done < to) {
       try {
         checkRest(progress);
       } catch (GoneException gone) {
         source.requireCut(gone, done);
-        long first = source.firstAfter(done, head.size());
+        long first = source.firstAfter(done, to);
         cut.put(first, Objects.requireNonNullElse(cut.remove(done), done));
         done = first;
       }
@@ -98,9 +105,9 @@ final class EntryWalk {
     ExecutorService threads = Executors.newFixedThreadPool(THREADS);
     Deque<CompletableFuture<Checked>> running = new ArrayDeque<>();
     try {
-      for (long next = done; done < head.size(); ) {
+      for (long next = done; done < to; ) {
         boolean failed = !running.isEmpty() && running.getLast().isCompletedExceptionally();
-        if (next < head.size() && running.size() < QUEUED && !failed) {
+        if (next < to && running.size() < QUEUED && !failed) {
           Tile tile = tree.tile(0, next / Tile.WIDTH);
           next = tile.index() * Tile.WIDTH + tile.width();
           running.add(start(tile, next, threads));
@@ -125,7 +132,7 @@ final class EntryWalk {
           () -> {
             List<Hash> signed = hashes.get();
             List<byte[]> leaves = source.entries(tile);
-            checkBundle(head.name(), tile, signed, leaves);
+            checkBundle(name, tile, signed, leaves);
             return new Checked(end, visitor.visit(leaves));
           },
           threads);

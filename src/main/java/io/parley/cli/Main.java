@@ -14,7 +14,10 @@ import io.parley.cli.support.Exit;
 import io.parley.cli.support.Terminal;
 import io.parley.cli.transfer.ExportCommand;
 import io.parley.cli.transfer.ImportCommand;
+import io.parley.cli.view.CloseCommand;
+import io.parley.cli.view.PeriodsCommand;
 import io.parley.cli.view.SearchCommand;
+import io.parley.cli.view.StatementCommand;
 import io.parley.cli.view.TotalsCommand;
 import io.parley.cli.view.ViewsCommand;
 import io.parley.text.internal.DurationText;
@@ -51,6 +54,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
       ViewsCommand.class,
       TotalsCommand.class,
       SearchCommand.class,
+      PeriodsCommand.class,
+      CloseCommand.class,
+      StatementCommand.class,
       GroupsCommand.class,
       EraseCommand.class,
       ExportCommand.class,
@@ -61,6 +67,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       ReceiptCommand.class,
       VerifyCommand.class,
       AuditCommand.class,
+      RecomputeCommand.class,
       CommandLine.HelpCommand.class
     },
     scope = ScopeType.INHERIT,

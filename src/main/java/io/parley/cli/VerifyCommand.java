@@ -1,5 +1,7 @@
 package io.parley.cli;
 
+import io.parley.cli.statement.FileCheck;
+import io.parley.cli.statement.StatementFile;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Json;
@@ -10,6 +12,7 @@ import io.parley.tlog.ProvedEntry;
 import io.parley.tlog.Receipt;
 import io.parley.tlog.VerificationException;
 import io.parley.verify.Verify;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -29,18 +32,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Checks a receipt, or hands a checkpoint's proof to {@link Verify}. */
+/** Checks a receipt or a statement file, or hands a checkpoint's proof to {@link Verify}. */
 @Command(
     name = "verify",
     customSynopsis = {
-      "parley verify RECEIPT (--policy=FILE | --key=VKEY) [OPTIONS]",
+      "parley verify RECEIPT|STATEMENT (--policy=FILE | --key=VKEY) [OPTIONS]",
       "   or: parley verify PROOF --root=HEX (--state=FILE | --chunk=FILE) [--id=ID]"
     },
-    description = "Checks an entry's receipt or a checkpoint's proof, offline.")
+    description = "Checks a receipt, a statement file or a checkpoint's proof, offline.")
 final class VerifyCommand implements Callable<Integer> {
   @ParentCommand @Nullable Main main;
 
-  @Parameters(paramLabel = "FILE", description = "The receipt (.tlog-proof) or the proof (JSON).")
+  @Parameters(
+      paramLabel = "FILE",
+      description = "The receipt (.tlog-proof), the statement file or the proof (JSON).")
   Path file = Path.of("");
 
   @Mixin TrustOptions trust = new TrustOptions();
@@ -101,14 +106,29 @@ final class VerifyCommand implements Callable<Integer> {
     boolean receipt = trust.given() || expected != null || extract != null;
     if (receipt != arguments.isEmpty()) {
       throw CommandException.usage(
-          "give either the options of a receipt (--policy or --key) or those of a checkpoint's proof (--root, and --state or --chunk)");
+          "give either the options of a receipt or a statement (--policy or --key) or those of a checkpoint's proof (--root, and --state or --chunk)");
     }
     if (!receipt) {
       arguments.addAll(List.of("--proof", file.toString()));
       return Verify.run(arguments, terminal.out(), terminal.err());
     }
     Policy policy = trust.policy();
-    ProvedEntry entry = UserFiles.parse(file, text -> receipt(text).verify(policy));
+    try (BufferedInputStream in = new BufferedInputStream(UserFiles.open(file))) {
+      if (!StatementFile.isIn(in)) {
+        show(UserFiles.parse(file, in, text -> receipt(text).verify(policy)), terminal);
+      } else if (expected != null || extract != null) {
+        throw CommandException.usage(
+            "--payload and --extract need a receipt, not a statement file");
+      } else {
+        FileCheck.verify(file, in, policy).forEach(terminal::print);
+      }
+    } catch (IOException e) {
+      throw CommandException.file(file, e);
+    }
+    return Exit.OK.code;
+  }
+
+  private void show(ProvedEntry entry, Terminal terminal) {
     if (expected != null) {
       compare(payload(entry), expected);
     }
@@ -122,7 +142,6 @@ final class VerifyCommand implements Callable<Integer> {
       write(payload(entry), extract);
     }
     ReceiptSummary.of(entry).forEach(piped ? terminal::error : terminal::print);
-    return Exit.OK.code;
   }
 
   private static Receipt receipt(String text) {

@@ -85,7 +85,11 @@ public final class Receipt {
 
   /** Checks the signatures, the path and the body. */
   public ProvedEntry verify(Policy policy) {
-    Policy.Verified signed = policy.verify(note);
+    return verifyUnder(policy.verify(note));
+  }
+
+  /** The same for a {@link #note} that a policy has verified, which many receipts may share. */
+  public ProvedEntry verifyUnder(Policy.Verified signed) {
     TreeHead head = signed.head();
     ByteBuffer in = ByteBuffer.wrap(extra);
     byte[] bytes = Bundle.next("extra", in);

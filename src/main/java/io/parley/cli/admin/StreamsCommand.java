@@ -305,13 +305,15 @@ public final class StreamsCommand extends NodeCommand {
       facts.row("inherits", "no");
     }
     for (Fields hold : stream.objects("heldBy")) {
-      facts.row(
-          "held by",
-          (hold.text("kind") + " " + hold.text("name")).strip()
-              + ", since "
-              + Units.time(hold.text("since")));
+      facts.row("held by", holder(hold) + ", since " + Units.time(hold.text("since")));
     }
     return facts;
+  }
+
+  private static String holder(Fields hold) {
+    return hold.text("kind").equals("statement")
+        ? "the next statement of view %1$s (see parley periods %1$s)".formatted(hold.text("name"))
+        : (hold.text("kind") + " " + hold.text("name")).strip();
   }
 
   private static String totals(Fields part) {

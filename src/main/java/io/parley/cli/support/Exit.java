@@ -9,7 +9,7 @@ public enum Exit {
   REFUSED(6, "The node refused the request, or it was not confirmed"),
   UNAVAILABLE(3, "Unavailable: network, login, server or a missing tile"),
   UNLINKED(5, "With --strict: the link to an earlier head is pruned"),
-  BEHIND(4, "The source lacks entries or logs that an earlier audit saw"),
+  BEHIND(4, "The source lacks entries or logs that an earlier audit or the statement saw"),
   USAGE(2, "Wrong arguments, or a local file that cannot be used"),
   FAILED(1, "Verification failed"),
   BUG(70, "Internal error");
@@ -29,13 +29,25 @@ public enum Exit {
   /** Whether the help of this command lists the code. */
   public boolean appliesTo(String command) {
     return switch (this) {
-      case UNLINKED, BEHIND -> command.equals("audit");
-      case FAILED -> Set.of("verify", "audit", "export", "import").contains(command);
+      case UNLINKED -> command.equals("audit");
+      case BEHIND -> Set.of("audit", "recompute").contains(command);
+      case FAILED -> Set.of("verify", "audit", "recompute", "export", "import").contains(command);
       case REFUSED -> !Set.of("verify", "audit").contains(command);
       case NOT_READY ->
           Set.of(
-                  "status", "drain", "append", "audit", "erase", "views", "totals", "search",
-                  "receipt")
+                  "status",
+                  "drain",
+                  "append",
+                  "audit",
+                  "erase",
+                  "views",
+                  "totals",
+                  "search",
+                  "receipt",
+                  "periods",
+                  "close",
+                  "statement",
+                  "recompute")
               .contains(command);
       default -> true;
     };

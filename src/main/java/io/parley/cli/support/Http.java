@@ -28,6 +28,13 @@ public final class Http {
 
   private static final int MAX_PROBLEM_BYTES = 8192;
 
+  /** The login lacks a role or a right. */
+  public static final class ForbiddenException extends CommandException {
+    ForbiddenException(String message) {
+      super(Exit.UNAVAILABLE, message);
+    }
+  }
+
   private final @Nullable String authorization;
   private final @Nullable SSLSocketFactory tls;
   private final int timeoutMillis;
@@ -68,13 +75,15 @@ public final class Http {
         }
         Duration wanted = Duration.ofSeconds(connection.getHeaderFieldInt("Retry-After", 0));
         if (!TEMPORARY.contains(status) || !backoff.pause(wanted)) {
-          throw new CommandException(
-              Exit.UNAVAILABLE,
+          String message =
               url
                   + ": HTTP "
                   + status
                   + detail
-                  + hint(status, connection.getHeaderField("Location")));
+                  + hint(status, connection.getHeaderField("Location"));
+          throw status == 403
+              ? new ForbiddenException(message)
+              : new CommandException(Exit.UNAVAILABLE, message);
         }
       } catch (IOException e) {
         boolean brokenOff =

@@ -16,6 +16,11 @@ public final class OutputOptions {
   @Option(names = "--force", description = "Replace the file if it exists.")
   boolean force;
 
+  /** A file that another option names, and that {@code --force} replaces too. */
+  public OutputFile named(Path file) {
+    return new OutputFile(file, force);
+  }
+
   /** Empty for standard output. */
   public Optional<OutputFile> file() {
     return Optional.ofNullable(path)

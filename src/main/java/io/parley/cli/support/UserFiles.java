@@ -48,6 +48,15 @@ public final class UserFiles {
     }
   }
 
+  /** The same for a file that is already open. */
+  public static <T> T parse(Path file, InputStream in, Function<String, T> parser) {
+    try {
+      return parser.apply(text(bytes(in)));
+    } catch (IOException | IllegalArgumentException e) {
+      throw CommandException.file(file, e);
+    }
+  }
+
   /** The same for all of standard input. */
   public static <T> T parseInput(Terminal terminal, Function<String, T> parser) {
     try {

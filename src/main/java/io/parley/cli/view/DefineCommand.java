@@ -29,7 +29,8 @@ import picocli.CommandLine.Parameters;
     name = "define",
     description = {
       "Creates or replaces a view, which then fills in the background.",
-      "A definition: {\"streams\":[\"sales\"], \"time\":\"/date\", \"zone\":\"Europe/Berlin\", \"fields\":{\"shop\":\"/shop\"}, \"values\":{\"total\":{\"sum\":\"/amount\"}}}%n"
+      "A definition: {\"streams\":[\"sales\"], \"time\":\"/date\", \"zone\":\"Europe/Berlin\", \"fields\":{\"shop\":\"/shop\"}, \"values\":{\"total\":{\"sum\":\"/amount\"}}}",
+      "For statements, add \"period\":\"month\". With \"grace\":\"P3D\", each closes by itself.%n"
     })
 final class DefineCommand extends OneView {
   private static final Path STANDARD_INPUT = Path.of("-");

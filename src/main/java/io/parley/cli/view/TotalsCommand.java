@@ -68,20 +68,25 @@ public final class TotalsCommand extends QueryCommand {
     }
     groups.forEach(group -> headings.add(EntryColumns.heading(group)));
     shown.forEach(value -> headings.add(">" + EntryColumns.heading(value)));
-    return new Layout(headings.toArray(String[]::new), total -> cells(total, groups, shown));
+    return new Layout(headings.toArray(String[]::new), total -> row(total, groups, shown));
   }
 
-  private String[] cells(Fields total, List<String> groups, List<String> shown) {
-    List<String> cells = new ArrayList<>();
+  private String[] row(Fields total, List<String> groups, List<String> shown) {
+    List<String> cells = cells(total, groups, shown);
     if (window != null) {
-      cells.add(label(window, total.text("start")));
+      cells.add(0, label(window, total.text("start")));
     }
+    return cells.toArray(String[]::new);
+  }
+
+  static List<String> cells(Fields total, List<String> groups, List<String> shown) {
+    List<String> cells = new ArrayList<>();
     for (String group : groups) {
       boolean builtIn = group.equals("key") || group.equals("stream");
       cells.add((builtIn ? total : total.object("fields")).text(group));
     }
     shown.forEach(value -> cells.add(total.object("values").text(value)));
-    return cells.toArray(String[]::new);
+    return cells;
   }
 
   /** An hour keeps its offset, because clocks repeat one. */

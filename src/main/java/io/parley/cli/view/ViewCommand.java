@@ -9,6 +9,11 @@ import io.parley.cli.support.Exit;
 abstract class ViewCommand extends NodeCommand {
   abstract void execute();
 
+  /** What an older node lacks if it does not know the command's paths. */
+  String feature() {
+    return "views";
+  }
+
   @Override
   protected final Exit run() {
     try {
@@ -18,7 +23,8 @@ abstract class ViewCommand extends NodeCommand {
       if (e.is("no-such-path")) {
         throw new CommandException(
             Exit.REFUSED,
-            "this node's release has no views; upgrade it, or choose another node with --url",
+            "this node's release has no %s; upgrade it, or choose another node with --url"
+                .formatted(feature()),
             e);
       }
       throw e;

@@ -1,0 +1,155 @@
+package io.parley.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.archive.format.BodyObject;
+import io.parley.archive.format.Layout;
+import io.parley.cli.remote.Api;
+import io.parley.cli.statement.Gap;
+import io.parley.cli.statement.SignedLog.Item;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.Json;
+import io.parley.replica.Absence;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryBody;
+import io.parley.replica.StreamPattern;
+import io.parley.tlog.Tile;
+import io.parley.tlog.VerificationException;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Fetches the bodies of one bundle, and checks each against its header. Thread-safe. */
+interface Bodies {
+  /**
+   * Gives an item for each header.
+   *
+   * @param headers all those of the bundle that are in the streams
+   */
+  List<Item> of(Tile bundle, List<StreamPattern> streams, List<Entry> headers);
+
+  private static VerificationException mismatch(Entry header, String where) {
+    return new VerificationException(
+        "entry %s in %s does not match its signed header".formatted(header.sequence(), where));
+  }
+
+  /** One log at a node. */
+  record AtNode(LogSource source) implements Bodies {
+    /** More than the largest attributes take in base64, with the names of a line's members. */
+    private static final int LINE_BYTES = 1 << 17;
+
+    private record Line(
+        long sequence,
+        @Nullable String prefix,
+        @Nullable String payload,
+        @Nullable String absent) {}
+
+    @Override
+    public List<Item> of(Tile bundle, List<StreamPattern> streams, List<Entry> headers) {
+      String path = bundle.bundlePath().replace("/entries/", "/bodies/");
+      String url = source.location() + "/" + path;
+      String query =
+          streams.stream()
+              .map(stream -> "stream=" + Api.encode(stream.text()))
+              .collect(Collectors.joining("&", "?", ""));
+      int limit = headers.stream().mapToInt(one -> LINE_BYTES + 2 * one.header().size()).sum();
+      Runnable gone =
+          () -> {
+            throw new GoneException(bundle, url + ": HTTP 410, but the log is not cut there");
+          };
+      byte[] response =
+          source
+              .fetch()
+              .read(path + query, limit, gone)
+              .orElseThrow(
+                  () ->
+                      new CommandException(
+                          Exit.UNAVAILABLE,
+                          url + ": not found; the node may be of a release without statements"));
+      try {
+        Map<Long, Line> lines = new HashMap<>();
+        new String(response, UTF_8)
+            .lines()
+            .map(text -> Json.read(text, Line.class))
+            .forEach(line -> lines.put(line.sequence(), line));
+        return headers.stream()
+            .map(
+                one ->
+                    item(
+                        one,
+                        Json.required(lines.get(one.sequence()), "entry " + one.sequence()),
+                        url))
+            .toList();
+      } catch (IllegalArgumentException e) {
+        throw new CommandException(
+            Exit.UNAVAILABLE,
+            url + ": the response is incomplete or damaged: " + e.getMessage(),
+            e);
+      }
+    }
+
+    private static Item item(Entry header, Line line, String url) {
+      String absent = line.absent();
+      if (absent != null) {
+        return new Item(
+            header,
+            switch (absent) {
+              case "erased" -> Gap.ERASED;
+              case "expired" -> Gap.EXPIRED;
+              default -> Gap.LOST;
+            });
+      }
+      byte[] prefix = Base64.getDecoder().decode(Json.required(line.prefix(), "prefix"));
+      byte[] payload = Base64.getDecoder().decode(Json.required(line.payload(), "payload"));
+      try {
+        return new Item(
+            new Entry(header.stamp(), header.header(), new EntryBody(prefix, payload)), null);
+      } catch (IllegalArgumentException e) {
+        throw mismatch(header, url);
+      }
+    }
+  }
+
+  /** Any log in an archive. */
+  record InArchive(ArchiveSource archive) implements Bodies {
+    @Override
+    public List<Item> of(Tile bundle, List<StreamPattern> streams, List<Entry> headers) {
+      Map<String, Map<Long, BodyObject.Item>> objects = new HashMap<>();
+      return headers.stream()
+          .map(
+              header ->
+                  item(
+                      header,
+                      objects
+                          .computeIfAbsent(Layout.body(header), archive::bodies)
+                          .get(header.sequence())))
+          .toList();
+    }
+
+    private static Item item(Entry header, BodyObject.@Nullable Item stored) {
+      if (stored == null) {
+        return new Item(header, Gap.NOT_STORED);
+      }
+      Entry whole =
+          stored
+              .complete(header)
+              .filter(entry -> !entry.isArchived())
+              .orElseThrow(() -> mismatch(header, Layout.body(header)));
+      Absence absence = whole.absence();
+      if (absence == null) {
+        return new Item(whole, null);
+      }
+      return new Item(
+          header,
+          switch (absence.cause()) {
+            case ERASED -> Gap.ERASED;
+            case EXPIRED -> Gap.EXPIRED;
+            default -> Gap.LOST;
+          });
+    }
+  }
+}

@@ -1,0 +1,160 @@
+package io.parley.cli;
+
+import io.parley.archive.store.S3Store;
+import io.parley.cli.statement.Recomputation;
+import io.parley.cli.statement.SignedLog;
+import io.parley.cli.support.Backoff;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.ConnectionOptions;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.Http;
+import io.parley.cli.support.ProgressBar;
+import io.parley.cli.support.Terminal;
+import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.StatementStreams;
+import io.parley.tlog.Policy;
+import io.parley.tlog.TreeHead;
+import io.parley.tlog.VerificationException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** Opens the signed logs of a node or an archive for a {@link Recomputation}. */
+@Command(
+    name = "recompute",
+    customSynopsis =
+        "parley recompute URL VIEW PERIOD [NUMBER] (--policy=FILE | --key=VKEY) [OPTIONS]",
+    description = {
+      "Computes a period's statements again from the signed logs, and compares every line.",
+      "At a node, it needs the role parley-reader and the right to read all streams.%n"
+    })
+final class RecomputeCommand implements Callable<Integer> {
+  @ParentCommand @Nullable Main main;
+
+  @Parameters(
+      index = "0",
+      paramLabel = "URL",
+      description = "A node, or an archive as a folder or s3://BUCKET/PREFIX.")
+  String url = "";
+
+  @Parameters(index = "1", paramLabel = "VIEW", description = "The view's name.")
+  String view = "";
+
+  @Parameters(index = "2", paramLabel = "PERIOD", description = "Such as 2027-01 or 2027-01-05.")
+  String period = "";
+
+  @Parameters(
+      index = "3",
+      arity = "0..1",
+      paramLabel = "NUMBER",
+      description = "One statement (default: all of the period).")
+  @Nullable Integer number;
+
+  @Mixin TrustOptions trust = new TrustOptions();
+
+  @Option(
+      names = "--progress",
+      negatable = true,
+      description = "Show a progress bar (default: on a terminal).")
+  @Nullable Boolean progress;
+
+  @Mixin ConnectionOptions connection = new ConnectionOptions();
+
+  @Mixin BucketOptions bucket = new BucketOptions();
+
+  @Override
+  public Integer call() {
+    Terminal terminal = Objects.requireNonNull(main).terminal;
+    checkArguments();
+    Policy policy = trust.policy();
+    try (S3Store store = bucket.open(url, connection, terminal)) {
+      AuditTarget target =
+          store == null
+              ? AuditTarget.of(url, () -> connection.connect(terminal, url))
+              : AuditTarget.of(store);
+      return new Recomputation(logs(target, policy, terminal), view, terminal)
+          .run(period, number)
+          .code;
+    } catch (Http.ForbiddenException e) {
+      throw new CommandException(
+          Exit.UNAVAILABLE,
+          "recomputing needs the role parley-reader and the right to read all streams, because only whole logs show that nothing was left out. Use such a login, or the archive. "
+              + e.getMessage(),
+          e);
+    }
+  }
+
+  private void checkArguments() {
+    try {
+      StreamPattern.requireName(StatementStreams.of(view));
+    } catch (IllegalArgumentException e) {
+      throw new CommandException(
+          Exit.USAGE, "VIEW: got \"%s\", want the name of a view".formatted(view), e);
+    }
+    if (!period.matches("[0-9]{4}(-[0-9]{2}){1,2}")) {
+      throw CommandException.usage(
+          "PERIOD: got \"%s\", want a month or a day, such as 2027-01 or 2027-01-05"
+              .formatted(period));
+    }
+    if (number != null && number < 1) {
+      throw CommandException.usage("NUMBER: got %s, want 1 or more".formatted(number));
+    }
+  }
+
+  private List<SignedLog> logs(AuditTarget target, Policy policy, Terminal terminal) {
+    if (!target.whole()) {
+      throw CommandException.usage(
+          url + ": found neither a node nor an archive; a statement needs all their logs");
+    }
+    boolean visible = Objects.requireNonNullElse(progress, terminal.interactive());
+    ArchiveSource archive = target.archive();
+    List<SignedLog> logs = new ArrayList<>();
+    for (LogSource source : target.logs()) {
+      Bodies bodies = archive == null ? new Bodies.AtNode(source) : new Bodies.InArchive(archive);
+      trustedHead(source, policy)
+          .map(
+              head ->
+                  new CheckedLog(
+                      source,
+                      head,
+                      bodies,
+                      total -> new ProgressBar(terminal.err(), visible, head.name(), total)))
+          .ifPresent(logs::add);
+    }
+    return logs;
+  }
+
+  /** Waits for the policy's witnesses. Empty if the source has no head of the log. */
+  private Optional<TreeHead> trustedHead(LogSource source, Policy policy) {
+    Backoff backoff = new Backoff(connection.retry);
+    for (Optional<SignedHead> found = source.head(); found.isPresent(); found = source.head()) {
+      SignedHead head = found.get();
+      if (!head.name().equals(source.name())) {
+        throw new VerificationException(
+            "%s: got the head of another log, %s".formatted(source.name(), head.name()));
+      }
+      policy.withoutQuorum().verify(head.note());
+      try {
+        return Optional.of(policy.verify(head.note()).head());
+      } catch (VerificationException e) {
+        if (!backoff.pause(Duration.ZERO)) {
+          throw new CommandException(
+              Exit.NOT_READY,
+              "the head of %s has %s. Try again, or with a longer --retry"
+                  .formatted(head.name(), e.getMessage()),
+              e);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,166 @@
+package io.parley.cli.statement;
+
+import io.parley.cli.statement.LoggedRows.Cut;
+import io.parley.cli.support.Units;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.replica.Entry;
+import io.parley.statement.IdentitySet;
+import io.parley.statement.Statement;
+import io.parley.statement.Summary;
+import io.parley.view.index.Key;
+import io.parley.view.index.ViewRow;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The parts of the logs that one statement has read, and what the source lacks of them. */
+final class Coverage {
+  private final Summary summary;
+  private final IdentitySet listed;
+  private final Map<Origin, SignedLog> logs;
+  private final Map<Origin, Summary.Log> read = new HashMap<>();
+  private final Map<Origin, Summary.Log> readBefore = new HashMap<>();
+  private final VersionVector base;
+  private final VersionVector upTo;
+  private final Set<Origin> misplaced = new TreeSet<>();
+  private final Map<Gap, Long> gaps = new EnumMap<>(Gap.class);
+  private final IdentitySet goneIdentities = new IdentitySet();
+  private long billable;
+  private long billableUnseen;
+
+  /**
+   * @param earlier the period's statements before it
+   */
+  Coverage(StoredStatement stored, List<Statement> earlier, Map<Origin, SignedLog> logs) {
+    this.summary = stored.statement.summary();
+    this.listed = stored.identities;
+    this.logs = logs;
+    this.upTo = summary.cursor();
+    Summary last = earlier.isEmpty() ? null : earlier.get(earlier.size() - 1).summary();
+    this.base = last == null ? VersionVector.EMPTY : last.cursor();
+    summary.logs().forEach(log -> read.put(log.origin(), log));
+    if (last != null) {
+      last.logs().forEach(log -> readBefore.put(log.origin(), log));
+    }
+  }
+
+  boolean covers(ViewRow row) {
+    return row.ref().isCoveredBy(upTo);
+  }
+
+  /** The root vouches for a size, but a version decides what is billed. They must agree. */
+  void header(Entry entry) {
+    Summary.Log log = read.get(entry.origin());
+    if (log != null && (entry.sequence() < log.size()) != (entry.version() <= log.version())) {
+      misplaced.add(entry.origin());
+    }
+  }
+
+  /** Counts an entry of which nobody can tell any more whether the statement should bill it. */
+  void unknown(ViewRow row, Gap why) {
+    long time = row.stamp().timestamp();
+    if (!covers(row) || row.ref().isCoveredBy(base) || isBeforePeriod(time)) {
+      return;
+    }
+    gaps.merge(why, 1L, Long::sum);
+    Key identity = row.identity();
+    if (time >= summary.figures().earliest()
+        && (identity == null || (listed.has(identity) && !goneIdentities.has(identity)))) {
+      billable++;
+      if (identity != null) {
+        goneIdentities.add(identity);
+      }
+    }
+  }
+
+  /** With a time of its own, an event of any period can be anywhere in the log. */
+  private boolean isBeforePeriod(long timestamp) {
+    return summary.heading().definition().time() == null
+        && timestamp < Math.min(summary.heading().period().start(), summary.figures().earliest());
+  }
+
+  private long signedSize(Origin origin) {
+    SignedLog log = logs.get(origin);
+    return log == null ? 0 : log.size();
+  }
+
+  /** How many of the entries that it has read have no header here. Any may have any identity. */
+  long unseen(LoggedRows rows) {
+    long unseen = 0;
+    for (Summary.Log log : summary.logs()) {
+      unseen += Math.min(log.size(), rows.cut(log.origin()).size());
+      unseen += Math.max(0, log.size() - signedSize(log.origin()));
+    }
+    return unseen;
+  }
+
+  /** Call it once, after all rows. */
+  void check(LoggedStatements statements, LoggedRows rows, Findings findings) {
+    for (Summary.Log log : summary.logs()) {
+      if (statements.contradicts(log)) {
+        findings.differs(
+            "the first %s of log %s do not have the root that the summary names"
+                .formatted(Units.entries(log.size()), log.origin()));
+      }
+      countUnseen(log, rows.cut(log.origin()), findings);
+    }
+    misplaced.forEach(
+        origin ->
+            findings.differs(
+                "the summary's version and size of log %s name different entries"
+                    .formatted(origin)));
+    if (gaps.isEmpty()) {
+      return;
+    }
+    String sentence =
+        gaps.entrySet().stream()
+            .map(gap -> Units.number(gap.getValue()) + " " + gap.getKey().text)
+            .collect(
+                Collectors.joining(
+                    ", ",
+                    Units.entries(gaps.values().stream().mapToLong(count -> count).sum())
+                        + " could not be checked: ",
+                    ""));
+    if (gaps.keySet().stream().anyMatch(Gap::isLag)) {
+      findings.lags(sentence + ". Try again later, or at a node that has them");
+    } else {
+      findings.unchecked(sentence);
+    }
+  }
+
+  private void countUnseen(Summary.Log log, Cut cut, Findings findings) {
+    Summary.Log before = readBefore.get(log.origin());
+    long from = before == null ? 0 : before.size();
+    long below = Math.min(log.size(), cut.size()) - from;
+    if (below > 0 && !isBeforePeriod(cut.latest())) {
+      gaps.merge(Gap.CUT, below, Long::sum);
+      billableUnseen += cut.latest() >= summary.figures().earliest() ? below : 0;
+    }
+    long signed = signedSize(log.origin());
+    long beyond = log.size() - Math.max(from, signed);
+    if (beyond > 0) {
+      gaps.merge(Gap.UNSIGNED, beyond, Long::sum);
+      billableUnseen += beyond;
+    }
+    if (signed < log.size()) {
+      findings.lags(
+          "it has read %s of log %s, but the source has a signed head for only %s"
+              .formatted(Units.entries(log.size()), log.origin(), Units.number(signed)));
+    }
+  }
+
+  /** At most so many of the entries that the statement bills could not be checked. */
+  long billable() {
+    return billable + billableUnseen;
+  }
+
+  /** Whether a row may stand in for an earlier copy that the statement has billed. */
+  boolean billsUnseen() {
+    return billableUnseen > 0;
+  }
+}

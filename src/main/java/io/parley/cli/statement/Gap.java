@@ -1,0 +1,28 @@
+package io.parley.cli.statement;
+
+/** Why an entry could not be checked. Nothing signs such a reason. */
+public enum Gap {
+  ERASED("erased"),
+  EXPIRED("expired"),
+  LOST("lost"),
+  CUT("below the cut of a log"),
+
+  /** No earlier body of its stream is there either, so expiry can explain it. */
+  NOT_STORED("not in the archive (expired, or not archived yet)"),
+
+  /** An earlier body of its stream is there. */
+  NOT_ARCHIVED("not archived yet, or lost from the archive"),
+  UNSIGNED("beyond the signed logs of this source"),
+  REPEAT("possibly repeating an entry that is gone");
+
+  final String text;
+
+  Gap(String text) {
+    this.text = text;
+  }
+
+  /** Whether another source, or this one at a later time, should have the entry. */
+  boolean isLag() {
+    return this == NOT_ARCHIVED || this == UNSIGNED;
+  }
+}

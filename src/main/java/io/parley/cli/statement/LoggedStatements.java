@@ -1,0 +1,133 @@
+package io.parley.cli.statement;
+
+import io.parley.crdt.Origin;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryRef;
+import io.parley.replica.StreamPattern;
+import io.parley.replica.internal.StatementStreams;
+import io.parley.statement.Chain;
+import io.parley.statement.IdentitySet;
+import io.parley.statement.Records;
+import io.parley.statement.Statement;
+import io.parley.statement.Summary;
+import io.parley.tlog.VerificationException;
+import jakarta.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** The statements of one view that some signed logs hold. */
+final class LoggedStatements {
+  private final Map<Origin, SignedLog> logs;
+  private final String view;
+  private final List<StreamPattern> stream;
+  private final Map<EntryRef, Long> openings = new HashMap<>();
+  private final Map<String, EntryRef> seals = new HashMap<>();
+  private final List<Statement> unsealed = new ArrayList<>();
+  private final Chain chain;
+  private boolean hasGaps;
+  private boolean lacksIdentities;
+
+  /** Reads the view's stream of statements in every log. */
+  LoggedStatements(Map<Origin, SignedLog> logs, String view) {
+    this.logs = logs;
+    this.view = view;
+    this.stream = List.of(new StreamPattern(StatementStreams.of(view)));
+    for (SignedLog log : logs.values()) {
+      long cut = log.read(stream, 0, log.size(), this::note);
+      hasGaps |= cut > 0;
+    }
+    this.chain = Chain.of(unsealed.stream().map(this::completed).toList());
+    lacksIdentities = !chain.all().isEmpty() && chain.all().get(0).summary().previous() != null;
+  }
+
+  private void note(SignedLog.Item item) {
+    Entry entry = item.entry();
+    hasGaps |= item.gap() != null;
+    if (!isOwn(entry)) {
+      return;
+    }
+    JsonObject json = read(entry, same -> same);
+    switch (json.getString("type", "")) {
+      case Records.OPENING -> openings.put(EntryRef.of(entry), entry.sequence());
+      case Records.SEAL -> seals.putIfAbsent(json.getString("statement", ""), EntryRef.of(entry));
+      case Records.SUMMARY -> {
+        Summary summary = read(entry, Summary::parse);
+        if (summary.heading().view().equals(view)) {
+          unsealed.add(new Statement(summary, entry.stamp(), entry.sequence(), null, true));
+        }
+      }
+      default -> {}
+    }
+  }
+
+  /** Only without a seal does it matter to the chain whether a statement is intact. */
+  private Statement completed(Statement one) {
+    EntryRef seal = seals.get(one.id());
+    boolean intact =
+        one.summary().place().opening().origin().equals(one.stamp().origin())
+            && (seal != null || one.summary().logs().stream().noneMatch(this::contradicts));
+    return new Statement(one.summary(), one.stamp(), one.sequence(), seal, intact);
+  }
+
+  /** Whether a signed log begins with other entries than a statement says. */
+  boolean contradicts(Summary.Log read) {
+    SignedLog log = logs.get(read.origin());
+    return log != null
+        && read.size() <= log.size()
+        && log.rootAt(read.size()).filter(root -> !root.equals(read.root())).isPresent();
+  }
+
+  /** Anyone who may append to the stream can put other entries there. */
+  static boolean isOwn(Entry entry) {
+    return entry.hasBody() && StatementStreams.WRITER.equals(entry.attributes().writer());
+  }
+
+  static <T> T read(Entry entry, Function<JsonObject, T> form) {
+    try {
+      return Records.read(entry.payload(), form);
+    } catch (IllegalArgumentException e) {
+      throw new VerificationException(
+          "entry %s/%s is signed but invalid: %s"
+              .formatted(entry.origin(), entry.sequence(), e.getMessage()));
+    }
+  }
+
+  Chain chain() {
+    return chain;
+  }
+
+  /** Whether entries of statements may be among those that the source does not have. */
+  boolean hasGaps() {
+    return hasGaps;
+  }
+
+  /** Whether statements may have billed identities that {@link #identities} could not give. */
+  boolean lacksIdentities() {
+    return lacksIdentities;
+  }
+
+  /** Reads from the opening until before the summary. False if the opening is gone. */
+  boolean forEachEntry(Statement statement, Consumer<SignedLog.Item> action) {
+    EntryRef opening = statement.summary().place().opening();
+    Long from = openings.get(opening);
+    return from != null
+        && Objects.requireNonNull(logs.get(opening.origin()))
+                .read(stream, from, statement.sequence(), action)
+            <= from;
+  }
+
+  /** Those that some statements list as billed. */
+  IdentitySet identities(List<Statement> statements) {
+    IdentitySet identities = new IdentitySet();
+    for (Statement statement : statements) {
+      boolean whole = new StoredStatement(statement, identities).read(this);
+      lacksIdentities |= !whole;
+    }
+    return identities;
+  }
+}

@@ -1,0 +1,62 @@
+package io.parley.cli.statement;
+
+import io.parley.replica.Entry;
+import io.parley.replica.EntryBody;
+import io.parley.tlog.Policy;
+import io.parley.tlog.ProvedEntry;
+import io.parley.tlog.Receipt;
+import io.parley.tlog.SignedNote;
+import io.parley.tlog.VerificationException;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Verifies many receipts, and each of their signed heads once. For one thread. */
+final class Receipts {
+  private static final int MAX_HEADS = 10_000;
+
+  /** An entry with its body, and the head that proves it. */
+  record Proved(Entry entry, Policy.Verified signed) {}
+
+  private final Policy policy;
+  private final Map<SignedNote, Policy.Verified> heads = new HashMap<>();
+
+  Receipts(Policy policy) {
+    this.policy = policy;
+  }
+
+  /** A failure names the receipt as {@code member}. */
+  Proved verify(String member, String text) {
+    try {
+      Receipt receipt = Receipt.parse(text);
+      if (heads.size() == MAX_HEADS) {
+        heads.clear();
+      }
+      ProvedEntry proved =
+          receipt.verifyUnder(heads.computeIfAbsent(receipt.note(), policy::verify));
+      byte[] payload = proved.payload();
+      if (payload == null) {
+        throw new VerificationException("the receipt has no body");
+      }
+      return new Proved(entry(receipt, payload), proved.signed());
+    } catch (IllegalArgumentException | VerificationException e) {
+      throw new VerificationException(member + ": " + e.getMessage());
+    }
+  }
+
+  /** A view needs the identity and the attributes as they are stored, which only this line has. */
+  private static Entry entry(Receipt receipt, byte[] payload) {
+    String line = receipt.toString().split("\n", 3)[1];
+    ByteBuffer extra =
+        ByteBuffer.wrap(Base64.getDecoder().decode(line.substring("extra ".length())));
+    Entry header = Entry.decode(next(extra));
+    return new Entry(header.stamp(), header.header(), new EntryBody(next(extra), payload));
+  }
+
+  private static byte[] next(ByteBuffer extra) {
+    byte[] item = new byte[extra.getChar()];
+    extra.get(item);
+    return item;
+  }
+}

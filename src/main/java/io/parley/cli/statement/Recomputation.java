@@ -1,0 +1,196 @@
+package io.parley.cli.statement;
+
+import io.parley.cli.statement.LoggedRows.Copies;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.Terminal;
+import io.parley.cli.support.Units;
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.statement.Billing;
+import io.parley.statement.Heading;
+import io.parley.statement.IdentitySet;
+import io.parley.statement.Statement;
+import io.parley.statement.Summary;
+import io.parley.tlog.VerificationException;
+import io.parley.view.Measure;
+import io.parley.view.index.ViewRow;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** One run of {@code recompute}. It prints a verdict for each statement. */
+public final class Recomputation {
+  private final Map<Origin, SignedLog> logs = new TreeMap<>();
+  private final Terminal terminal;
+  private final String view;
+  private final LoggedStatements statements;
+  private final List<Recount> recounts = new ArrayList<>();
+  private long unbilled;
+
+  /** Finds the statements of a view. */
+  public Recomputation(List<SignedLog> logs, String view, Terminal terminal) {
+    logs.forEach(log -> this.logs.put(log.origin(), log));
+    this.terminal = terminal;
+    this.view = view;
+    this.statements = new LoggedStatements(this.logs, view);
+  }
+
+  /**
+   * Call it once.
+   *
+   * @param number null for all statements of the period
+   */
+  public Exit run(String period, @Nullable Integer number) {
+    List<Statement> closed = find(period, number);
+    for (int i = 0; i < (number == null ? closed.size() : number); i++) {
+      recounts.add(recount(closed.get(i), closed.subList(0, i)));
+    }
+    Heading heading = closed.get(0).heading();
+    LoggedRows rows = bill(heading);
+    if (recounts.size() > 1
+        && heading.definition().values().stream()
+            .anyMatch(value -> value.kind() == Measure.Kind.UNIQUE)) {
+      rows.forEach((row, copies) -> addEarlier(row, copies, rows), (row, gap) -> {});
+    }
+    terminal.print("definition: " + heading.definition().json());
+    Exit exit = Exit.OK;
+    for (Recount recount : recounts.subList(number == null ? 0 : number - 1, recounts.size())) {
+      exit = exit.worst(report(recount, rows));
+    }
+    if (recounts.size() < closed.size()) {
+      terminal.print("note: %s has %s statements".formatted(period, closed.size()));
+    }
+    if (unbilled > 0) {
+      terminal.print(
+          "note: no statement here has %s of %s, which the last one had not read"
+              .formatted(Units.entries(unbilled), period));
+    }
+    return exit;
+  }
+
+  private List<Statement> find(String period, @Nullable Integer number) {
+    List<Statement> closed =
+        statements.chain().all().stream()
+            .filter(one -> one.period().name().equals(period))
+            .toList();
+    if (!closed.isEmpty() && closed.get(0).heading().number() > 1) {
+      throw new CommandException(
+          Exit.UNAVAILABLE,
+          "%s cannot be recomputed, because the source lacks the statements before it"
+              .formatted(closed.get(0).heading()));
+    }
+    if (closed.size() >= (number == null ? 1 : number)) {
+      return closed;
+    }
+    List<Statement> others =
+        statements.chain().superseded().stream()
+            .filter(one -> one.period().name().equals(period))
+            .filter(one -> number == null || one.heading().number() == number)
+            .toList();
+    for (Statement one : others) {
+      if (!one.intact()) {
+        throw new VerificationException(
+            one.heading() + " has read other entries than the signed logs have");
+      }
+    }
+    throw new CommandException(
+        Exit.REFUSED,
+        "the signed logs have no statement%s of %s in view \"%s\"%s. %s"
+            .formatted(
+                number == null ? "" : " " + number,
+                period,
+                view,
+                others.isEmpty()
+                    ? ""
+                    : ", except one that is superseded or follows one that is not here",
+                statements.hasGaps()
+                    ? "It may be among the entries that this source lacks; try the archive or another node"
+                    : "See parley periods; a new statement takes a moment to be signed, and longer to be archived"));
+  }
+
+  private Recount recount(Statement statement, List<Statement> earlier) {
+    Heading heading = statement.heading();
+    Heading first = earlier.isEmpty() ? heading : earlier.get(0).heading();
+    if (heading.number() != earlier.size() + 1
+        || !heading.period().equals(first.period())
+        || !heading.definition().json().equals(first.definition().json())) {
+      throw new VerificationException(
+          heading + " does not continue the one before it in its number, period or definition");
+    }
+    if (!statement.intact()) {
+      throw new VerificationException(heading + " is not in the log of its opening");
+    }
+    StoredStatement stored = new StoredStatement(statement, new IdentitySet());
+    if (!stored.read(statements)) {
+      throw new CommandException(
+          Exit.UNAVAILABLE,
+          "%s cannot be recomputed, because the source lacks its first entries; try the archive or another node"
+              .formatted(heading));
+    }
+    return new Recount(stored, new Coverage(stored, earlier, logs), statements);
+  }
+
+  /** Also counts what lies beyond the last cursor, since a short one leaves entries out too. */
+  private LoggedRows bill(Heading heading) {
+    Map<Origin, Long> ends = new HashMap<>();
+    LoggedRows rows =
+        new LoggedRows(
+            logs.values(),
+            heading.definition(),
+            header -> {
+              ends.put(header.origin(), header.version());
+              recounts.forEach(recount -> recount.coverage.header(header));
+            });
+    Billing next = Recount.billing(statements, statements.chain(), heading, VersionVector.of(ends));
+    rows.forEach(
+        (row, copies) -> {
+          recounts.forEach(recount -> recount.add(row, copies, rows));
+          if (heading.period().has(row.reading().time()) && next.bills(row, copies.present())) {
+            unbilled++;
+          }
+        },
+        (row, gap) -> recounts.forEach(recount -> recount.addGone(row, gap)));
+    return rows;
+  }
+
+  private void addEarlier(ViewRow row, Copies copies, LoggedRows rows) {
+    boolean billed = false;
+    for (Recount recount : recounts) {
+      if (billed) {
+        recount.addEarlier(row);
+      } else {
+        billed = recount.bills(row, copies, rows);
+      }
+    }
+  }
+
+  private Exit report(Recount recount, LoggedRows rows) {
+    Statement statement = recount.stored.statement;
+    Summary summary = statement.summary();
+    Findings findings = new Findings();
+    long found = recount.check(rows, findings);
+    if (!statement.isSealed()) {
+      findings.note("this source has no seal for it, so another statement may still supersede it");
+    }
+    if (!summary.missing().isEmpty()) {
+      findings.note("it was closed without the nodes " + String.join(", ", summary.missing()));
+    }
+    if (summary.partial()) {
+      findings.note("it says that entries may have expired before it was made");
+    }
+    if (summary.figures().rejected() > 0) {
+      findings.note(
+          "the view rejected %s, which no statement bills"
+              .formatted(Units.entries(summary.figures().rejected())));
+    }
+    return findings.print(
+        terminal,
+        "%s (%s)".formatted(statement.heading(), statement.id()),
+        "recomputed %s of its %s"
+            .formatted(Units.number(found), Units.entries(summary.figures().entries())));
+  }
+}

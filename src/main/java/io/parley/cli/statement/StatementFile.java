@@ -1,0 +1,205 @@
+package io.parley.cli.statement;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.text.Utf8;
+import io.parley.tlog.VerificationException;
+import jakarta.json.JsonException;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
+import jakarta.json.spi.JsonProvider;
+import jakarta.json.stream.JsonParser;
+import jakarta.json.stream.JsonParser.Event;
+import jakarta.json.stream.JsonParsingException;
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The members of a customer's file, in any order and layout. Nothing in it is verified. */
+public final class StatementFile {
+  private static final String FORMAT = "parley-statement@v1";
+  private static final String ENTRIES = "entryReceipts";
+  private static final List<String> SCALARS =
+      List.of("format", "view", "period", "number", "start", "end", "status", "key", "entries");
+  private static final int HEAD_BYTES = 1 << 16;
+  private static final Pattern BEGINNING =
+      Pattern.compile("(?s)\\s*\\{.*\"(parley-statement@|receipts\"|entryReceipts\")");
+
+  final Map<String, JsonValue> members = new LinkedHashMap<>();
+  final Map<String, JsonValue> values = new LinkedHashMap<>();
+  final Map<String, String> receipts = new LinkedHashMap<>();
+  private final Set<String> seen = new HashSet<>();
+  private final JsonParser parser;
+  private long entryReceipts;
+
+  private StatementFile(JsonParser parser) {
+    this.parser = parser;
+  }
+
+  /** Whether the input begins like such a file. It consumes nothing, so a pipe works too. */
+  public static boolean isIn(BufferedInputStream in) throws IOException {
+    byte[] head = peek(in, HEAD_BYTES);
+    return BEGINNING.matcher(Utf8.withoutBom(new String(head, charset(head)))).lookingAt();
+  }
+
+  private static byte[] peek(BufferedInputStream in, int bytes) throws IOException {
+    in.mark(bytes);
+    byte[] head = in.readNBytes(bytes);
+    in.reset();
+    return head;
+  }
+
+  /** Windows saves "Unicode" as UTF-16 with a byte order mark. */
+  private static Charset charset(byte[] head) {
+    int mark = head.length < 2 ? 0 : (head[0] & 0xff) << 8 | (head[1] & 0xff);
+    return mark == 0xfeff || mark == 0xfffe ? UTF_16 : UTF_8;
+  }
+
+  /** Reads a file to its end, and passes over the receipts of its entries. */
+  public static StatementFile read(InputStream in) throws IOException {
+    return read(in, file -> receipt -> {});
+  }
+
+  /**
+   * Fails with an {@link IOException} if the input is not JSON or has another format.
+   *
+   * @param entries gets the members before the receipts of the entries, and gives what takes those
+   */
+  static StatementFile read(InputStream in, Function<StatementFile, Consumer<String>> entries)
+      throws IOException {
+    try (JsonParser parser = JsonProvider.provider().createParser(text(in))) {
+      StatementFile file = new StatementFile(parser);
+      file.object("the file", parser.next(), name -> file.member(name, entries));
+      if (parser.hasNext()) {
+        throw new IOException("got more text after the statement, want one statement");
+      }
+      Stream.concat(SCALARS.stream(), Stream.of("values", "receipts"))
+          .forEach(name -> require(file.seen.contains(name), name + " is missing"));
+      return file;
+    } catch (CharacterCodingException | JsonException | NoSuchElementException e) {
+      throw unreadable(e);
+    } catch (IllegalArgumentException | UnsupportedOperationException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private static Reader text(InputStream in) throws IOException {
+    BufferedInputStream bytes = new BufferedInputStream(in);
+    Reader text =
+        new BufferedReader(new InputStreamReader(bytes, charset(peek(bytes, 2)).newDecoder()));
+    do {
+      text.mark(1);
+    } while (text.read() == Utf8.BOM.charAt(0));
+    text.reset();
+    return text;
+  }
+
+  private static IOException unreadable(Exception e) {
+    if (e instanceof CharacterCodingException || e.getCause() instanceof CharacterCodingException) {
+      return new IOException("got bytes that are not UTF-8; save the file as UTF-8", e);
+    }
+    if (e.getCause() instanceof IOException cause) {
+      return cause;
+    }
+    String line =
+        e instanceof JsonParsingException at
+            ? "line " + at.getLocation().getLineNumber() + ": "
+            : "";
+    return new IOException(line + "not valid JSON; the file is damaged or cut short", e);
+  }
+
+  private void member(String name, Function<StatementFile, Consumer<String>> entries) {
+    seen.add(name);
+    switch (name) {
+      case "values" ->
+          object(name, parser.next(), value -> values.put(value, scalar("values." + value)));
+      case "receipts" -> object(name, parser.next(), this::receipt);
+      case ENTRIES -> entries(entries.apply(this));
+      default -> {
+        require(SCALARS.contains(name), "the file has the unknown member \"" + name + "\"");
+        JsonValue value = scalar(name);
+        members.put(name, value);
+        if (name.equals("format")
+            && !(value instanceof JsonString text && text.getString().equals(FORMAT))) {
+          throw new IllegalArgumentException("format: got %s, want %s".formatted(value, FORMAT));
+        }
+      }
+    }
+  }
+
+  private void object(String what, Event first, Consumer<String> member) {
+    require(first == Event.START_OBJECT, what + " is not a JSON object");
+    Set<String> names = new HashSet<>();
+    while (parser.next() == Event.KEY_NAME) {
+      String name = parser.getString();
+      // Readers disagree about which of the two counts.
+      require(names.add(name), "%s has the member \"%s\" twice".formatted(what, name));
+      member.accept(name);
+    }
+  }
+
+  private JsonValue scalar(String name) {
+    Event event = parser.next();
+    require(
+        event != Event.START_OBJECT && event != Event.START_ARRAY, name + " is not a single value");
+    return parser.getValue();
+  }
+
+  private void receipt(String name) {
+    require(
+        List.of("opening", "line", "seal").contains(name),
+        "receipts has the unknown member \"" + name + "\"");
+    require(parser.next() == Event.VALUE_STRING, "receipts." + name + " is not a string");
+    receipts.put(name, parser.getString());
+  }
+
+  private void entries(Consumer<String> action) {
+    require(parser.next() == Event.START_ARRAY, ENTRIES + " is not an array");
+    for (Event event = parser.next(); event != Event.END_ARRAY; event = parser.next()) {
+      require(event == Event.VALUE_STRING, ENTRIES + " has an element that is not a string");
+      entryReceipts++;
+      action.accept(parser.getString());
+    }
+  }
+
+  static void require(boolean condition, String otherwise) {
+    if (!condition) {
+      throw new VerificationException(otherwise);
+    }
+  }
+
+  boolean hasEntries() {
+    return seen.contains(ENTRIES);
+  }
+
+  /** How many entries have their receipts in it. */
+  public long entryReceipts() {
+    return entryReceipts;
+  }
+
+  /** How many entries it says that the key has. */
+  public long entries() {
+    return members.get("entries") instanceof JsonNumber count ? count.longValue() : 0;
+  }
+
+  public boolean isSealed() {
+    return receipts.containsKey("seal");
+  }
+}

@@ -1,0 +1,68 @@
+package io.parley.cli.view;
+
+import io.parley.cli.remote.Api;
+import io.parley.cli.remote.ApiException;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.Backoff;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Closes a period, and waits for its statement. */
+@Command(
+    name = "close",
+    description = "Closes a period into a statement, or its late entries into a supplement.")
+public final class CloseCommand extends OnePeriod {
+  @Option(
+      names = "--force",
+      description =
+          "Close it although it has not ended or nodes are missing. The rest goes into a supplement.")
+  boolean force;
+
+  @Override
+  void execute() {
+    Backoff backoff = new Backoff(limit);
+    Api.Reply reply = post();
+    boolean waited = reply.status() == 202;
+    if (waited && !limit.isZero()) {
+      terminal().error("waiting: the node is closing " + period);
+    }
+    while (reply.status() == 202) {
+      if (!backoff.pause(Duration.ZERO)) {
+        throw new CommandException(
+            Exit.NOT_READY,
+            "the node is still closing %s, and goes on; see parley periods %s"
+                .formatted(period, name));
+      }
+      reply = post();
+    }
+    Fields statement = reply.body();
+    print(
+        statement,
+        (reply.status() == 201 || waited ? "Closed as " : "Nothing is new since ")
+            + StatementTables.title(statement));
+    StatementTables.warnings(statement).forEach(terminal()::error);
+  }
+
+  private Api.Reply post() {
+    String path = periodPath() + "/statements" + (force ? "?force=true" : "");
+    try {
+      return filling().await(() -> api().send(api().request(path).POST(BodyPublishers.noBody())));
+    } catch (ApiException e) {
+      if (e.is("period-waiting")) {
+        throw new CommandException(
+            Exit.NOT_READY,
+            "%s waits for %s to report. Start or remove them, or add --force and get their entries in a supplement"
+                .formatted(period, StatementTables.nodes(e.problem)),
+            e);
+      }
+      if (e.is("period-open")) {
+        throw new CommandException(Exit.REFUSED, e.getMessage() + " (see --force)", e);
+      }
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,293 @@
+package io.parley.cli.view;
+
+import com.google.gson.JsonArray;
+import io.parley.cli.remote.ApiException;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.statement.StatementFile;
+import io.parley.cli.support.CommandException;
+import io.parley.cli.support.Exit;
+import io.parley.cli.support.OutputFile;
+import io.parley.cli.support.OutputOptions;
+import io.parley.cli.support.ProgressBar;
+import io.parley.cli.support.Units;
+import io.parley.tlog.VerificationException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Prints the statements of a period, or saves one key's file. */
+@Command(
+    name = "statement",
+    description = {
+      "Prints a period's statements, or saves a customer's file for parley verify.",
+      "With --json, it prints each statement on one line.%n"
+    })
+public final class StatementCommand extends OnePeriod {
+  private static final int PAGE = 10_000;
+
+  @Parameters(
+      index = "2",
+      arity = "0..1",
+      paramLabel = "NUMBER",
+      description = "One statement (default: all of the period).")
+  @Nullable Integer number;
+
+  @Option(names = "--key", paramLabel = "KEY", description = "Only the line of this key.")
+  @Nullable String key;
+
+  @Option(
+      names = "--by",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Split each key by these: stream, or names of fields.")
+  List<String> by = new ArrayList<>();
+
+  @Option(names = "--unbilled", description = "Print what the next statement would hold.")
+  boolean unbilled;
+
+  @Option(names = "--csv", description = "Print CSV for a spreadsheet.")
+  boolean csv;
+
+  @Option(
+      names = "--separator",
+      paramLabel = "NAME",
+      description = "For CSV: comma, tab, or semicolon, which also gives decimal commas.")
+  @Nullable String separator;
+
+  @Mixin OutputOptions output = new OutputOptions();
+
+  @Option(
+      names = "--receipt",
+      paramLabel = "FILE",
+      description = "With --key: save that key's line with its receipts in this file.")
+  @Nullable Path receipt;
+
+  @Option(names = "--entries", description = "Add the key's entries to that file.")
+  boolean entries;
+
+  @Option(
+      names = "--witnesses",
+      paramLabel = "N",
+      description = "Fail unless this many witnesses have cosigned that file's receipts.")
+  @Nullable Integer witnesses;
+
+  @Override
+  void execute() {
+    checkArguments();
+    if (receipt != null) {
+      saveReceipt(receipt);
+    } else if (csv) {
+      download();
+    } else if (unbilled) {
+      printUnbilled();
+    } else {
+      printStatements();
+    }
+    terminal().requireOutput();
+  }
+
+  private void checkArguments() {
+    refuse(number != null && number < 1, "NUMBER: got %s, want 1 or more".formatted(number));
+    refuse("".equals(key), "--key: got an empty value");
+    refuse(unbilled && number != null, "--unbilled takes no NUMBER");
+    refuse(csv && wantsJson(), "give either --csv or --json");
+    refuse(
+        !csv && (separator != null || output.path != null), "--separator and --output need --csv");
+    refuse(csv && unbilled && key != null, "--unbilled --csv gives all keys, and takes no --key");
+    refuse(
+        receipt == null && (entries || witnesses != null),
+        "--entries and --witnesses need --receipt");
+    refuse(receipt != null && key == null, "--receipt needs --key");
+    refuse(
+        receipt != null && (csv || unbilled || !by.isEmpty()),
+        "--receipt takes no --csv, --unbilled or --by");
+  }
+
+  private static void refuse(boolean wrong, String message) {
+    if (wrong) {
+      throw CommandException.usage(message);
+    }
+  }
+
+  private List<String> groups() {
+    return Stream.concat(Stream.of("key"), by.stream().map(String::strip)).distinct().toList();
+  }
+
+  private Query query() {
+    Query query = new Query();
+    query.add("key", unbilled ? null : key);
+    query.addNames("by", by.isEmpty() ? List.of() : groups());
+    query.add("separator", separator);
+    return query;
+  }
+
+  private String pathOf(Fields statement) {
+    return periodPath() + "/statements/" + statement.text("number");
+  }
+
+  /** The statements that the arguments name. */
+  private List<Fields> select(Fields status) {
+    List<Fields> all = status.objects("statements");
+    List<Fields> named =
+        all.stream().filter(one -> number == null || one.number("number") == number).toList();
+    if (named.isEmpty()) {
+      throw new CommandException(
+          Exit.REFUSED,
+          all.isEmpty()
+              ? "%s has no statement yet; see parley close, or add --unbilled".formatted(period)
+              : "NUMBER: got %s, but %s has %s".formatted(number, period, numbers(all)));
+    }
+    return named;
+  }
+
+  /** A file with only the first statement would pass for the whole period. */
+  private Fields selectOne(Fields status) {
+    List<Fields> named = select(status);
+    refuse(
+        named.size() > 1,
+        "%s has %s, and a file holds one; give its NUMBER".formatted(period, numbers(named)));
+    return named.get(0);
+  }
+
+  private static String numbers(List<Fields> statements) {
+    return (statements.size() == 1 ? "only statement " : "the statements ")
+        + String.join(", ", statements.stream().map(one -> one.text("number")).toList());
+  }
+
+  private void printStatements() {
+    Fields status = get(periodPath());
+    List<Fields> named = select(status);
+    for (int i = 0; i < named.size(); i++) {
+      Fields statement = Pages.all(this::get, pathOf(named.get(i)), query(), PAGE);
+      boolean first = i == 0;
+      print(
+          statement,
+          () -> {
+            if (!first) {
+              terminal().print("");
+            }
+            terminal().print(StatementTables.title(statement));
+            printLines(statement, statement.object("definition"));
+          });
+      StatementTables.warnings(statement).forEach(terminal()::error);
+    }
+    noteUnbilled(status);
+  }
+
+  private void printUnbilled() {
+    Fields result = Pages.all(this::get, periodPath() + "/unbilled", query(), PAGE);
+    if (key != null) {
+      JsonArray items = new JsonArray();
+      result.objects("items").stream()
+          .filter(item -> item.text("key").equals(key))
+          .forEach(item -> items.add(item.json()));
+      result.json().add("items", items);
+    }
+    print(result, () -> printLines(result, api().get(path()).object("definition")));
+  }
+
+  private void printLines(Fields result, Fields definition) {
+    StatementTables.lines(result.objects("items"), groups(), definition).flush(terminal());
+  }
+
+  private void noteUnbilled(Fields status) {
+    if (status.number("unbilled") > 0) {
+      terminal()
+          .error(
+              "note: no statement has %s of %s yet; see --unbilled"
+                  .formatted(Units.entries(status.number("unbilled")), period));
+    }
+  }
+
+  private void download() {
+    Optional<OutputFile> file = output.file();
+    if (unbilled) {
+      download(periodPath() + "/unbilled", file);
+      return;
+    }
+    Fields status = get(periodPath());
+    Fields statement = selectOne(status);
+    download(pathOf(statement), file);
+    StatementTables.warnings(statement).forEach(terminal()::error);
+    noteUnbilled(status);
+  }
+
+  private void download(String path, Optional<OutputFile> file) {
+    CsvDownload download = new CsvDownload(api(), filling(), path + "?" + query());
+    if (file.isEmpty()) {
+      download.print(terminal());
+      return;
+    }
+    try (ProgressBar bar = progress("downloading", ProgressBar.UNKNOWN)) {
+      download.save(file.get(), bar);
+    }
+  }
+
+  private void saveReceipt(Path target) {
+    OutputFile file = output.named(target);
+    Fields statement = selectOne(get(periodPath()));
+    Query query = query();
+    query.add("entries", entries ? "true" : null);
+    query.add("witnesses", Objects.toString(witnesses, null));
+    StatementFile saved = fetch(pathOf(statement) + "/receipt?" + query, file);
+    print(
+        Fields.of(
+            "file", target.toString(),
+            "number", statement.number("number"),
+            "status", saved.isSealed() ? "final" : "provisional",
+            "entries", saved.entries(),
+            "entryReceipts", saved.entryReceipts()),
+        "Saved the line of key \"%s\" in statement %s of %s as %s"
+            .formatted(key, statement.text("number"), period, target));
+    if (!saved.isSealed()) {
+      terminal()
+          .error("warning: the statement is provisional; save the file again once it is final");
+    }
+    if (entries && saved.entryReceipts() < saved.entries()) {
+      terminal()
+          .error(
+              "warning: the file has only %s of the key's %s, so nobody can add them up again"
+                  .formatted(Units.number(saved.entryReceipts()), Units.entries(saved.entries())));
+    }
+  }
+
+  private StatementFile fetch(String path, OutputFile file) {
+    try (ProgressBar bar = progress("downloading", ProgressBar.UNKNOWN)) {
+      return file.save(
+          part -> {
+            filling()
+                .await(
+                    () -> file.write(part, bar, sink -> api().stream(api().request(path), sink)));
+            return requireWhole(part);
+          });
+    } catch (ApiException e) {
+      if (e.is("not-signed")) {
+        throw new CommandException(Exit.NOT_READY, CommandException.reason(e), e);
+      }
+      throw e;
+    }
+  }
+
+  /** Its receiver may not verify it for years. */
+  private static StatementFile requireWhole(Path part) {
+    try (InputStream in = Files.newInputStream(part)) {
+      return StatementFile.read(in);
+    } catch (IOException | VerificationException e) {
+      throw new CommandException(
+          Exit.UNAVAILABLE,
+          "the response is not a whole statement file (%s)".formatted(e.getMessage()),
+          e);
+    }
+  }
+}

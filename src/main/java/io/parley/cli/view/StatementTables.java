@@ -1,0 +1,101 @@
+package io.parley.cli.view;
+
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.Table;
+import io.parley.cli.support.Units;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Periods and statements as people read them. */
+final class StatementTables {
+  private StatementTables() {}
+
+  static Table periods(List<Fields> periods) {
+    Table table =
+        new Table(
+            "PERIOD",
+            "STATE",
+            ">BILLED",
+            ">UNBILLED",
+            ">REJECTED",
+            "STATEMENTS",
+            "DUE",
+            "WAITS FOR");
+    for (Fields period : periods) {
+      table.row(
+          period.text("period"),
+          period.text("state") + (period.flag("overdue") ? ", overdue" : ""),
+          Units.number(period.number("billed")),
+          Units.number(period.number("unbilled")),
+          Units.number(period.number("rejected")),
+          period.objects("statements").stream()
+              .map(one -> one.text("number") + " " + one.text("status"))
+              .collect(Collectors.joining(", ")),
+          period.has("due") ? Units.time(period.text("due")) : "",
+          nodes(period));
+    }
+    return table;
+  }
+
+  /** The nodes that have not reported. */
+  static String nodes(Fields about) {
+    return about.texts("missing").stream()
+        .map(node -> node.equals("*") ? "nodes that were never met" : node)
+        .collect(Collectors.joining(", "));
+  }
+
+  static String title(Fields statement) {
+    long keys = statement.number("keys");
+    return "statement %s of %s (%s): %s, %s %s"
+        .formatted(
+            statement.text("number"),
+            statement.text("period"),
+            statement.text("status"),
+            Units.entries(statement.number("entries")),
+            Units.number(keys),
+            keys == 1 ? "key" : "keys");
+  }
+
+  /** What a bookkeeper must know before using its figures. */
+  static List<String> warnings(Fields statement) {
+    List<String> warnings = new ArrayList<>();
+    if (statement.text("status").equals("provisional")) {
+      warnings.add("is provisional, so another one may still supersede it");
+    }
+    if (!statement.texts("missing").isEmpty()) {
+      warnings.add(
+          "was closed without %s, whose entries go into a supplement".formatted(nodes(statement)));
+    }
+    if (statement.flag("partial")) {
+      warnings.add("may lack entries that expired before it was made");
+    }
+    if (statement.number("rejected") > 0) {
+      warnings.add(
+          "leaves out %s that the view rejected; see parley views rejected %s"
+              .formatted(Units.entries(statement.number("rejected")), statement.text("view")));
+    }
+    if (statement.number("erased") > 0) {
+      warnings.add(
+          "has lost %s of its lines to an erasure or to expiry"
+              .formatted(Units.number(statement.number("erased"))));
+    }
+    return warnings.stream()
+        .map(warning -> "warning: statement " + statement.text("number") + " " + warning)
+        .toList();
+  }
+
+  /**
+   * @param groups begins with the key
+   */
+  static Table lines(List<Fields> items, List<String> groups, Fields definition) {
+    List<String> values = List.copyOf(definition.object("values").json().keySet());
+    List<String> headings = new ArrayList<>();
+    groups.forEach(group -> headings.add(EntryColumns.heading(group)));
+    values.forEach(value -> headings.add(">" + EntryColumns.heading(value)));
+    Table table = new Table(headings.toArray(String[]::new));
+    items.forEach(
+        item -> table.row(TotalsCommand.cells(item, groups, values).toArray(String[]::new)));
+    return table;
+  }
+}
