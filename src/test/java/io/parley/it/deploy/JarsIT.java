@@ -10,6 +10,7 @@ import io.parley.archive.store.FolderStore;
 import io.parley.archive.store.S3Store;
 import io.parley.archive.store.SeaweedFs;
 import io.parley.cli.SampleLog;
+import io.parley.cli.SampleStatements;
 import io.parley.it.Tier;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -57,6 +58,31 @@ class JarsIT {
     assertTrue(output.contains("300 entries checked"), output);
     try (ZipFile war = new ZipFile(WAR.toFile())) {
       assertFalse(war.stream().anyMatch(entry -> entry.getName().contains("io/parley/cli/")));
+    }
+  }
+
+  @Test
+  void onlyTheCommandLineBringsItsOwnJsonProcessing(@TempDir Path folder) throws Exception {
+    Path archive = folder.resolve("archive");
+    SampleStatements sample = new SampleStatements(archive);
+    sample.close(sample.call("acme", "a", "x", 10));
+    sample.publish();
+
+    String output =
+        Program.output(
+            folder,
+            JAVA,
+            "-jar",
+            jar("cli").toString(),
+            "recompute",
+            archive.toString(),
+            "usage",
+            "2020-01",
+            "--key=" + SampleLog.NODE_KEY);
+    assertTrue(output.contains("ok statement 1"), output);
+    try (ZipFile war = new ZipFile(WAR.toFile())) {
+      assertFalse(
+          war.stream().anyMatch(entry -> entry.getName().matches(".*(parsson|jakarta.json).*")));
     }
   }
 

@@ -1,0 +1,229 @@
+package io.parley.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.parley.archive.format.BodyObject;
+import io.parley.archive.format.Layout;
+import io.parley.merkle.Frontier;
+import io.parley.merkle.Hash;
+import io.parley.merkle.MerkleTree;
+import io.parley.replica.Absence;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryAttributes;
+import io.parley.replica.EntryRef;
+import io.parley.replica.Identity;
+import io.parley.replica.NewEntry;
+import io.parley.replica.Stamp;
+import io.parley.replica.internal.StatementStreams;
+import io.parley.statement.Heading;
+import io.parley.statement.IdentitySet;
+import io.parley.statement.Line;
+import io.parley.statement.Records;
+import io.parley.statement.Summary;
+import io.parley.statement.Tally;
+import io.parley.tlog.Receipt;
+import io.parley.view.EntryReader;
+import io.parley.view.ViewDefinition;
+import io.parley.view.index.Sums;
+import io.parley.view.index.ViewRow;
+import jakarta.json.JsonObjectBuilder;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** An archive of one log, whose node signs any statement of January 2020 that a test wants. */
+@NullMarked
+public final class SampleStatements {
+  private static final ViewDefinition VIEW =
+      ViewDefinition.parse(
+          """
+          {"streams":["usage.*"],"where":{"/type":["call"]},"time":"/at","period":"month",
+           "fields":{"model":"/model"},
+           "values":{"calls":{"count":true},"tokens":{"sum":"/tokens"},"most":{"max":"/tokens"},
+                     "models":{"unique":"/model"}}}""");
+  private static final String STREAM = StatementStreams.of("usage");
+
+  final SampleLog log;
+  final List<Entry> entries = new ArrayList<>();
+
+  /** These belong to the last statement. */
+  final Map<String, Entry> lines = new HashMap<>();
+
+  private final List<Entry> openings = new ArrayList<>();
+  private @Nullable Entry seal;
+
+  /** Changes the JSON of a statement's entries before they are hashed and signed. */
+  UnaryOperator<String> forgery = json -> json;
+
+  /** Runs before each line is written. */
+  Runnable meanwhile = () -> {};
+
+  public SampleStatements(Path archive) {
+    log = new SampleLog(archive, 1);
+  }
+
+  Entry append(String stream, String json, EntryAttributes attributes) {
+    int sequence = entries.size();
+    Entry entry =
+        new NewEntry(stream, Records.MEDIA_TYPE, json.getBytes(UTF_8), attributes)
+            .at(
+                new Stamp(log.origin, sequence + 1, 1_700_000_000_000_000L + sequence),
+                sequence,
+                new byte[Entry.SALT_BYTES]);
+    entries.add(entry);
+    log.add(entry.canonical());
+    return entry;
+  }
+
+  static String event(String day, String model, Object tokens) {
+    return "{\"type\":\"call\",\"at\":\"%sT10:00:00Z\",\"model\":\"%s\",\"tokens\":%s}"
+        .formatted(day, model, tokens);
+  }
+
+  public Entry call(String key, @Nullable String id, String model, int tokens) {
+    return append(
+        "usage.eu",
+        event("2020-01-05", model, tokens),
+        new EntryAttributes(key, id == null ? null : Identity.of(id), "ann"));
+  }
+
+  private Entry own(JsonObjectBuilder json) {
+    return append(
+        STREAM,
+        forgery.apply(json.build().toString()),
+        new EntryAttributes(null, null, StatementStreams.WRITER));
+  }
+
+  private static ViewRow row(Entry entry) {
+    return ViewRow.of(entry, new EntryReader(VIEW).read(entry).orElseThrow());
+  }
+
+  public void close(Entry... billed) {
+    closeAfter(List.of(), billed);
+  }
+
+  /** Writes a sealed statement whose cursor is the end of the log. */
+  void closeAfter(List<Entry> earlier, Entry... billed) {
+    Hash root = Frontier.EMPTY.appendAll(leaves()).root();
+    Summary.Log read = new Summary.Log(log.origin, entries.size(), entries.size(), root);
+    Heading heading = new Heading("usage", VIEW, VIEW.periodNamed("2020-01"), openings.size() + 1);
+    Entry opening = own(heading.opening());
+    String id = EntryRef.of(opening).toString();
+    Tally tally = new Tally(VIEW, null, Integer.MAX_VALUE);
+    IdentitySet identities = new IdentitySet();
+    for (Entry entry : billed) {
+      tally.add(row(entry));
+      Stream.ofNullable(row(entry).identity()).forEach(identities::add);
+    }
+    earlier.forEach(entry -> tally.addEarlier(row(entry)));
+    ByteArrayOutputStream digests = new ByteArrayOutputStream();
+    Entry block = own(identities.block(id));
+    digests.writeBytes(block.digest().bytes());
+    lines.clear();
+    for (Line line : tally.lines(key -> 0).toList()) {
+      meanwhile.run();
+      Entry entry =
+          own(Records.of(Records.LINE, id).addAll(heading.title()).addAll(line.json(VIEW)));
+      lines.put(line.key(), entry);
+      digests.writeBytes(entry.digest().bytes());
+    }
+    Sums total = new Sums(VIEW.values());
+    tally.addTo(total);
+    own(
+        new Summary(
+                heading,
+                new Summary.Place(
+                    EntryRef.of(opening),
+                    opening.timestamp(),
+                    block.version(),
+                    Hash.sha256(digests.toByteArray())),
+                heading.number(),
+                openings.isEmpty() ? null : EntryRef.of(openings.get(openings.size() - 1)),
+                List.of(read),
+                new Summary.Figures(
+                    billed.length,
+                    lines.size(),
+                    0,
+                    Stream.of(billed).mapToLong(Entry::timestamp).min().orElseThrow(),
+                    IntStream.range(0, VIEW.values().size()).mapToObj(total::text).toList()),
+                false,
+                List.of(),
+                false,
+                "admin")
+            .json());
+    openings.add(opening);
+    seal = own(Records.of(Records.SEAL, id).addAll(heading.title()));
+  }
+
+  private List<Hash> leaves() {
+    return entries.stream().map(Entry::leaf).toList();
+  }
+
+  /** Signs the log, and stores all bodies except those that are erased. */
+  public void publish(Entry... erased) {
+    Absence absence = new Absence(Absence.Cause.ERASED, 1, "asked");
+    store(entries.stream().map(one -> List.of(erased).contains(one) ? one.without(absence) : one));
+  }
+
+  /** Signs the log, and replaces the objects that these bodies belong in. */
+  void store(Stream<Entry> bodies) {
+    log.publish();
+    bodies
+        .collect(Collectors.groupingBy(Layout::body))
+        .forEach(
+            (key, its) ->
+                log.write(
+                    key.substring(key.indexOf('/') + 1),
+                    BodyObject.encode(its.stream().map(BodyObject.Item::of).toList())));
+  }
+
+  String receipt(Entry entry) {
+    return Receipt.of(
+            entry.canonical(),
+            entry.salt(),
+            entry.payload(),
+            MerkleTree.inclusionProof(Math.toIntExact(entry.sequence()), leaves()),
+            log.head(true))
+        .toString();
+  }
+
+  private static JsonObject json(Entry entry) {
+    return JsonParser.parseString(new String(entry.payload(), UTF_8)).getAsJsonObject();
+  }
+
+  /** A customer's file of the last statement. */
+  JsonObject file(String key, Entry... included) {
+    Entry opening = openings.get(openings.size() - 1);
+    Entry line = lines.get(key);
+    JsonObject file = new JsonObject();
+    file.addProperty("format", "parley-statement@v1");
+    Stream.of("view", "period", "number", "start", "end")
+        .forEach(name -> file.add(name, json(opening).get(name)));
+    file.addProperty("status", "final");
+    Stream.of("key", "entries", "values").forEach(name -> file.add(name, json(line).get(name)));
+    JsonObject receipts = new JsonObject();
+    receipts.addProperty("opening", receipt(opening));
+    receipts.addProperty("line", receipt(line));
+    receipts.addProperty("seal", receipt(Objects.requireNonNull(seal)));
+    file.add("receipts", receipts);
+    if (included.length > 0) {
+      JsonArray all = new JsonArray();
+      Stream.of(included).map(this::receipt).forEach(all::add);
+      file.add("entryReceipts", all);
+    }
+    return file;
+  }
+}

@@ -1,0 +1,182 @@
+package io.parley.cli;
+
+import static io.parley.client.testing.LoopbackCluster.json;
+import static io.parley.client.testing.LoopbackCluster.problem;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.parley.client.testing.LoopbackCluster;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+@NullMarked
+class StatementCommandsTest extends CommandFixture {
+  private static final String STATEMENTS = "/views/usage/periods/2020-01/statements";
+
+  @BeforeEach
+  void define() throws IOException {
+    piped(
+            """
+            {"streams":["usage.*"],"time":"/at","period":"month","fields":{"model":"/model"},
+             "values":{"tokens":{"sum":"/tokens"},"models":{"unique":"/model"},"last":{"latest":"/model"}}}""",
+            "views define usage")
+        .expect(0);
+    call("acme", "x", "1.25");
+    call("acme", "y", "2");
+    call("zeta", "x", "4");
+  }
+
+  private void call(String key, String model, String tokens) throws IOException {
+    cluster.batch(
+        "{'op':'append','stream':'usage.eu','key':'%1$s','id':'%1$s%3$s','json':{'at':'2020-01-05T10:00:00Z','model':'%2$s','tokens':'%3$s'}}"
+            .formatted(key, model, tokens));
+  }
+
+  private Path policy() throws IOException {
+    try (InputStream in =
+        URI.create(cluster.url("n1") + "/parley/api/v1/tlog/policy").toURL().openStream()) {
+      return Files.write(folder.resolve("policy"), in.readAllBytes());
+    }
+  }
+
+  private static List<String> rows(Run run) {
+    return run.expect(0).out().lines().map(line -> line.replaceAll(" +", " ")).toList();
+  }
+
+  @Test
+  void aLateEntryIsUnbilledUntilItsSupplement() throws IOException {
+    parley("statement usage 2020-01").expect(6, "no statement yet");
+    parley("close usage 2020-01")
+        .expect(0, "Closed as statement 1 of 2020-01", "3 entries, 2 keys");
+    parley("close usage 2020-01").expect(0, "Nothing is new since statement 1");
+    call("acme", "x", "8");
+    assertEquals(
+        List.of("KEY TOKENS MODELS LAST", "acme 8 0 x"),
+        rows(parley("statement usage 2020-01 --unbilled")));
+    parley("statement usage 2020-01 --unbilled --key zeta --json").expect(0, "\"items\":[]");
+    parley("statement usage 2020-01").expect(0, "3.25", "no statement has 1 entry of 2020-01");
+    parley("close usage 2020-01 --json").expect(0, "\"number\":2");
+    assertEquals("2020-01 closed 4 0 0 1 final, 2 final - -", rows(parley("periods usage")).get(1));
+    assertEquals(1, rows(parley("periods usage --state open")).size());
+    assertEquals(2, rows(parley("statement usage 2020-01 --json")).size());
+    assertEquals(
+        List.of("acme x 1.25 - x", "acme y 2 - y"),
+        rows(parley("statement usage 2020-01 1 --key acme --by model")).subList(2, 4));
+    parley("statement usage 2020-01 3").expect(6, "has the statements 1, 2");
+    parley("statement usage 2020-01 --csv").expect(2, "give its NUMBER");
+  }
+
+  @Test
+  void closingNamesMissingNodesUnlessItIsForced() {
+    parley("close usage 2999-01").expect(6, "--force");
+    cluster.split();
+    parley("close usage 2020-01").expect(7, "waits for n2", "--force");
+    parley("close usage 2020-01 --force").expect(0, "is provisional", "closed without n2");
+  }
+
+  @Test
+  void closingAsksAgainWhileTheNodeWorks() {
+    cluster.next(STATEMENTS, json(202, "{}"), json(202, "{}"));
+    parley("close usage 2020-01 --wait 0s").expect(7, "still closing 2020-01");
+    parley("close usage 2020-01").expect(0, "waiting:", "Closed as statement 1");
+  }
+
+  @Test
+  void aSavedFileVerifies() throws IOException {
+    Path policy = policy();
+    Path file = folder.resolve("acme.json");
+    parley("close usage 2020-01").expect(0);
+    parley("statement usage 2020-01 --key acme --entries --receipt", file).expect(0, "Saved");
+    Run.of("verify", file, "--policy", policy).expect(0, "tokens = 3.25", "added up   yes");
+    parley("statement usage 2020-01 --key zeta --receipt", file).expect(2, "--force");
+    parley("statement usage 2020-01 --key zeta --force --receipt", file).expect(0);
+    Run.of("verify", file, "--policy", policy).expect(0, "tokens = 4", "added up   no");
+  }
+
+  @Test
+  void aFileThatIsNotWholeIsNotKept() {
+    Path file = folder.resolve("acme.json");
+    parley("close usage 2020-01").expect(0);
+    cluster.next(
+        STATEMENTS + "/1/receipt",
+        json(200, "{'format':'parley-statement@v1','entryReceipts':["),
+        problem(503, "not-signed", "Not signed yet"));
+    parley("statement usage 2020-01 --key acme --receipt", file).expect(3, "not a whole");
+    parley("statement usage 2020-01 --key acme --retry 0s --receipt", file).expect(7, "Not signed");
+    parley("statement usage 2020-01 --key nobody --receipt", file).expect(6, "nobody");
+    assertFalse(Files.exists(file));
+  }
+
+  @Test
+  void recomputesWhatTheNodesClosed() throws IOException {
+    Path policy = policy();
+    piped(
+            "{\"at\":\"2020-01-09\",\"tokens\":1,\"model\":\"z\"}\n",
+            "append usage.us --url",
+            cluster.url("n2"))
+        .expect(0);
+    parley("close usage 2020-01").expect(0);
+    call("acme", "x", "8");
+    call("acme", "z", "9");
+    parley("close usage 2020-01").expect(0);
+    Object[] recompute = {"recompute", cluster.url("n2"), "usage", "2020-01", "--policy", policy};
+    Run.of(recompute).expect(0, "ok statement 1", "4 of its 4", "ok statement 2");
+    parley("erase --key zeta --yes --reason asked").expect(0);
+    Run.of(recompute).expect(0, "PARTLY CHECKED statement 1", "1 erased");
+  }
+
+  @Test
+  void joinsPagesOfOneStatementOnly() {
+    parley("close usage 2020-01").expect(0);
+    String page = "{'id':'%s','number':1,'erased':1,'items':[{'key':'%s'}],'next':'k','more':%s}";
+    cluster.next(
+        STATEMENTS + "/1",
+        json(200, page.formatted("a", "acme", true)),
+        json(200, page.formatted("a", "zeta", false)),
+        json(200, page.formatted("a", "acme", true)),
+        json(200, page.formatted("b", "zeta", false)));
+    parley("statement usage 2020-01").expect(0, "acme\nzeta", "lost 2 of its lines");
+    parley("statement usage 2020-01").expect(6, "superseded while it was read");
+  }
+
+  @Test
+  void savesTheNodesCsv() throws IOException {
+    parley("close usage 2020-01").expect(0);
+    cluster.next(
+        STATEMENTS + "/1",
+        exchange -> {
+          exchange.getResponseHeaders().add("Content-Type", "text/csv");
+          LoopbackCluster.send(exchange, 200, exchange.getRequestURI().getQuery().getBytes(UTF_8));
+        });
+    Path file = folder.resolve("january.csv");
+    parley("statement usage 2020-01 --csv --by model --separator tab -o", file).expect(0);
+    assertEquals("by=key,model&separator=tab", Files.readString(file));
+  }
+
+  @Test
+  void explainsWrongOptionsOldNodesAndHolds() {
+    parley("statement usage 2020-01 --receipt f").expect(2, "needs --key");
+    parley("statement usage 2020-01 --entries").expect(2, "need --receipt");
+    parley("statement usage 2020-01 1 --unbilled").expect(2, "takes no NUMBER");
+    parley("statement usage January").expect(2, "want a month");
+    cluster.next("/views/usage/periods", problem(404, "no-such-path", "No"));
+    parley("periods usage").expect(6, "has no statements; upgrade it");
+    cluster.next(
+        "/streams/usage.eu",
+        json(
+            200,
+            "{'heldBy':[{'kind':'statement','name':'usage','since':'2020-01-01T00:00:00Z'}]}"));
+    assertTrue(
+        rows(parley("streams show usage.eu")).stream()
+            .anyMatch(row -> row.startsWith("held by the next statement of view usage")));
+  }
+}
