@@ -23,7 +23,7 @@ class StatementCommandsTest extends CommandFixture {
   private static final String STATEMENTS = "/views/usage/periods/2020-01/statements";
 
   @BeforeEach
-  void define() throws IOException {
+  void define() {
     piped(
             """
             {"streams":["usage.*"],"time":"/at","period":"month","fields":{"model":"/model"},
@@ -35,10 +35,13 @@ class StatementCommandsTest extends CommandFixture {
     call("zeta", "x", "4");
   }
 
-  private void call(String key, String model, String tokens) throws IOException {
-    cluster.batch(
-        "{'op':'append','stream':'usage.eu','key':'%1$s','id':'%1$s%3$s','json':{'at':'2020-01-05T10:00:00Z','model':'%2$s','tokens':'%3$s'}}"
-            .formatted(key, model, tokens));
+  private void call(String key, String model, String tokens) {
+    piped(
+            "{'id':'%1$s%3$s','who':'%1$s','at':'2020-01-05T10:00:00Z','model':'%2$s','tokens':'%3$s'}\n"
+                .formatted(key, model, tokens)
+                .replace('\'', '"'),
+            "append usage.eu --key-field who --id-field id")
+        .expect(0);
   }
 
   private Path policy() throws IOException {
@@ -53,7 +56,7 @@ class StatementCommandsTest extends CommandFixture {
   }
 
   @Test
-  void aLateEntryIsUnbilledUntilItsSupplement() throws IOException {
+  void aLateEntryIsUnbilledUntilItsSupplement() {
     parley("statement usage 2020-01").expect(6, "no statement yet");
     parley("close usage 2020-01")
         .expect(0, "Closed as statement 1 of 2020-01", "3 entries, 2 keys");
@@ -128,9 +131,11 @@ class StatementCommandsTest extends CommandFixture {
     call("acme", "x", "8");
     call("acme", "z", "9");
     parley("close usage 2020-01").expect(0);
-    Object[] recompute = {"recompute", cluster.url("n2"), "usage", "2020-01", "--policy", policy};
+    Object[] recompute = {
+      "recompute", cluster.url("n2") + "/parley", "usage", "2020-01", "--policy", policy
+    };
     Run.of(recompute).expect(0, "ok statement 1", "4 of its 4", "ok statement 2");
-    parley("erase --key zeta --yes --reason asked").expect(0);
+    parley("erase --key zeta --reason asked").expect(0);
     Run.of(recompute).expect(0, "PARTLY CHECKED statement 1", "1 erased");
   }
 

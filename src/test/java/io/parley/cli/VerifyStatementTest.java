@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
+import io.parley.Trials;
 import io.parley.cli.statement.FileCheck;
 import io.parley.cli.support.Json;
 import io.parley.replica.Entry;
@@ -45,13 +46,13 @@ class VerifyStatementTest {
     sample.close(first, second, other);
   }
 
-  private Run verify(byte[] content, Object... options) throws IOException {
+  private Run verifyBytes(byte[] content, Object... options) throws IOException {
     Path file = Files.write(folder.resolve("acme.json"), content);
     return Run.of("verify", file, "--policy", folder.resolve("policy"), options);
   }
 
   private Run verify(Object json) throws IOException {
-    return verify((json instanceof String text ? text : Json.write(json)).getBytes(UTF_8));
+    return verifyBytes((json instanceof String text ? text : Json.write(json)).getBytes(UTF_8));
   }
 
   private Run changed(Consumer<JsonObject> change) throws IOException {
@@ -77,11 +78,13 @@ class VerifyStatementTest {
     byte[] file = Json.write(sample.file("acme", first, second)).getBytes(UTF_8);
     Policy policy = Policy.parse(SampleLog.POLICY);
     assertFalse(FileCheck.verify(folder, new ByteArrayInputStream(file), policy).isEmpty());
+    // The full tier tries every digit.
+    int step = 100 / Math.min(100, Trials.of(100));
     int digits = 0;
     for (int at = 0; at < file.length; at++) {
-      if (file[at] >= '0' && file[at] <= '9') {
+      if (file[at] >= '0' && file[at] <= '9' && digits++ % step == 0) {
         byte[] copy = file.clone();
-        copy[at] = (byte) ('0' + (file[at] - '0' + 1 + digits++ % 9) % 10);
+        copy[at] = (byte) ('0' + (file[at] - '0' + 1 + digits % 9) % 10);
         Exception failure =
             assertThrows(
                 Exception.class,
@@ -117,7 +120,7 @@ class VerifyStatementTest {
     verify(file).expect(1, "status: the file says \"final\", but it has no seal");
     file.addProperty("status", "provisional");
     verify(file).expect(0, "may still supersede");
-    changed(sealed -> sealed.addProperty("status", "provisional")).expect(1, "has a seal");
+    changed(whole -> whole.addProperty("status", "provisional")).expect(1, "has a seal");
   }
 
   @Test
@@ -125,7 +128,9 @@ class VerifyStatementTest {
     Entry line = sample.lines.get("acme");
     Entry imitation =
         sample.append(
-            line.stream(), new String(line.payload(), UTF_8), new EntryAttributes(null, null, "ann"));
+            line.stream(),
+            new String(line.payload(), UTF_8),
+            new EntryAttributes(null, null, "ann"));
     withReceipt("line", sample.receipt(imitation)).expect(1, "whose writer is ann");
     withReceipt("seal", sample.receipt(line)).expect(1, "whose type is line, want seal");
     withReceipt("line", sample.receipt(sample.lines.get("zeta"))).expect(1, "key: the file says");
@@ -144,7 +149,8 @@ class VerifyStatementTest {
     refuses(sample.append("usage.eu", call.replace("call", "ping"), acme), "does not meet");
     refuses(sample.append("usage.eu", call.replace("-01-", "-02-"), acme), "not lie in the period");
     refuses(sample.append("usage.eu", call.replace(":20}", ":true}"), acme), "cannot be read");
-    refuses(sample.call("acme", null, "y", 21), "add up to \"31\", but the signed line says \"30\"");
+    refuses(
+        sample.call("acme", null, "y", 21), "add up to \"31\", but the signed line says \"30\"");
     verify(sample.file("acme", first, second, sample.call("acme", null, "y", 0)))
         .expect(1, "more than the 2 entries");
   }
@@ -166,7 +172,7 @@ class VerifyStatementTest {
     String text = Json.write(file);
     Run plain = verify(text).expect(0);
     assertEquals(plain, verify("\uFEFF" + text.replace("\n", " \r\n").replace("  ", "\t")));
-    assertEquals(plain, verify(text.getBytes(UTF_16)));
+    assertEquals(plain, verifyBytes(text.getBytes(UTF_16)));
     assertEquals(plain, verify(file.toString().replace("—", "\\u2014").replace("/", "\\/")));
     assertEquals(plain, verify(new TreeMap<>(file.asMap())));
     verify(new TreeMap<>(sample.file("acme", first, other).asMap())).expect(1, "entryReceipts[1]");
@@ -179,7 +185,7 @@ class VerifyStatementTest {
     verify(text.substring(0, text.length() - 99)).expect(2, "damaged or cut short");
     verify(text + text).expect(2, "acme.json");
     verify(text.replace("statement@v1", "statement@v2")).expect(2, "format: got");
-    verify(text.getBytes(Charset.forName("windows-1252"))).expect(2, "save the file as UTF-8");
-    verify(text.getBytes(UTF_8), "--extract", "-").expect(2, "need a receipt");
+    verifyBytes(text.getBytes(Charset.forName("windows-1252"))).expect(2, "save the file as UTF-8");
+    verifyBytes(text.getBytes(UTF_8), "--extract", "-").expect(2, "need a receipt");
   }
 }

@@ -150,6 +150,32 @@ class ViewCommandsIT extends ApiTest {
     }
   }
 
+  @Test
+  void aMonthIsClosedAndItsCustomersFileVerifies() throws IOException {
+    String definition =
+        """
+        {"streams":["%s"], "time":"/at", "zone":"Europe/Berlin", "key":"/who", "period":"month",
+         "fields":{"shop":"/shop"}, "values":{"total":{"sum":"/amount"}}}
+        """
+            .formatted(name);
+    piped(SALES, "append", name).expect(0);
+    piped(definition, "views", "define", name).expect(0);
+    try {
+      parley("close", name, "2020-01").expect(0, "statement 1 of 2020-01", "2 entries, 1 key");
+      parley("periods", name).expect(0, "2020-01", "2020-02", "closed");
+      parley("statement", name, "2020-01", "--csv", "--by", "shop").expect(0, "ann,a & b,0.3");
+
+      Path file = folder.resolve("ann.json");
+      Path policy =
+          Files.writeString(folder.resolve("policy"), api.get("/tlog/policy").is(200).text());
+      parley("statement", name, "2020-01", "--key", "ann", "--receipt", file, "--entries")
+          .expect(0);
+      parley("verify", file, "--policy", policy).expect(0, "total = 0.3", "added up   yes");
+    } finally {
+      parley("views", "delete", name).expect(0);
+    }
+  }
+
   private void put(String path, Fields body) {
     ApiClient.Answer answer = api.call("PUT", path, bytes(body.toString()), "Content-Type", JSON);
     assertEquals(2, answer.status() / 100, answer.text());
