@@ -90,6 +90,7 @@ class ArchitectureTest {
   private static final List<List<String>> API_ROWS =
       List.of(
           List.of("api.admin", "api.export"),
+          List.of("api.statement"),
           List.of("api.group", "api.tlog"),
           List.of("api.batch", "api.checkpoint", "api.view"),
           List.of("api.log"),

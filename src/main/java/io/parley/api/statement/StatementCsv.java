@@ -31,7 +31,7 @@ public final class StatementCsv {
       int limit = query.limit(ViewLimits.GROUPS);
       write(
           new Rows(csv, breakdown, statement.period(), number),
-          StatementJson.status(statement),
+          StatementJson.status(statement) + (statement.summary().partial() ? "-partial" : ""),
           after -> query.lines(statement, breakdown, after, limit));
     };
   }
