@@ -1606,6 +1606,7 @@
         <parley.bench.sizes>100000,400000,2000000,1000000</parley.bench.sizes>
         <!-- For views: the number of events. -->
         <parley.bench.events>1000000</parley.bench.events>
+        <parley.bench.databases>H2,PostgreSQL</parley.bench.databases>
       </properties>
       <build>
         <plugins>
@@ -1626,6 +1627,7 @@
                     <argument>-Xmx2g</argument>
                     <argument>-Dparley.bench.sizes=${parley.bench.sizes}</argument>
                     <argument>-Dparley.bench.events=${parley.bench.events}</argument>
+                    <argument>-Dparley.bench.databases=${parley.bench.databases}</argument>
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>io.parley.bench.Benchmarks</argument>

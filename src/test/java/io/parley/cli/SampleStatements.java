@@ -195,7 +195,7 @@ public final class SampleStatements {
             entry.canonical(),
             entry.salt(),
             entry.payload(),
-            MerkleTree.inclusionProof(Math.toIntExact(entry.sequence()), leaves()),
+            MerkleTree.inclusionProof(entry.sequence(), leaves()),
             log.head(true))
         .toString();
   }

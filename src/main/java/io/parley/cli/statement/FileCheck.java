@@ -99,7 +99,7 @@ public final class FileCheck {
       String name, @Nullable JsonValue shown, String part, @Nullable JsonValue signed) {
     // A formatter may write 1000000 as 1e6.
     boolean same =
-        shown instanceof JsonNumber one && signed instanceof JsonNumber other
+        (shown instanceof JsonNumber one && signed instanceof JsonNumber other)
             ? one.bigDecimalValue().compareTo(other.bigDecimalValue()) == 0
             : Objects.equals(shown, signed);
     require(

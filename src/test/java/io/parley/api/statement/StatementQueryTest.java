@@ -112,8 +112,7 @@ class StatementQueryTest {
 
   private int status(String... patterns) {
     try {
-      query(patterns).periods().get();
-      return 200;
+      return query(patterns).periods().get().length > 0 ? 200 : 500;
     } catch (RuntimeException e) {
       return Problems.of(e).status();
     }

@@ -138,7 +138,7 @@ class StatementSimulationTest {
             switch (random.nextInt(12)) {
               case 0 -> network.round();
               case 1 -> append(nodes.get(random.nextInt(nodes.size())));
-              case 2 -> one.node.next = ViewNode.Failure.values()[random.nextInt(3)];
+              case 2 -> one.node.next = List.of(ViewNode.Failure.values()).get(random.nextInt(3));
               default -> {}
             }
           };
