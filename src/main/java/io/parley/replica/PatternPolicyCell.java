@@ -91,7 +91,9 @@ record PatternPolicyCell(
     if (hasLimits(pattern, deleted)) {
       archive.write(hardLimit.write(retention.write(to)));
     }
-    Records.writeVector(seen, to);
+    if (seen.size() > 0) {
+      Records.writeVector(seen, to);
+    }
   }
 
   @Override

@@ -142,7 +142,11 @@ class CanonicalTest {
           new DefinitionCell(new Stamp(origin, version, timestamp), "view/v", "{}");
       case "deleted definition" ->
           new DefinitionCell(new Stamp(origin, version, timestamp), "view/v", null);
-      case "pattern policy", "deleted pattern policy", "pattern lock" ->
+      case "pattern policy",
+          "pattern policy after other writes",
+          "deleted pattern policy",
+          "deleted pattern policy after other writes",
+          "pattern lock" ->
           ofPattern(vector.getString("kind"), new Stamp(origin, version, timestamp));
       case "owner" ->
           new OwnerCell(new Stamp(origin, version, timestamp), "group/g", Hash.sha256(), 2);
@@ -176,8 +180,10 @@ class CanonicalTest {
   }
 
   private static Cell ofPattern(String kind, Stamp stamp) {
-    VersionVector seen = VersionVector.EMPTY.with(new Origin("b", 2), 5);
-    return switch (kind) {
+    String plain = kind.replace(" after other writes", "");
+    VersionVector seen =
+        plain.equals(kind) ? VersionVector.EMPTY : VersionVector.EMPTY.with(new Origin("b", 2), 5);
+    return switch (plain) {
       case "pattern policy" ->
           new PatternPolicyCell(
               stamp,
