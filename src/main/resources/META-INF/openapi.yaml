@@ -8131,7 +8131,7 @@ components:
         state: {type: string, enum: [open, waiting, closed]}
         billed: {type: integer, format: int64, description: The entries in its statements}
         unbilled: {type: integer, format: int64, description: The counted entries that are in none of them}
-        rejected: {type: integer, format: int64, description: The entries that were appended in it and that the view cannot read}
+        rejected: {type: integer, format: int64, description: Its entries that the view cannot read. One whose time is unreadable counts when it was appended}
         due: {type: string, format: date-time, description: When its next statement is made without a request}
         overdue: {type: boolean}
         missing: {type: array, items: {type: string}, description: The unreachable nodes that it waits for}

@@ -48,14 +48,16 @@ export function eraseKeyButton(view, initial, onErased) {
       /** @type {Result} */
       const result = await send('POST', 'log/erasures', {key, stream, reason: String(form.get('reason')).trim()});
       const {entries, more, skippedStreams, skippedPatterns = []} = result;
-      const skipped = [...skippedPatterns, ...skippedStreams];
+      const statements = skippedStreams.filter(name => name.startsWith('_statements.'));
+      const skipped = [...skippedPatterns, ...skippedStreams].filter(name => !statements.includes(name));
       onErased(row => row.key === key && row.timestamp < result.time && (!stream || row.stream === stream) && !skippedStreams.includes(row.stream), result);
       const sentences = [
         `Erased ${count(entries, 'entry', 'entries')} on ${view.user.node}.`,
         more && 'The rest follows in the background.',
         skipped.length > 0 && `Skipped streams that forbid erasure: ${skipped.join(', ')}.`,
+        statements.length > 0 && `Statements keep the key's totals. To erase those too, name their stream: ${statements.join(', ')}.`,
       ];
-      view.toast(entries === 0 || skipped.length > 0 ? 'warning' : 'good', sentences.filter(Boolean).join(' '));
+      view.toast(entries === 0 || skipped.length + statements.length > 0 ? 'warning' : 'good', sentences.filter(Boolean).join(' '));
     });
   }
   return view.user.may('parley-admin') && button('Erase by key', open, {class: 'danger'});

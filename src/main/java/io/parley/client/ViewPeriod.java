@@ -47,7 +47,7 @@ public final class ViewPeriod {
     return period.number("unbilled");
   }
 
-  /** The number of entries that were appended in it, and that the view cannot read. */
+  /** The number of its entries that the view cannot read. */
   public long rejected() {
     return period.number("rejected");
   }

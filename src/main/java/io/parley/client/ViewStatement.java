@@ -87,7 +87,7 @@ public final class ViewStatement {
     return statement.number("keys");
   }
 
-  /** The number of entries that were appended in the period, and that the view could not read. */
+  /** The number of the period's entries that the view could not read. */
   public long rejected() {
     return statement.number("rejected");
   }

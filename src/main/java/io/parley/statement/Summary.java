@@ -52,7 +52,7 @@ public record Summary(
    * What all lines add up to.
    *
    * @param keys the number of lines
-   * @param rejected the entries that were appended in the period and that the view cannot read
+   * @param rejected the period's entries that the view cannot read
    * @param earliest the least timestamp of a billed entry; the opening's if there is none
    * @param values {@code unique} is null, because keys may share values
    */

@@ -42,15 +42,19 @@ public final class EntryReader {
     if (!readsStatements && StatementStreams.WRITER.equals(entry.attributes().writer())) {
       return Optional.empty();
     }
-    long appended = appended(entry);
+    long time = appended(entry);
     try {
       Object tree = readsPayload ? tree(entry.payload()) : null;
       if (!view.where().stream().allMatch(condition -> isMet(condition, tree))) {
         return Optional.empty();
       }
-      return Optional.of(read(entry, tree, appended));
+      Pointer timePath = view.time();
+      if (timePath != null) {
+        time = at("time", timePath, tree, value -> EventTime.parse(value, view.zone()));
+      }
+      return Optional.of(read(entry, tree, time));
     } catch (UnreadableException e) {
-      return Optional.of(new Reading(appended, null, List.of(), List.of(), e.getMessage()));
+      return Optional.of(new Reading(time, null, List.of(), List.of(), e.getMessage()));
     }
   }
 
@@ -78,13 +82,7 @@ public final class EntryReader {
         .anyMatch(one -> JsonTree.isScalar(one) && condition.anyOf().contains(String.valueOf(one)));
   }
 
-  private Reading read(Entry entry, @Nullable Object tree, long appended)
-      throws UnreadableException {
-    Pointer timePath = view.time();
-    long time =
-        timePath == null
-            ? appended
-            : at("time", timePath, tree, value -> EventTime.parse(value, view.zone()));
+  private Reading read(Entry entry, @Nullable Object tree, long time) throws UnreadableException {
     Pointer keyPath = view.key();
     String key =
         keyPath == null

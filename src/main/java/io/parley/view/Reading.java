@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param time of the event, in microseconds since the epoch
  * @param fields for each of the view's fields: no text, one, or an array's distinct ones in order
  * @param values the same for each of its values. Numbers have no exponent
- * @param rejection why the entry cannot be counted. The lists are then empty, and the time is the
- *     entry's
+ * @param rejection why the entry cannot be counted. The lists are then empty, and the time is that
+ *     of the append unless the event's was readable
  */
 public record Reading(
     long time,

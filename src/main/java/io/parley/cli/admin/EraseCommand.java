@@ -7,6 +7,7 @@ import io.parley.cli.support.Backoff;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Units;
+import io.parley.replica.internal.StatementStreams;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -138,6 +139,14 @@ public final class EraseCommand extends NodeCommand {
     }
     List<String> skipped = new ArrayList<>(result.texts("skippedPatterns"));
     skipped.addAll(result.texts("skippedStreams"));
+    List<String> statements = skipped.stream().filter(StatementStreams::includes).toList();
+    skipped.removeAll(statements);
+    if (!statements.isEmpty()) {
+      terminal()
+          .error(
+              "warning: statements keep the key's totals. To erase those too, repeat this with --stream and each of: "
+                  + String.join(", ", statements));
+    }
     if (!skipped.isEmpty()) {
       terminal().error("warning: these streams forbid erasure: " + String.join(", ", skipped));
     }

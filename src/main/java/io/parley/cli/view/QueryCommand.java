@@ -152,7 +152,11 @@ abstract class QueryCommand extends OneView {
       }
     } while (!after.isEmpty() && left > 0);
     if (incomplete) {
-      terminal().error("warning: the view has not read the whole log, so the result is partial");
+      terminal()
+          .error(
+              partial
+                  ? "warning: the view has not read the whole log, or entries have expired, so the result is partial"
+                  : "warning: entries have expired and their statements lack what was asked, so the result is partial");
     }
   }
 

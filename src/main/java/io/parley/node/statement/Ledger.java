@@ -11,6 +11,7 @@ import io.parley.statement.Chain;
 import io.parley.statement.Statement;
 import io.parley.view.Period;
 import io.parley.view.ViewDefinition;
+import io.parley.view.index.Counts;
 import io.parley.view.index.PeriodRows;
 import io.parley.view.index.PeriodRows.Span;
 import io.parley.view.index.ViewReader;
@@ -153,9 +154,11 @@ final class Ledger {
         period, chain.of(period), spans, late(rows, chain, period, spans), now, unreachable);
   }
 
+  /** No statement needs a rejected entry, whose time may only be that of its append. */
   private static Map<Origin, Long> firstBeyond(VersionVector cursor, List<Span> spans) {
     return spans.stream()
         .filter(span -> span.last() > cursor.get(span.origin()))
+        .filter(span -> !span.counts().equals(new Counts(0, 0, 0, span.counts().rejected())))
         .collect(
             Collectors.toMap(
                 Span::origin, span -> Math.max(span.first(), cursor.get(span.origin()) + 1)));

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
  *
  * @param statements by number
  * @param unbilled the counted entries that are in none of them
- * @param rejected the entries that were appended in the period, and that the view cannot read
+ * @param rejected the period's entries that the view cannot read
  * @param due when its next statement is made without a request, in microseconds since the epoch
  * @param missing the unreachable nodes that a statement, or its becoming final, waits for
  */

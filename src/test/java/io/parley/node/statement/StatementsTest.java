@@ -241,6 +241,19 @@ class StatementsTest {
   }
 
   @Test
+  void aRejectedEntryCountsInThePeriodOfItsTimeAndHoldsNothing() {
+    define("");
+    a.limit("use", ONE, NONE);
+    a.node.append("use", "acme", null, "{'t':'2027-01-05T10:00:00Z','n':'1,5'}");
+    a.node.append("use", "acme", null, "{'t':'soon','n':1}");
+    use(a, "acme", null, 1, "ann");
+    assertEquals(1, a.status("2027-02").rejected());
+    assertEquals(1, a.close(JANUARY, false).statement().summary().figures().rejected());
+    pass(Duration.ZERO);
+    assertEquals(1, a.node.data.wholeLog().local().streams().get("use").entries());
+  }
+
+  @Test
   void aStatementSaysThatAHardLimitDidNotWait() {
     define("");
     a.limit("use", NONE, ONE);
