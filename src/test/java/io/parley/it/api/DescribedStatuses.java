@@ -44,7 +44,9 @@ final class DescribedStatuses {
       return false;
     }
     String method = parts[0].toLowerCase(Locale.ROOT);
-    String path = "/parley/api/v1" + parts[1].replaceAll("/$", "");
+    // A tile's index has slashes, which no parameter of a path can describe.
+    String path =
+        "/parley/api/v1" + parts[1].replaceAll("/$", "").replaceAll("(/tile/[^/]+/).+", "$1index");
     List<JsonObject> described =
         routes.stream()
             .filter(route -> route.methods().containsKey(method))
