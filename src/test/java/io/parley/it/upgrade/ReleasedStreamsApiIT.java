@@ -90,7 +90,7 @@ class ReleasedStreamsApiIT extends ApiTest {
     Tile tile = new Tile(0, last / Tile.WIDTH, (int) (last % Tile.WIDTH) + 1);
     shapes.let("index", tile.path().substring("tile/0/".length()));
     shapes.get("/tlog/{origin}/tile/0/{index}");
-    shapes.get("/tlog/{origin}/tile/bodies/{index}?stream=@.a");
+    shapes.get("/tlog/{origin}/tile/bodies/{index}");
     shapes.get("/tlog/{origin}/tile/entries/{index}", "Accept-Encoding", "gzip");
   }
 
