@@ -142,7 +142,7 @@ final class StatementBenchmark {
             "%s/s; %s ms".formatted(Row.number(alone.rate()), Row.number(alone.slowestMillis())),
             Row.number(meanwhile.rate() / alone.rate())),
         Row.toCompare(
-            name + ": greatest heap after a collection meanwhile, beside that before",
+            name + ": heap meanwhile, with uncollected old objects, beside that before",
             heap[1] / 1_000_000 + " MB",
             heap[0] / 1_000_000 + " MB",
             ""));
