@@ -96,10 +96,6 @@ public final class Chain {
         : closed.get(closed.size() - 1).summary().cursor();
   }
 
-  public boolean has(String id) {
-    return all.stream().anyMatch(one -> one.id().equals(id));
-  }
-
   /** The chain as it was when one of its statements was made. */
   public Chain before(Statement one) {
     return new Chain(

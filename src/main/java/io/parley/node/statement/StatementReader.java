@@ -68,16 +68,12 @@ public final class StatementReader {
         lines, removed[0], reached < end ? OptionalLong.of(reached) : OptionalLong.empty());
   }
 
-  /** Reads all lines, and returns how many there are. */
-  long forEachLine(Statement statement, Consumer<Line> action) {
-    long count = 0;
+  void forEachLine(Statement statement, Consumer<Line> action) {
     for (OptionalLong after = OptionalLong.of(0); after.isPresent(); ) {
       Lines page = lines(statement, after.getAsLong(), PAGE);
       page.items().forEach(one -> action.accept(one.line()));
-      count += page.items().size();
       after = page.next();
     }
-    return count;
   }
 
   /**
