@@ -8145,7 +8145,7 @@ components:
         more: {type: boolean}
     Statement:
       type: object
-      required: [view, period, number, status, id, start, end, closed, node, forced, missing, partial, entries, keys, rejected, values, origin, sequence]
+      required: [view, period, number, status, id, start, end, closed, node, forced, missing, partial, entries, keys, rejected, repeats, values, origin, sequence]
       properties:
         view: {type: string}
         period: {type: string}
@@ -8163,6 +8163,7 @@ components:
         entries: {type: integer, format: int64}
         keys: {type: integer, format: int64}
         rejected: {type: integer, format: int64}
+        repeats: {type: integer, format: int64, description: The entries that it leaves out because another period has billed their identity in an entry that has expired}
         values: {$ref: '#/components/schemas/StatementValues'}
         origin: {$ref: '#/components/schemas/Origin'}
         sequence: {type: integer, format: int64, description: Of the entry with its summary}

@@ -10,8 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Decides which rows of a period belong to its next statement (I25). For one thread. */
 public final class Billing {
@@ -24,34 +22,26 @@ public final class Billing {
   private final VersionVector base;
   private final VersionVector upTo;
   private final Function<List<Statement>, IdentitySet> identities;
-  private final List<Period> searched;
+  private final Period period;
   private final Map<Period, IdentitySet> billed = new HashMap<>();
 
   /**
    * @param chain the statements before the next one
    * @param upTo the cursor of the next one
    * @param identities reads the identities that some statements list
-   * @param expired whether a statement's entries may have expired
    */
   public Billing(
       ViewDefinition view,
       Chain chain,
       Period period,
       VersionVector upTo,
-      Function<List<Statement>, IdentitySet> identities,
-      Predicate<Statement> expired) {
+      Function<List<Statement>, IdentitySet> identities) {
     this.view = view;
     this.chain = chain;
     this.base = chain.cursor(period);
     this.upTo = upTo;
     this.identities = identities;
-    // Without a time of their own, copies that were appended around midnight are in two periods.
-    Stream<Period> beside =
-        view.time() != null
-            ? Stream.empty()
-            : Stream.of(view.periodAt(period.start() - 1), view.periodAt(period.end()))
-                .filter(other -> chain.of(other).stream().anyMatch(expired));
-    this.searched = Stream.concat(Stream.of(period), beside).toList();
+    this.period = period;
   }
 
   /** What the period's earlier statements have read. */
@@ -82,13 +72,13 @@ public final class Billing {
         return false;
       }
     }
-    return searched.stream().noneMatch(period -> isBilled(identity, period));
+    return !isBilled(identity, period);
   }
 
-  private boolean isBilled(Key identity, Period period) {
-    List<Statement> closed = chain.of(period);
+  private boolean isBilled(Key identity, Period in) {
+    List<Statement> closed = chain.of(in);
     return !closed.isEmpty()
-        && billed.computeIfAbsent(period, first -> identities.apply(closed)).has(identity);
+        && billed.computeIfAbsent(in, first -> identities.apply(closed)).has(identity);
   }
 
   /** Whether an earlier statement of the period has billed a row, as far as its status tells. */

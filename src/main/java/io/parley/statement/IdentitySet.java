@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.function.LongConsumer;
 
 /**
  * Identities, by the first 64 bits of their hashes. A statement lists those that it has billed, so
@@ -69,10 +70,25 @@ public final class IdentitySet {
 
   /** Adds those of a {@link #block}. */
   public void addAll(JsonObject block) {
+    forEach(block, this::add);
+  }
+
+  /** Adds those of a {@link #block} that are also in another set. */
+  public void addCommon(JsonObject block, IdentitySet other) {
+    forEach(
+        block,
+        hash -> {
+          if (other.slots[other.slotOf(hash)] != 0) {
+            add(hash);
+          }
+        });
+  }
+
+  private static void forEach(JsonObject block, LongConsumer action) {
     LongBuffer hashes =
         ByteBuffer.wrap(Base64.getDecoder().decode(Records.name(block, "hashes"))).asLongBuffer();
     while (hashes.hasRemaining()) {
-      add(hashes.get());
+      action.accept(hashes.get());
     }
   }
 }

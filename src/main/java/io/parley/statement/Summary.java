@@ -53,11 +53,17 @@ public record Summary(
    *
    * @param keys the number of lines
    * @param rejected the period's entries that the view cannot read
+   * @param repeats those that it leaves out because another period has billed an expired copy
    * @param earliest the least timestamp of a billed entry; the opening's if there is none
    * @param values {@code unique} is null, because keys may share values
    */
   public record Figures(
-      long entries, long keys, long rejected, long earliest, List<@Nullable String> values) {}
+      long entries,
+      long keys,
+      long rejected,
+      long repeats,
+      long earliest,
+      List<@Nullable String> values) {}
 
   /** As in the member {@code statement} of its entries. */
   public String id() {
@@ -87,6 +93,7 @@ public record Summary(
         .add("entries", figures.entries())
         .add("keys", figures.keys())
         .add("rejected", figures.rejected())
+        .add("repeats", figures.repeats())
         .add("earliest", EventTime.instant(figures.earliest()).toString())
         .add("values", Records.values(heading.definition().values(), figures.values()))
         .add("opened", EventTime.instant(place.opened()).toString())
@@ -116,6 +123,7 @@ public record Summary(
             Records.number(json, "entries"),
             Records.number(json, "keys"),
             Records.number(json, "rejected"),
+            json.containsKey("repeats") ? Records.number(json, "repeats") : 0,
             time(json, "earliest"),
             Records.values(heading.definition().values(), Records.member(json, "values"))),
         json.getBoolean("forced", false),

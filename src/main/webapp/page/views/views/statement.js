@@ -16,7 +16,7 @@ import {readable, wallTime} from './times.js';
 /** @import {Definition} from './draft.js' */
 /** @import {Line} from './lines.js' */
 /** @import {Mark, Statement} from './marks.js' */
-/** @typedef {Statement & {definition: Definition, hash: string, items: Line[], erased: number, next?: string}} Whole */
+/** @typedef {Statement & {definition: Definition, hash: string, repeats: number, items: Line[], erased: number, next?: string}} Whole */
 
 const POLL_MILLIS = 2000;
 const PAGE_SIZE = 10_000;
@@ -176,7 +176,7 @@ function fitted(rows) {
 }
 
 /** @type {(statement: Whole, allKeys: boolean) => HTMLElement} */
-function details({definition, start, end, closed, node, by, id, keys, rejected, hash}, allKeys) {
+function details({definition, start, end, closed, node, by, id, keys, rejected, repeats, hash}, allKeys) {
   const zone = definition.zone ?? 'UTC';
   const time = (/** @type {string} */ at) => readable(wallTime(at, zone));
   return facts({
@@ -186,5 +186,6 @@ function details({definition, start, end, closed, node, by, id, keys, rejected, 
     Closed: `${time(closed)} at ${node}`,
     ID: el('code', {}, id),
     ...(allKeys && {'Closed by': by ?? 'The schedule', Keys: number(keys), 'Rejected entries': number(rejected), 'Hash of the lines': el('code', {}, hash)}),
+    ...(allKeys && repeats > 0 && {'Repeats of entries billed earlier': number(repeats)}),
   });
 }

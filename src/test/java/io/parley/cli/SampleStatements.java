@@ -157,6 +157,7 @@ public final class SampleStatements {
                     billed.length,
                     lines.size(),
                     0,
+                    0,
                     Stream.of(billed).mapToLong(Entry::timestamp).min().orElseThrow(),
                     IntStream.range(0, VIEW.values().size()).mapToObj(total::text).toList()),
                 false,

@@ -65,6 +65,7 @@ final class StatementJson {
         .add("entries", summary.figures().entries())
         .add("keys", summary.figures().keys())
         .add("rejected", summary.figures().rejected())
+        .add("repeats", summary.figures().repeats())
         .add("values", Records.values(view.values(), summary.figures().values()))
         .add("origin", statement.stamp().origin().toString())
         .add("sequence", statement.sequence());

@@ -57,11 +57,10 @@ final class Recount {
         billing(statements, statements.chain().before(stored.statement), heading, summary.cursor());
   }
 
-  /** Copies that have expired are accounted for as gaps, so no statement counts as expired. */
   static Billing billing(
       LoggedStatements statements, Chain before, Heading heading, VersionVector upTo) {
     return new Billing(
-        heading.definition(), before, heading.period(), upTo, statements::identities, one -> false);
+        heading.definition(), before, heading.period(), upTo, statements::identities);
   }
 
   private Verdict judge(ViewRow row, Copies copies, LoggedRows rows) {

@@ -77,6 +77,7 @@ final class Closing {
     Unbilled unbilled = ledger.unbilled(rows, chain, period, state.version());
     Sums total = new Sums(view.values());
     long keys = 0;
+    long repeats;
     String after = null;
     do {
       Unbilled.Pass pass =
@@ -86,6 +87,7 @@ final class Closing {
         output().add(lines.next());
       }
       pass.tally().addTo(total);
+      repeats = pass.repeats();
       after = pass.tally().next();
     } while (after != null);
     if (keys == 0 && !earlier.isEmpty()) {
@@ -105,7 +107,12 @@ final class Closing {
             chain.last().map(last -> last.summary().place().opening()).orElse(null),
             logs(state),
             new Summary.Figures(
-                total.count(), keys, rejected, Math.min(earliest, output().opened()), values),
+                total.count(),
+                keys,
+                rejected,
+                repeats,
+                Math.min(earliest, output().opened()),
+                values),
             order.force(),
             missing,
             isPartial(),

@@ -91,9 +91,17 @@ final class Ledger {
   }
 
   Unbilled unbilled(ViewReader rows, Chain chain, Period period, VersionVector upTo) {
-    Billing billing = new Billing(definition, chain, period, upTo, reader::identities, expired());
+    Billing billing = new Billing(definition, chain, period, upTo, reader::identities);
+    // Without a time of its own, a repeat is in the period of its append.
+    List<Statement> elsewhere =
+        definition.time() != null
+            ? List.of()
+            : chain.all().stream()
+                .filter(one -> !one.period().equals(period))
+                .filter(expired())
+                .toList();
     return new Unbilled(
-        definition, period, chain.of(period), billing, new PeriodRows(rows), reader);
+        definition, period, chain.of(period), elsewhere, billing, new PeriodRows(rows), reader);
   }
 
   /** Tests whether a statement's entries may have expired. */

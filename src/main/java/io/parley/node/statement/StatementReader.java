@@ -13,6 +13,7 @@ import io.parley.statement.Line;
 import io.parley.statement.Records;
 import io.parley.statement.Statement;
 import io.parley.statement.Summary;
+import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -113,6 +114,20 @@ public final class StatementReader {
   /** Those that some statements have billed. */
   IdentitySet identities(List<Statement> statements) {
     IdentitySet identities = new IdentitySet();
+    forEachBlock(statements, identities::addAll);
+    return identities;
+  }
+
+  /** The same among some candidates, so that memory does not grow with the statements. */
+  IdentitySet identitiesAmong(IdentitySet candidates, List<Statement> statements) {
+    IdentitySet identities = new IdentitySet();
+    if (candidates.size() > 0) {
+      forEachBlock(statements, block -> identities.addCommon(block, candidates));
+    }
+    return identities;
+  }
+
+  private void forEachBlock(List<Statement> statements, Consumer<JsonObject> action) {
     for (Statement statement : statements) {
       Summary.Place place = statement.summary().place();
       read(
@@ -123,12 +138,11 @@ public final class StatementReader {
             if (Catalog.isOwn(entry)) {
               Optional.of(Records.read(entry.payload(), json -> json))
                   .filter(json -> Records.is(json, Records.IDENTITIES, statement.id()))
-                  .ifPresent(identities::addAll);
+                  .ifPresent(action);
             }
             return true;
           });
     }
-    return identities;
   }
 
   /** Gives entries to an action until it returns false, and returns the last version passed. */

@@ -21,53 +21,77 @@ import org.jspecify.annotations.Nullable;
  * The rows of a period that its next statement bills. For one thread.
  *
  * @param earlier the period's statements so far
+ * @param elsewhere statements of other periods that may have billed a copy which has expired since
  */
 record Unbilled(
     ViewDefinition view,
     Period period,
     List<Statement> earlier,
+    List<Statement> elsewhere,
     Billing billing,
     PeriodRows rows,
     StatementReader reader) {
 
-  void forEach(Consumer<ViewRow> action) {
-    Consumer<List<ViewRow>> billed = billed(action);
+  /** Returns the number of rows that it left out because another period has billed them. */
+  long forEach(Consumer<ViewRow> action) {
+    return scan(this::forEachChunk, action);
+  }
+
+  private void forEachChunk(Consumer<List<ViewRow>> action) {
     if (earlier.isEmpty()) {
-      rows.forEach(period, null, billed);
+      rows.forEach(period, null, action);
     } else {
       rows.spans(period)
-          .forEach(span -> rows.forEachAfter(span, billing.base().get(span.origin()), billed));
+          .forEach(span -> rows.forEachAfter(span, billing.base().get(span.origin()), action));
     }
   }
 
   void forEachOf(String key, Consumer<ViewRow> action) {
-    rows.forEach(
-        period,
-        key,
-        billed(
-            row -> {
-              if (key.equals(row.reading().key())) {
-                action.accept(row);
-              }
-            }));
+    scan(
+        chunks -> rows.forEach(period, key, chunks),
+        row -> {
+          if (key.equals(row.reading().key())) {
+            action.accept(row);
+          }
+        });
   }
 
-  private Consumer<List<ViewRow>> billed(Consumer<ViewRow> action) {
+  private long scan(Consumer<Consumer<List<ViewRow>>> chunks, Consumer<ViewRow> action) {
+    IdentitySet billedElsewhere = billedElsewhere(chunks);
     // If a copy is erased after it was passed, the next one looks like the first.
     IdentitySet passed = new IdentitySet();
-    return chunk -> {
-      Map<Key, List<ViewRow>> copies = rows.copies(chunk);
-      for (ViewRow row : chunk) {
-        Key identity = row.identity();
-        if (billing.bills(row, copies.getOrDefault(identity, List.of()))
-            && (identity == null || !passed.has(identity))) {
-          if (identity != null && row.copied()) {
-            passed.add(identity);
+    long[] repeats = {0};
+    chunks.accept(
+        chunk -> {
+          Map<Key, List<ViewRow>> copies = rows.copies(chunk);
+          for (ViewRow row : chunk) {
+            Key identity = row.identity();
+            if (!billing.bills(row, copies.getOrDefault(identity, List.of()))) {
+              continue;
+            }
+            if (identity != null && billedElsewhere.has(identity)) {
+              repeats[0]++;
+            } else if (identity == null || !passed.has(identity)) {
+              if (identity != null && row.copied()) {
+                passed.add(identity);
+              }
+              action.accept(row);
+            }
           }
-          action.accept(row);
-        }
-      }
-    };
+        });
+    return repeats[0];
+  }
+
+  private IdentitySet billedElsewhere(Consumer<Consumer<List<ViewRow>>> chunks) {
+    IdentitySet candidates = new IdentitySet();
+    if (!elsewhere.isEmpty()) {
+      chunks.accept(
+          chunk ->
+              chunk.stream()
+                  .flatMap(row -> Stream.ofNullable(row.identity()))
+                  .forEach(candidates::add));
+    }
+    return reader.identitiesAmong(candidates, elsewhere);
   }
 
   /**
@@ -77,10 +101,10 @@ record Unbilled(
    */
   Pass tally(@Nullable String after, int maxKeys, Consumer<ViewRow> observer) {
     Tally tally = new Tally(view, after, maxKeys);
-    forEach(observer.andThen(tally::add));
+    long repeats = forEach(observer.andThen(tally::add));
     if (earlier.isEmpty()
         || view.values().stream().noneMatch(value -> value.kind() == Measure.Kind.UNIQUE)) {
-      return new Pass(tally, tally.lines(key -> 0));
+      return new Pass(tally, tally.lines(key -> 0), repeats);
     }
     long[] present = {0};
     rows.forEach(
@@ -96,11 +120,11 @@ record Unbilled(
                     }));
     boolean whole =
         present[0] == earlier.stream().mapToLong(one -> one.summary().figures().entries()).sum();
-    return new Pass(tally, tally.lines(key -> whole ? 0 : billedEntries(key)));
+    return new Pass(tally, tally.lines(key -> whole ? 0 : billedEntries(key)), repeats);
   }
 
   /** The lines are made as they are consumed. */
-  record Pass(Tally tally, Stream<Line> lines) {}
+  record Pass(Tally tally, Stream<Line> lines, long repeats) {}
 
   private long billedEntries(String key) {
     return earlier.stream()

@@ -241,6 +241,23 @@ class StatementsTest {
   }
 
   @Test
+  void aViewWithoutTimeDoesNotBillAnIdAgainMonthsAfterItsEntryHasExpired() {
+    a.node.define(VIEW, "{'streams':'use','period':'month','values':{'n':{'sum':'/n'}}}");
+    a.limit("**", new RetentionLimits(TimeUnit.DAYS.toMicros(30), 0, 0), NONE);
+    use(a, "acme", "1", 7, "ann");
+    assertEquals("acme[7]", lines(a.close("2027-02", true).statement()));
+    pass(Duration.ofDays(130));
+    assertEquals(0, a.node.views.get(VIEW).status(stream -> true).counts().entries());
+
+    use(a, "acme", "1", 7, "ann");
+    use(a, "acme", "2", 1, "ann");
+    Statement june = a.close("2027-06", true).statement();
+    assertEquals("acme[1]", lines(june));
+    assertEquals(1, june.summary().figures().repeats());
+    assertEquals(0, a.status("2027-06").unbilled());
+  }
+
+  @Test
   void aRejectedEntryCountsInThePeriodOfItsTimeAndHoldsNothing() {
     define("");
     a.limit("use", ONE, NONE);
