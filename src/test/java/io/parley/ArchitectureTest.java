@@ -57,7 +57,7 @@ class ArchitectureTest {
           List.of("node"),
           List.of("persistence", "hazelcast"),
           List.of("access", "wire"),
-          List.of("statement"),
+          List.of("sink", "statement"),
           List.of("archive", "view"),
           List.of("identity", "concurrent"),
           List.of("export", "retention"),
@@ -71,7 +71,7 @@ class ArchitectureTest {
   /** The layers within {@code node}. Its own classes are on top. */
   private static final List<List<String>> NODE_ROWS =
       List.of(
-          List.of("node.admin", "node.export", "node.monitor", "node.statement"),
+          List.of("node.admin", "node.export", "node.monitor", "node.sink", "node.statement"),
           List.of(
               "node.archive",
               "node.fork",
@@ -90,7 +90,7 @@ class ArchitectureTest {
   private static final List<List<String>> API_ROWS =
       List.of(
           List.of("api.admin", "api.export"),
-          List.of("api.statement"),
+          List.of("api.sink", "api.statement"),
           List.of("api.group", "api.tlog"),
           List.of("api.batch", "api.checkpoint", "api.view"),
           List.of("api.log"),

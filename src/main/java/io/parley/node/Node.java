@@ -17,6 +17,7 @@ import io.parley.node.head.HeadService;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.retention.WipeStatus;
+import io.parley.node.sink.Sinks;
 import io.parley.node.state.CellService;
 import io.parley.node.state.CounterService;
 import io.parley.node.state.EventLog;
@@ -31,11 +32,13 @@ import io.parley.replica.Entry;
 import io.parley.replica.GroupCell;
 import io.parley.replica.ReplicaState;
 import io.parley.replica.internal.Definition;
+import io.parley.sink.EntryFormat;
 import jakarta.annotation.PreDestroy;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceUnit;
 import jakarta.transaction.UserTransaction;
@@ -64,6 +67,8 @@ public class Node implements NodeStatus {
 
   @Resource private ManagedThreadFactory threads;
 
+  @Inject private EntryFormat formats;
+
   private volatile @Nullable Workers workers;
   private volatile @Nullable RunningNode running;
 
@@ -73,6 +78,7 @@ public class Node implements NodeStatus {
   @Produces final Service<CounterService> counters = () -> running().data.counters();
   @Produces final Service<Views> views = () -> running().views;
   @Produces final Service<Statements> statements = () -> running().statements;
+  @Produces final Service<Sinks> sinks = () -> running().sinks.sinks();
   @Produces final Service<DataServices> data = () -> running().data;
   @Produces final Service<ReplicationWaits> replication = () -> running().replication;
   @Produces final Service<NodeCheckpoints> checkpoints = () -> running().checkpoints;
@@ -101,7 +107,7 @@ public class Node implements NodeStatus {
    */
   public void start() {
     workers = new Workers(threads);
-    running = RunningNode.start(dataSource, factory, transaction, workers);
+    running = RunningNode.start(dataSource, factory, transaction, workers, formats);
   }
 
   /** Starts receiving messages from other nodes. Start the timers after this. */

@@ -50,7 +50,7 @@ final class NodeComponents {
             .tick(node.backups::tick)
             .warnings(node.backups::warnings)
             .stop(node.backups::stop),
-        // These three stop after the archive, which ends the reads that they may wait for.
+        // These four stop after the archive, which ends the reads that they may wait for.
         new Component("views")
             .metrics(all -> NodeGauges.registerViews(all, node.views))
             .tick(node.viewTask::tick)
@@ -61,6 +61,11 @@ final class NodeComponents {
             .tick(node.statementTask::tick)
             .warnings(node.statements::warnings)
             .stop(node.statementTask::stop),
+        new Component("sinks")
+            .metrics(all -> NodeGauges.registerSinks(all, node.sinks.sinks()))
+            .tick(node.sinks::tick)
+            .warnings(node.sinks.sinks()::warnings)
+            .stop(node.sinks::stop),
         new Component("erasures")
             .metrics(
                 all -> NodeGauges.registerErasures(all, node.erasures::status, node.clock::time))

@@ -9,6 +9,7 @@ import io.parley.node.config.Settings;
 import io.parley.node.erasure.ErasureStatus;
 import io.parley.node.head.NodeHeads;
 import io.parley.node.monitor.NodeMonitor;
+import io.parley.node.sink.Sinks;
 import io.parley.node.state.AppendCounts;
 import io.parley.node.statement.PeriodStatus;
 import io.parley.node.statement.Statements;
@@ -207,6 +208,15 @@ final class NodeGauges {
                     .flatMap(view -> statements.reviewed(view.name()).stream())
                     .filter(PeriodStatus::overdue)
                     .count());
+  }
+
+  /** Names no sink, so that the alert works whatever the scraper's rights are. */
+  static void registerSinks(Metrics metrics, Sinks sinks) {
+    metrics.gauge(
+        "parley.sinks.failing",
+        "Sinks that cannot deliver or erase, or that this node cannot serve",
+        sinks::warnings,
+        List::size);
   }
 
   static void registerErasures(Metrics metrics, Supplier<ErasureStatus> status, LongSupplier time) {

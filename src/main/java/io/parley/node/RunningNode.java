@@ -28,6 +28,8 @@ import io.parley.node.group.PartitionStates;
 import io.parley.node.head.NodeHeads;
 import io.parley.node.monitor.NodeMonitor;
 import io.parley.node.retention.CleanerTask;
+import io.parley.node.sink.SinkTask;
+import io.parley.node.sink.Sinks;
 import io.parley.node.statement.StatementTask;
 import io.parley.node.statement.Statements;
 import io.parley.node.view.DefinitionService;
@@ -57,6 +59,7 @@ import io.parley.replica.Stamp;
 import io.parley.replica.UserCell;
 import io.parley.replica.internal.IdentityPolicy;
 import io.parley.retention.Cleaner;
+import io.parley.sink.EntryFormat;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.transaction.UserTransaction;
 import java.security.SecureRandom;
@@ -107,6 +110,7 @@ final class RunningNode implements AutoCloseable {
   final ViewTask viewTask;
   final Statements statements;
   final StatementTask statementTask;
+  final SinkTask sinks;
   final Integrity integrity;
   private final Components components;
 
@@ -114,7 +118,8 @@ final class RunningNode implements AutoCloseable {
       DataSource dataSource,
       EntityManagerFactory factory,
       UserTransaction transaction,
-      Workers executor) {
+      Workers executor,
+      EntryFormat formats) {
     Settings settings = Settings.fromConfig();
     NodeClock clock = NodeClock.system();
     NodeClock.fault(clock.time())
@@ -124,10 +129,15 @@ final class RunningNode implements AutoCloseable {
             });
     NodeDatabase database =
         NodeDatabase.open(dataSource, factory, transaction, settings.get(Settings.DB_SYNC));
-    return new RunningNode(settings, clock, database, executor);
+    return new RunningNode(settings, clock, database, executor, formats);
   }
 
-  private RunningNode(Settings settings, NodeClock clock, NodeDatabase database, Workers executor) {
+  private RunningNode(
+      Settings settings,
+      NodeClock clock,
+      NodeDatabase database,
+      Workers executor,
+      EntryFormat formats) {
     this.settings = settings;
     this.clock = clock;
     this.database = database;
@@ -251,6 +261,14 @@ final class RunningNode implements AutoCloseable {
                 views, writer, store, data.wholeLog(), tiles, core.minNodes(), clock::time));
     cleaning.holdFor(statements);
     this.statementTask = new StatementTask(statements, executor);
+    this.sinks =
+        new SinkTask(
+            settings,
+            new Sinks.Parts(
+                views, writer, store, data.groups(), data.polls(), data.groupLag(), clock::time),
+            formats,
+            executor,
+            executor.getThreadFactory());
     this.checkpoints =
         new NodeCheckpoints(
             settings,
@@ -276,7 +294,7 @@ final class RunningNode implements AutoCloseable {
                 database.lease().isPresent(),
                 core.minNodes(),
                 clock::time),
-            List.of(archive.erasureStep()),
+            List.of(archive.erasureStep(), sinks.erasureStep()),
             settings.get(LimitSettings.ERASURE_DEADLINE),
             executor);
     this.partitionStates =

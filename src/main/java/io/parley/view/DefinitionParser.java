@@ -1,5 +1,9 @@
 package io.parley.view;
 
+import static io.parley.view.DefinitionJson.members;
+import static io.parley.view.DefinitionJson.texts;
+import static io.parley.view.DefinitionJson.wrong;
+
 import io.parley.crdt.InvalidInputException;
 import io.parley.replica.StreamPattern;
 import io.parley.replica.internal.StatementStreams;
@@ -11,8 +15,6 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,20 +39,9 @@ final class DefinitionParser {
   private DefinitionParser() {}
 
   static ViewDefinition parse(String json) {
-    Map<String, @Nullable Object> all;
-    try {
-      all = members("definition", JsonTree.parse(json), Integer.MAX_VALUE);
-    } catch (UnreadableException e) {
-      throw new InvalidInputException("definition: " + e.getMessage(), e);
-    }
-    for (String name : all.keySet()) {
-      if (!KNOWN.contains(name)) {
-        throw new InvalidInputException(
-            "field %s: unknown, want only %s".formatted(JsonTree.shown(name), KNOWN));
-      }
-    }
+    Map<String, @Nullable Object> all = DefinitionJson.parse(json, KNOWN);
     List<Field> fields = fields(all.get("fields"));
-    List<StreamPattern> streams = streams(all.get("streams"));
+    List<StreamPattern> streams = DefinitionJson.streams(all.get("streams"));
     Window period = period(all.get("period"), streams);
     return new ViewDefinition(
         streams,
@@ -98,18 +89,6 @@ final class DefinitionParser {
         "grace",
         value,
         "a duration of up to %s days, such as P3D or 12h".formatted(ViewLimits.GRACE_DAYS));
-  }
-
-  private static List<StreamPattern> streams(@Nullable Object value) {
-    List<StreamPattern> patterns = new ArrayList<>();
-    for (String text : texts("streams", value, ViewLimits.STREAMS, "names or patterns")) {
-      try {
-        patterns.add(new StreamPattern(text));
-      } catch (InvalidInputException e) {
-        throw new InvalidInputException("streams: " + e.getMessage().replace("stream: ", ""), e);
-      }
-    }
-    return List.copyOf(patterns);
   }
 
   private static List<Condition> conditions(@Nullable Object value) {
@@ -197,41 +176,5 @@ final class DefinitionParser {
   private static Pointer pointer(String field, @Nullable Object value) {
     return (value instanceof String text ? Pointer.parse(text) : Optional.<Pointer>empty())
         .orElseThrow(() -> wrong(field, value, "a JSON Pointer such as /data/amount"));
-  }
-
-  /** An absent object counts as an empty one. */
-  private static Map<String, @Nullable Object> members(
-      String field, @Nullable Object value, int max) {
-    Map<String, @Nullable Object> members = new LinkedHashMap<>();
-    if (value instanceof Map<?, ?> object) {
-      object.forEach((name, member) -> members.put(String.valueOf(name), member));
-    } else if (value != null) {
-      throw wrong(field, value, "an object");
-    }
-    if (members.size() > max) {
-      throw new InvalidInputException(
-          "%s: got %d, want at most %d".formatted(field, members.size(), max));
-    }
-    return members;
-  }
-
-  /** A single value counts as an array of one. */
-  private static List<String> texts(String field, @Nullable Object value, int max, String what) {
-    List<?> items = value instanceof List<?> array ? array : Collections.singletonList(value);
-    if (items.isEmpty() || items.size() > max) {
-      throw new InvalidInputException(
-          "%s: got %d %s, want 1 to %d".formatted(field, items.size(), what, max));
-    }
-    for (Object item : items) {
-      if (!JsonTree.isScalar(item)) {
-        throw wrong(field, item, "an array of " + what);
-      }
-    }
-    return items.stream().map(String::valueOf).distinct().toList();
-  }
-
-  private static InvalidInputException wrong(String field, @Nullable Object got, String want) {
-    return new InvalidInputException(
-        "%s: got %s, want %s".formatted(field, JsonTree.shown(got), want));
   }
 }

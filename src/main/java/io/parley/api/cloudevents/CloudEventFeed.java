@@ -6,6 +6,7 @@ import io.parley.api.problem.ProblemKind;
 import io.parley.api.problem.RequestException;
 import io.parley.api.text.Json;
 import io.parley.api.text.JsonMembers;
+import io.parley.api.text.JsonString;
 import io.parley.api.text.Times;
 import io.parley.replica.Absence;
 import io.parley.replica.Entry;
@@ -21,6 +22,7 @@ public final class CloudEventFeed {
   public static final String MEDIA_TYPE = "application/cloudevents-batch+json";
 
   private static final String CONFLICT = "parleyconflict";
+  private static final String WEBHOOK_ID = "parleywebhookid";
 
   /** Servers limit a response's head to 8 KiB, and {@code Parley-Cursor} needs room too. */
   private static final int MAX_CURSOR_CHARS = 4096;
@@ -60,6 +62,14 @@ public final class CloudEventFeed {
     return conflict && !JsonMembers.byName(TextBody.text(event)).containsKey(CONFLICT)
         ? EventData.withMember(event, CONFLICT, Json.bytes(JsonValue.TRUE))
         : event;
+  }
+
+  /** An event for a webhook, whose receiver needs an id that all copies of the entry share. */
+  public static byte[] event(Entry entry, boolean conflict, String webhookId) {
+    byte[] event = event(entry, conflict);
+    return JsonMembers.byName(TextBody.text(event)).containsKey(WEBHOOK_ID)
+        ? event
+        : EventData.withMember(event, WEBHOOK_ID, JsonString.of(webhookId));
   }
 
   /** Any append may claim the media type, and one invalid event would fail a consumer's batch. */

@@ -47,6 +47,7 @@ public final class Settings {
               SigningSettings.ALL,
               WitnessSettings.ALL,
               ArchiveSettings.ALL,
+              SinkSettings.ALL,
               BackupSettings.ALL,
               AccessSettings.ALL)
           .flatMap(List::stream)

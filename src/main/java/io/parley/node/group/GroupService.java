@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads consumer groups from the store, and prepares their writes. Thread-safe. */
 public final class GroupService {
+  /** Begins the name of a sink's group. */
+  public static final String OF_SINK = "sink.";
+
   private static final Limit GROUPS = Limit.fixed("groups", 1000);
 
   private final CellService cells;

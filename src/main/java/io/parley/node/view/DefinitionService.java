@@ -19,9 +19,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The named, replicated definitions of all features. It does not read their JSON. Thread-safe. */
 public final class DefinitionService {
+  /** The kinds that this release serves. */
+  static final List<String> KINDS = List.of("view", "closing", "sink", "sink-note");
+
   private static final DefinitionKind<CellKind<?>, NamedCell, Stamp> CELLS =
       CellKinds.definitions();
 
@@ -89,8 +93,10 @@ public final class DefinitionService {
         });
   }
 
-  /** Writes a record that a feature keeps for itself. No storage limit applies to it. */
-  public static Stamp record(WriteBatch batch, String kind, String name, String json) {
+  /**
+   * Writes a record that a feature keeps for itself, or deletes it. No storage limit applies to it.
+   */
+  public static Stamp record(WriteBatch batch, String kind, String name, @Nullable String json) {
     return batch.writeImplied(stamp -> CELLS.cell(stamp, kind, name, json)).stamp();
   }
 
@@ -109,7 +115,7 @@ public final class DefinitionService {
         });
   }
 
-  static UnknownNameException unknown(String kind, String name) {
+  public static UnknownNameException unknown(String kind, String name) {
     return new UnknownNameException("%s \"%s\": unknown at this node".formatted(kind, name));
   }
 }

@@ -135,6 +135,10 @@ public final class Views {
     return Optional.ofNullable(views.get(STATEMENTS.name()));
   }
 
+  public DefinitionService definitions() {
+    return definitions;
+  }
+
   /** It may read the store. */
   public RemovalSet removals() {
     return source.removals().get();
@@ -237,7 +241,7 @@ public final class Views {
     Stream<String> unknown =
         Stream.ofNullable(known)
             .flatMap(List::stream)
-            .filter(one -> !List.of(KIND, CLOSING).contains(one.kind()))
+            .filter(one -> !DefinitionService.KINDS.contains(one.kind()))
             .map(
                 one ->
                     "%s \"%s\": this node does not know such definitions, and needs an upgrade"

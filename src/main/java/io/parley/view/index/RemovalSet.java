@@ -47,6 +47,15 @@ public record RemovalSet(Erasures erasures, Expiries expiries) {
       return ByteBuffer.wrap(hash.bytes()).getLong();
     }
 
+    public List<ErasureCell> all() {
+      return all;
+    }
+
+    /** Whether one of them covers an entry, although its body is still here. */
+    public boolean covers(Entry entry) {
+      return candidates(entry).stream().anyMatch(one -> one.covers(entry));
+    }
+
     public boolean has(ErasureCell erasure) {
       return stamps.contains(erasure.stamp());
     }

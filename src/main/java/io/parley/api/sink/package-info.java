@@ -1,0 +1,5 @@
+/** The routes of sinks, and the bodies of webhooks. */
+@NullMarked
+package io.parley.api.sink;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,43 @@
+package io.parley.node.config;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** Where sinks may deliver. An administrator of the cluster cannot widen that. */
+@NullMarked
+public final class SinkSettings {
+  public static final Setting<List<URI>> URLS =
+      new Setting<>(
+          "parley.sinks.urls",
+          "",
+          "http or https URLs without login or query, separated by commas",
+          "The URL prefixes to which webhooks may post. Left out: none.",
+          text -> words(text).stream().map(Setting::httpUrl).toList(),
+          // A path may hold a token.
+          true);
+
+  public static final Setting<List<String>> DATA_SOURCES =
+      new Setting<>(
+          "parley.sinks.data-sources",
+          "",
+          "JNDI names such as jdbc/dwh, separated by commas",
+          "The server's data sources into which sinks may write. Left out: none.",
+          SinkSettings::words);
+
+  public static final Setting<Optional<Path>> SECRETS =
+      Setting.file(
+          "parley.sinks.secrets",
+          "A folder with a file for each secret that a webhook names, and with nothing else.");
+
+  static final List<Setting<?>> ALL = List.of(URLS, DATA_SOURCES, SECRETS);
+
+  private SinkSettings() {}
+
+  private static List<String> words(String text) {
+    return Arrays.stream(text.split("[,\\s]+", -1)).filter(word -> !word.isEmpty()).toList();
+  }
+}

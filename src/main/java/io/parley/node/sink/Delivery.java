@@ -1,0 +1,242 @@
+package io.parley.node.sink;
+
+import io.parley.crdt.Origin;
+import io.parley.crdt.VersionVector;
+import io.parley.group.Group;
+import io.parley.group.GroupRefusedException;
+import io.parley.group.Partition;
+import io.parley.node.group.PollService;
+import io.parley.node.group.PollService.Item;
+import io.parley.node.writer.Operation;
+import io.parley.replica.Absence;
+import io.parley.replica.Entry;
+import io.parley.replica.EntryFilter;
+import io.parley.replica.EntryRef;
+import io.parley.replica.FailedEntry;
+import io.parley.replica.PartitionCheckpoint;
+import io.parley.replica.internal.MovedRanges;
+import io.parley.sink.Message;
+import io.parley.sink.Target;
+import io.parley.sink.TargetException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/** Sends one page of a sink's entries, and acknowledges as much as has arrived. For one use. */
+final class Delivery {
+  private static final int PAGE = 1000;
+
+  /** A slow target's progress is stored this often, which limits what a crash repeats. */
+  private static final long MAX_MICROS = TimeUnit.SECONDS.toMicros(2);
+
+  private final Sinks.Parts parts;
+  private final String sink;
+  private final Group group;
+  private final Target target;
+  private final BooleanSupplier wanted;
+  private final Partition partition;
+  private final Set<EntryRef> replayed = new HashSet<>();
+  private final long deadline;
+  private MovedRanges moved = MovedRanges.NONE;
+  private VersionVector cursor = VersionVector.EMPTY;
+  private boolean overrun;
+  private boolean progressed;
+  private int delivered;
+
+  /**
+   * @param wanted whether this node should still send
+   */
+  Delivery(Sinks.Parts parts, String sink, Group group, Target target, BooleanSupplier wanted) {
+    this.parts = parts;
+    this.sink = sink;
+    this.group = group;
+    this.target = target;
+    this.wanted = wanted;
+    this.partition = group.partition(0);
+    this.deadline = parts.time().getAsLong() + MAX_MICROS;
+  }
+
+  int delivered() {
+    return delivered;
+  }
+
+  /**
+   * Returns whether more is due at once.
+   *
+   * @param storeIdle whether to store a cursor that has passed nothing to deliver
+   */
+  boolean run(boolean storeIdle) throws TargetException {
+    Target.Past past = parts.past();
+    moved = past.moved();
+    VersionVector acknowledged = moved.correct(partition.latest().cursor());
+    VersionVector start = target.open(group.cell().began(), acknowledged, past);
+    if (parts.writer().forked().isPresent() && !parts.writer().state().version().covers(start)) {
+      // The cursor may be of a side that this node has yet to take over.
+      return false;
+    }
+    Set<EntryRef> requested = refs(partition.toReplay());
+    VersionVector passed = start.merge(acknowledged);
+    List<EntryRef> replay = requested.stream().filter(ref -> ref.isCoveredBy(passed)).toList();
+    PollService.Result page = read(start, replay);
+    if (page.items().isEmpty()
+        && page.replayed().isEmpty()
+        && !page.more()
+        && partition.toDiscard().isEmpty()
+        && !storeIdle) {
+      return false;
+    }
+    overrun =
+        hasExpired(start)
+            || page.replayed().size() > page.items().stream().filter(Item::replay).count();
+    cursor = start;
+    Set<EntryRef> parked = refs(partition.latest().parked());
+    List<Item> items =
+        page.items().stream()
+            .filter(item -> !parked.contains(ref(item)) || requested.contains(ref(item)))
+            .toList();
+    try {
+      for (int from = 0; from < items.size(); from += target.batch()) {
+        if (!send(items.subList(from, Math.min(items.size(), from + target.batch())))) {
+          return true;
+        }
+      }
+      advance(List.of(), Objects.requireNonNull(page.cursors().get(0)), past);
+      replayed.addAll(page.replayed());
+      return page.more() && !page.behind();
+    } finally {
+      if (progressed) {
+        acknowledge(acknowledged);
+      }
+    }
+  }
+
+  private PollService.Result read(VersionVector start, List<EntryRef> replay) {
+    PollService.Request request =
+        new PollService.Request(
+            parts.self(), null, new TreeMap<>(Map.of(0, start)), replay, PAGE, Duration.ZERO);
+    return parts.polls().open(() -> group, request, parts.time()).read();
+  }
+
+  /**
+   * Ask after the read. Besides a hard limit, a table that was restored or dropped can cause it.
+   */
+  private boolean hasExpired(VersionVector start) {
+    EntryFilter filter = group.definition().filter();
+    long latest =
+        parts
+            .views()
+            .removals()
+            .expiries()
+            .latest(
+                one ->
+                    one.timestamp() > group.cell().began()
+                        && filter.matchesStream(one.name())
+                        && !one.upTo().isCoveredBy(start));
+    return latest >= Math.max(1, filter.from());
+  }
+
+  /** Halves what is refused until one entry remains. Returns false if it has stopped early. */
+  private boolean send(List<Item> items) throws TargetException {
+    if (!wanted.getAsBoolean() || (progressed && parts.time().getAsLong() > deadline)) {
+      return false;
+    }
+    Target.Past past = new Target.Past(moved, parts.views().removals().erasures());
+    List<Message> messages = new ArrayList<>();
+    Map<Origin, Long> ends = new HashMap<>();
+    for (Item item : items) {
+      Entry entry = item.entry();
+      Absence absence = entry.absence();
+      if (absence != null) {
+        overrun |=
+            absence.cause() == Absence.Cause.LOST
+                || (item.replay() && absence.cause() == Absence.Cause.EXPIRED);
+      } else if (!past.erasures().covers(entry)) {
+        messages.add(new Message(entry, item.conflict()));
+      }
+      if (!item.replay()) {
+        ends.put(entry.origin(), entry.version());
+      }
+    }
+    VersionVector next = cursor.merge(VersionVector.of(ends));
+    try {
+      advance(messages, next, past);
+    } catch (TargetException e) {
+      if (e.kind() != TargetException.Kind.REFUSED) {
+        throw e;
+      }
+      if (items.size() > 1) {
+        int half = items.size() / 2;
+        return send(items.subList(0, half)) && send(items.subList(half, items.size()));
+      }
+      park(ref(items.get(0)), e.getMessage());
+      advance(List.of(), next, past);
+    }
+    if (!partition.toReplay().isEmpty()) {
+      // The group ignores those that were not requested, or have failed again.
+      items.forEach(item -> replayed.add(ref(item)));
+    }
+    return true;
+  }
+
+  private void advance(List<Message> messages, VersionVector next, Target.Past past)
+      throws TargetException {
+    if (overrun) {
+      // Before the cursor passes the entries, so that no crash can hide it.
+      parts.commit(batch -> Notes.overrun(batch, sink));
+      overrun = false;
+    }
+    target.send(messages, next, past);
+    cursor = next;
+    progressed = true;
+    delivered += messages.size();
+  }
+
+  private void park(EntryRef entry, String error) throws TargetException {
+    Operation<FailedEntry> failing =
+        parts.groups().failing(group, group.epoch().toString(), parts.self(), entry, error);
+    try {
+      parts.commit(failing::stage);
+    } catch (GroupRefusedException e) {
+      if (e.reason() != GroupRefusedException.Reason.TOO_MANY) {
+        throw e;
+      }
+      throw TargetException.outage(
+          "The target has refused %d entries, which is the limit. Replay or discard the parked ones"
+              .formatted(PartitionCheckpoint.MAX_FAILED),
+          e);
+    }
+    target.parked(entry);
+  }
+
+  private void acknowledge(VersionVector before) {
+    // A table's cursor may be ahead of this node.
+    VersionVector here = cursor.minimum(parts.writer().state().version());
+    if (before.covers(here) && replayed.isEmpty() && partition.toDiscard().isEmpty()) {
+      return;
+    }
+    parts.commit(
+        batch ->
+            parts
+                .groups()
+                .progress(batch, group.name(), group.epoch().toString(), parts.self())
+                .acknowledge(Map.of(0, here), replayed));
+  }
+
+  private static EntryRef ref(Item item) {
+    return EntryRef.of(item.entry());
+  }
+
+  private static Set<EntryRef> refs(List<FailedEntry> entries) {
+    return entries.stream().map(FailedEntry::ref).collect(Collectors.toCollection(TreeSet::new));
+  }
+}

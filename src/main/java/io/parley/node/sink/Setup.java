@@ -1,0 +1,62 @@
+package io.parley.node.sink;
+
+import io.parley.crdt.InvalidInputException;
+import io.parley.group.Group;
+import io.parley.node.view.Views;
+import io.parley.replica.internal.Definition;
+import io.parley.sink.SinkDefinition;
+import io.parley.sink.Target;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One definition of a sink, as this node can serve it.
+ *
+ * @param definition null if this release cannot read it
+ * @param target null if it cannot be read, or the settings forbid it
+ * @param refusal why there is no target
+ */
+record Setup(
+    Definition stored,
+    @Nullable SinkDefinition definition,
+    @Nullable Target target,
+    @Nullable String refusal) {
+
+  static Setup of(Definition stored, Targets targets) {
+    SinkDefinition definition;
+    try {
+      definition = SinkDefinition.read(stored.json());
+    } catch (InvalidInputException e) {
+      String why = "This node cannot read the definition, and may need an upgrade: ";
+      return new Setup(stored, null, null, why + e.getMessage());
+    }
+    try {
+      return new Setup(stored, definition, targets.of(stored.name(), definition), null);
+    } catch (InvalidInputException e) {
+      return new Setup(stored, definition, null, e.getMessage());
+    }
+  }
+
+  /** A definition that this node cannot read may have a table too. */
+  boolean mayHaveTable() {
+    return definition == null || definition.destination() instanceof SinkDefinition.Sql;
+  }
+
+  /** Why this node must not deliver; null if it may. */
+  @Nullable String problem(@Nullable Group group, Views views) {
+    if (definition == null || target == null) {
+      return refusal;
+    }
+    if (group == null || !Sinks.fits(group, definition)) {
+      return "Concurrent changes have removed or replaced its consumer group. Put the definition again";
+    }
+    String view = definition.view();
+    if (view != null
+        && views.all().stream()
+            .filter(one -> one.name().equals(view) && one.isServed())
+            .noneMatch(one -> one.definition().withoutGrace().equals(definition.reads()))) {
+      return "View \"%s\" was changed or deleted. Restore it, or delete the sink, drop its table and define it again"
+          .formatted(view);
+    }
+    return null;
+  }
+}

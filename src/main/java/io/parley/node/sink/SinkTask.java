@@ -1,0 +1,121 @@
+package io.parley.node.sink;
+
+import io.parley.concurrent.SerialTask;
+import io.parley.node.config.Settings;
+import io.parley.node.erasure.ErasureStep;
+import io.parley.sink.EntryFormat;
+import io.parley.sink.webhook.HttpPoster;
+import io.parley.sink.webhook.Poster;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import javax.naming.InitialContext;
+import javax.naming.NamingException;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the sinks on a server. Thread-safe. */
+public final class SinkTask {
+  private static final System.Logger LOG = System.getLogger(SinkTask.class.getName());
+
+  private static final int IDLE_SECONDS = 10;
+
+  /** A request that takes longer is cut off, and repeated by the next sender. */
+  private static final int STOP_SECONDS = 2;
+
+  private final Sinks sinks;
+  private final SerialTask task;
+  private final ThreadFactory factory;
+  private final ThreadPoolExecutor threads;
+  private @Nullable HttpPoster poster;
+
+  public SinkTask(
+      Settings settings,
+      Sinks.Parts parts,
+      EntryFormat formats,
+      Executor executor,
+      ThreadFactory managed) {
+    this.factory =
+        work -> {
+          Thread thread = managed.newThread(work);
+          thread.setName("parley-sink");
+          return thread;
+        };
+    this.threads =
+        new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            factory);
+    this.sinks =
+        new Sinks(
+            parts,
+            new Targets(settings, formats, this::poster, SinkTask::lookUp, parts.time()),
+            threads);
+    // Readiness reports an unavailable store.
+    this.task =
+        new SerialTask(
+            executor,
+            sinks::supervise,
+            e -> LOG.log(System.Logger.Level.DEBUG, "The sinks will be checked again", e));
+  }
+
+  public Sinks sinks() {
+    return sinks;
+  }
+
+  private synchronized Poster poster() {
+    if (poster == null) {
+      poster = new HttpPoster(factory);
+    }
+    return poster;
+  }
+
+  private static DataSource lookUp(String name) throws NamingException {
+    if (InitialContext.doLookup(name) instanceof DataSource source) {
+      return source;
+    }
+    throw new NamingException(name + " is not a data source");
+  }
+
+  public ErasureStep erasureStep() {
+    return ErasureStep.until(
+        "sinks",
+        "The node is deleting rows from the tables of sinks. Its status names a sink that fails.",
+        sinks::hasApplied);
+  }
+
+  /** Call it once a second; never waits. */
+  public void tick() {
+    task.ask();
+  }
+
+  public void stop(Duration deadline) {
+    task.stop(deadline);
+    sinks.stop();
+    threads.shutdown();
+    try {
+      var unused = threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    closePoster();
+  }
+
+  private synchronized void closePoster() {
+    try {
+      if (poster != null) {
+        poster.close();
+      }
+    } catch (IOException | LinkageError e) {
+      // Payara loads no class of the library any more.
+      LOG.log(System.Logger.Level.DEBUG, "The connections of webhooks were not closed", e);
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package io.parley.sink;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.parley.merkle.Hash;
+import io.parley.replica.CopyNote;
+import io.parley.replica.Entry;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.StringJoiner;
+
+/**
+ * An entry with a body, on its way to a target.
+ *
+ * @param conflict whether another entry has its identity with other content
+ */
+public record Message(Entry entry, boolean conflict) {
+  private static final int ID_BYTES = 16;
+
+  /**
+   * The same at every node, for every equal copy of an identity, and for an entry that a fork's
+   * resolution wrote again. Receivers and tables store it, so it must never change.
+   */
+  public String id() {
+    Hash identity = entry.header().identity();
+    if (identity == null) {
+      // Both sides of a fork have the same sequences, at different times.
+      CopyNote original = original();
+      return hash(text(original.origin(), original.sequence(), original.timestamp()));
+    }
+    Hash fingerprint = entry.attributes().fingerprint();
+    String type = fingerprint == null ? entry.mediaType() : "";
+    return hash(
+        identity.bytes(),
+        text(entry.stream(), Objects.toString(entry.attributes().key(), ""), type, ""),
+        fingerprint == null ? entry.payload() : fingerprint.bytes());
+  }
+
+  /** As {@link #id}, but also shared by copies that differ, because a view counts only one. */
+  public String idInView() {
+    Hash identity = entry.header().identity();
+    return identity == null ? id() : hash(identity.bytes(), text(entry.stream()));
+  }
+
+  /** The entry itself, unless it was written again. */
+  public CopyNote original() {
+    CopyNote own = new CopyNote(entry.origin(), entry.sequence(), entry.timestamp());
+    return entry.attributes().copyOf() == null ? own : CopyNote.in(entry).orElse(own);
+  }
+
+  /** The id of a request with several messages. */
+  public static String idOfAll(List<String> ids) {
+    return hash(text(ids.toArray()));
+  }
+
+  /** No part can have a control character. */
+  private static byte[] text(Object... parts) {
+    StringJoiner text = new StringJoiner("\n");
+    for (Object part : parts) {
+      text.add(part.toString());
+    }
+    return text.toString().getBytes(UTF_8);
+  }
+
+  private static String hash(byte[]... parts) {
+    return HexFormat.of().formatHex(Hash.sha256(parts).bytes(), 0, ID_BYTES);
+  }
+}

@@ -1,0 +1,128 @@
+package io.parley.sink;
+
+import io.parley.replica.StreamPattern;
+import io.parley.view.DefinitionJson;
+import io.parley.view.ViewDefinition;
+import jakarta.json.JsonObjectBuilder;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which entries go where.
+ *
+ * @param streams for a view, those of {@code reads}
+ * @param view null: whole entries
+ * @param reads the view's definition when the sink was defined, which its table's rows follow
+ */
+public record SinkDefinition(
+    List<StreamPattern> streams,
+    @Nullable String view,
+    @Nullable ViewDefinition reads,
+    Destination destination) {
+
+  public sealed interface Destination permits Webhook, Sql {}
+
+  /**
+   * @param secret the name of the file with the signing secrets
+   * @param batch the most entries in a request; above 1, the body is an array
+   * @param headers by a header's name, the name of the file with its value
+   */
+  public record Webhook(
+      URI url,
+      String secret,
+      Format format,
+      int batch,
+      SortedMap<String, String> headers,
+      Duration timeout)
+      implements Destination {
+
+    /** Without the path and query, which may hold a token. */
+    public String origin() {
+      return url.getScheme() + "://" + url.getRawAuthority();
+    }
+  }
+
+  /**
+   * @param schema null: the connection's
+   */
+  public record Sql(String dataSource, @Nullable String schema, String table)
+      implements Destination {}
+
+  public enum Format {
+    JSON,
+    CLOUDEVENTS;
+
+    String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * A definition as an administrator sends it. The other two count only when the sink is created.
+   *
+   * @param start the least timestamp of its entries; empty: now
+   */
+  public record Request(SinkDefinition definition, OptionalLong start, boolean paused) {
+    /**
+     * @param views gives a view's definition by its name
+     * @throws InvalidInputException naming the field that is wrong
+     */
+    public static Request parse(String json, Function<String, ViewDefinition> views) {
+      return SinkParser.request(json, views);
+    }
+  }
+
+  /** Reads the result of {@link #stored}, or throws an {@link InvalidInputException}. */
+  public static SinkDefinition read(String stored) {
+    return SinkParser.stored(stored);
+  }
+
+  public String stored() {
+    JsonObjectBuilder json = json();
+    return (reads == null ? json : json.add(SinkParser.READS, reads.json().toString()))
+        .build()
+        .toString();
+  }
+
+  /** The form that {@link Request#parse} reads, with the defaults filled in. */
+  public JsonObjectBuilder json() {
+    JsonObjectBuilder json =
+        view == null
+            ? DefinitionJson.object().add("streams", DefinitionJson.strings(patterns()))
+            : DefinitionJson.object().add("view", view);
+    return destination instanceof Webhook webhook
+        ? json.add("webhook", json(webhook))
+        : json.add("sql", json((Sql) destination));
+  }
+
+  private static JsonObjectBuilder json(Webhook webhook) {
+    JsonObjectBuilder headers = DefinitionJson.object();
+    webhook.headers().forEach(headers::add);
+    return DefinitionJson.object()
+        .add("url", webhook.url().toString())
+        .add("secret", webhook.secret())
+        .add("format", webhook.format().label())
+        .add("batch", webhook.batch())
+        .add("headers", headers)
+        .add("timeout", webhook.timeout().toString());
+  }
+
+  private static JsonObjectBuilder json(Sql sql) {
+    JsonObjectBuilder json = DefinitionJson.object().add("dataSource", sql.dataSource());
+    if (sql.schema() != null) {
+      json.add("schema", sql.schema());
+    }
+    return json.add("table", sql.table());
+  }
+
+  /** Sorted, as a group has them. */
+  public List<String> patterns() {
+    return streams.stream().map(StreamPattern::text).sorted().toList();
+  }
+}

@@ -1,0 +1,44 @@
+package io.parley.sink;
+
+import io.parley.crdt.VersionVector;
+import io.parley.replica.EntryRef;
+import io.parley.replica.internal.MovedRanges;
+import io.parley.view.index.RemovalSet;
+import java.util.List;
+
+/** Where a sink delivers. Its methods may block for a timeout. For one thread at a time. */
+public interface Target {
+  /** What a node knows of changes to the past. Read {@code moved} first. */
+  record Past(MovedRanges moved, RemovalSet.Erasures erasures) {}
+
+  /** The most messages of one {@link #send}. */
+  int batch();
+
+  /**
+   * The cursor to continue from.
+   *
+   * @param epoch the time at which the sink was created or last rewound
+   * @param acknowledged the cursor of its group
+   */
+  default VersionVector open(long epoch, VersionVector acknowledged, Past past)
+      throws TargetException {
+    return acknowledged;
+  }
+
+  /**
+   * Delivers all of the messages, or fails. There may be none.
+   *
+   * @param cursor the position after them
+   * @param past has no erasure that covers one of them
+   */
+  void send(List<Message> messages, VersionVector cursor, Past past) throws TargetException;
+
+  /** Takes note of an entry that the group has parked, before the cursor passes it. */
+  default void parked(EntryRef entry) {}
+
+  /** Removes what these erasures cover, if the target keeps entries and lets that be done. */
+  default void erase(Past past) throws TargetException {}
+
+  /** Tries the target with a message that is not in the log, and says what has happened. */
+  String test(Message sample) throws TargetException;
+}

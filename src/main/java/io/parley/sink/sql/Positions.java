@@ -1,0 +1,134 @@
+package io.parley.sink.sql;
+
+import io.parley.crdt.VersionVector;
+import io.parley.replica.CursorText;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.sql.SQLException;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * One table's rows in {@code parley_sinks}, within the caller's transaction. Each epoch of the sink
+ * has its own cursor, so senders that disagree about a rewind do not reset each other.
+ */
+record Positions(Session session, String table) {
+  private static final String NAME = "parley_sinks";
+
+  /** The epoch of the row that belongs to the whole table. */
+  private static final long OWNER = 0;
+
+  /**
+   * @param refused covers the entries that were parked
+   */
+  record Cursor(VersionVector reached, VersionVector refused) {}
+
+  /**
+   * @param sink the sink's name and the kind of its rows
+   * @param erased no row is covered by an erasure whose stamp this covers
+   * @param moves how many forks and restampings {@code erased} takes into account
+   */
+  record Owner(String sink, VersionVector erased, int moves) {}
+
+  record State(Owner owner, SortedMap<Long, Cursor> cursors) {}
+
+  private record Row(
+      long epoch, String sink, VersionVector reached, VersionVector refused, int moves) {}
+
+  private String sql(String statement) {
+    return statement.replace("#", session.qualified(NAME));
+  }
+
+  void createIfMissing() throws SQLException {
+    if (Schema.read(session, NAME).isEmpty()) {
+      session.update(
+          sql(
+              "CREATE TABLE IF NOT EXISTS # (target VARCHAR(128), epoch BIGINT, sink VARCHAR NOT NULL,"
+                  + " reached VARCHAR NOT NULL, refused VARCHAR NOT NULL, moves INTEGER NOT NULL,"
+                  + " PRIMARY KEY (target, epoch))"));
+    }
+  }
+
+  /** Empty if no sink has claimed the table. */
+  Optional<State> read() throws SQLException {
+    Owner owner = null;
+    SortedMap<Long, Cursor> cursors = new TreeMap<>();
+    for (Row one :
+        session.query(
+            sql("SELECT epoch, sink, reached, refused, moves FROM # WHERE target = ?"),
+            row ->
+                new Row(
+                    row.getLong(1),
+                    row.getString(2),
+                    decode(row.getString(3)),
+                    decode(row.getString(4)),
+                    row.getInt(5)),
+            table)) {
+      if (one.epoch() == OWNER) {
+        owner = new Owner(one.sink(), one.reached(), one.moves());
+      } else {
+        cursors.put(one.epoch(), new Cursor(one.reached(), one.refused()));
+      }
+    }
+    return Optional.ofNullable(owner).map(one -> new State(one, cursors));
+  }
+
+  private static VersionVector decode(String text) throws SQLException {
+    try {
+      return CursorText.decode(ByteBuffer.wrap(Base64.getUrlDecoder().decode(text)));
+    } catch (IllegalArgumentException | BufferUnderflowException e) {
+      throw new SQLException(
+          NAME + " has an invalid cursor; delete the rows of this table there", e);
+    }
+  }
+
+  /** As {@link #read}. No other node changes the table or these rows until the transaction ends. */
+  Optional<State> lock() throws SQLException {
+    session.limitIdleTime();
+    return session.update(
+                sql("UPDATE # SET moves = moves WHERE target = ? AND epoch = ?"), table, OWNER)
+            == 0
+        ? Optional.empty()
+        : read();
+  }
+
+  /** Forgets all about the table, and gives it to a sink. */
+  void claim(String sink) throws SQLException {
+    session.update(sql("DELETE FROM # WHERE target = ?"), table);
+    put(new Owner(sink, VersionVector.EMPTY, 0));
+  }
+
+  void put(Owner owner) throws SQLException {
+    put(new Row(OWNER, owner.sink(), owner.erased(), VersionVector.EMPTY, owner.moves()));
+  }
+
+  void put(long epoch, Cursor cursor) throws SQLException {
+    put(new Row(epoch, "", cursor.reached(), cursor.refused(), 0));
+  }
+
+  private void put(Row row) throws SQLException {
+    Object[] values = {
+      row.sink(),
+      CursorText.encode(row.reached()),
+      CursorText.encode(row.refused()),
+      row.moves(),
+      table,
+      row.epoch()
+    };
+    String update =
+        "UPDATE # SET sink = ?, reached = ?, refused = ?, moves = ? WHERE target = ? AND epoch = ?";
+    if (session.update(sql(update), values) == 0) {
+      session.update(
+          sql(
+              "INSERT INTO # (sink, reached, refused, moves, target, epoch) VALUES (?, ?, ?, ?, ?, ?)"),
+          values);
+    }
+  }
+
+  void deleteBefore(long epoch) throws SQLException {
+    session.update(
+        sql("DELETE FROM # WHERE target = ? AND epoch > ? AND epoch < ?"), table, OWNER, epoch);
+  }
+}

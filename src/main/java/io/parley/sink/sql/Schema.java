@@ -1,0 +1,142 @@
+package io.parley.sink.sql;
+
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Creates a sink's table, or checks that an existing one takes its rows unchanged. */
+final class Schema {
+  private static final int MICROSECOND_DIGITS = 6;
+  private static final int NAME_CHARS = 128;
+
+  /**
+   * A column that exists.
+   *
+   * @param scale -1 if it takes any number of decimal places
+   * @param required whether an insert must give it a value
+   */
+  record Found(String name, int type, String typeName, int size, int scale, boolean required) {
+    /** PostgreSQL's types, which parse their text. */
+    boolean isJson() {
+      return typeName.equals("json") || typeName.equals("jsonb");
+    }
+  }
+
+  private Schema() {}
+
+  /** By name; empty if there is no such table. */
+  static Map<String, Found> read(Session session, String table) throws SQLException {
+    DatabaseMetaData database = session.connection.getMetaData();
+    String escape = database.getSearchStringEscape();
+    String schema = session.schema();
+    Map<String, Found> found = new LinkedHashMap<>();
+    Session.all(
+            database.getColumns(
+                null, schema == null ? null : literal(schema, escape), literal(table, escape), "%"),
+            Schema::column)
+        .forEach(one -> found.put(one.name(), one));
+    return found;
+  }
+
+  private static String literal(String name, String escape) {
+    return name.replace(escape, escape + escape)
+        .replace("_", escape + "_")
+        .replace("%", escape + "%");
+  }
+
+  private static Found column(ResultSet row) throws SQLException {
+    String typeName = row.getString("TYPE_NAME");
+    int scale = row.getInt("DECIMAL_DIGITS");
+    boolean anyScale = row.wasNull() || typeName.equals("DECFLOAT");
+    return new Found(
+        row.getString("COLUMN_NAME"),
+        row.getInt("DATA_TYPE"),
+        typeName,
+        row.getInt("COLUMN_SIZE"),
+        anyScale ? -1 : scale,
+        row.getInt("NULLABLE") == DatabaseMetaData.columnNoNulls
+            && row.getString("COLUMN_DEF") == null
+            && !"YES".equals(row.getString("IS_AUTOINCREMENT"))
+            && !"YES".equals(row.getString("IS_GENERATEDCOLUMN")));
+  }
+
+  static void create(Session session, String table, List<Column> columns) throws SQLException {
+    String name = session.qualified(table);
+    session.update(
+        "CREATE TABLE %s (%s, PRIMARY KEY (%s))"
+            .formatted(
+                name,
+                columns.stream()
+                    .map(
+                        one ->
+                            Session.quoted(one.name()) + " " + one.type().declaration(session.h2))
+                    .collect(Collectors.joining(", ")),
+                Session.quoted(Rows.ID)));
+    // For erasures. The database names the indexes, so a renamed table keeps its own.
+    session.update("CREATE INDEX ON %s (%s)".formatted(name, Session.quoted(Rows.KEY_HASH)));
+    session.update(
+        "CREATE INDEX ON %s (%s, %s)"
+            .formatted(name, Session.quoted(Rows.ORIGIN), Session.quoted(Rows.VERSION)));
+  }
+
+  /** Says what is wrong with each column that does not fit. */
+  static List<String> misfits(
+      Session session, String table, List<Column> columns, Map<String, Found> found)
+      throws SQLException {
+    List<String> misfits = new ArrayList<>();
+    List<String> missing = new ArrayList<>();
+    Map<String, Found> others = new LinkedHashMap<>(found);
+    for (Column column : columns) {
+      Found one = others.remove(column.name());
+      String name = Session.quoted(column.name());
+      String want = column.type().declaration(session.h2);
+      if (one == null) {
+        missing.add(name + " " + want);
+      } else if (!fits(column.type(), one)) {
+        misfits.add("column %s is %s, want %s".formatted(name, one.typeName(), want));
+      }
+    }
+    if (!missing.isEmpty()) {
+      misfits.add("it lacks the columns " + String.join(", ", missing));
+    }
+    others.values().stream()
+        .filter(Found::required)
+        .forEach(
+            one ->
+                misfits.add(
+                    "column %s is NOT NULL, want a default, because the sink does not fill it"
+                        .formatted(Session.quoted(one.name()))));
+    List<String> primaryKey =
+        Session.all(
+            session.connection.getMetaData().getPrimaryKeys(null, session.schema(), table),
+            row -> row.getString("COLUMN_NAME"));
+    if (!primaryKey.equals(List.of(Rows.ID))) {
+      misfits.add("its primary key is %s, want [%s]".formatted(primaryKey, Rows.ID));
+    }
+    return misfits;
+  }
+
+  private static boolean fits(Column.Type type, Found found) {
+    boolean text = found.type() == Types.VARCHAR || found.type() == Types.LONGVARCHAR;
+    return switch (type) {
+      case NAME -> text && found.size() >= NAME_CHARS;
+      case TEXT -> text || found.type() == Types.CLOB || found.isJson();
+      case INTEGER -> found.type() == Types.BIGINT;
+      case DECIMAL ->
+          Set.of(Types.NUMERIC, Types.DECIMAL, Types.BIGINT, Types.INTEGER).contains(found.type());
+      case TIME ->
+          (found.type() == Types.TIMESTAMP_WITH_TIMEZONE || found.typeName().equals("timestamptz"))
+              && (found.scale() < 0 || found.scale() >= MICROSECOND_DIGITS);
+      case BYTES ->
+          found.typeName().equals("bytea")
+              || Set.of(Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB).contains(found.type());
+    };
+  }
+}

@@ -1,0 +1,21 @@
+package io.parley.sink.webhook;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Sends one request. Thread-safe. */
+public interface Poster {
+  /**
+   * @param body its beginning
+   */
+  record Response(int status, @Nullable String retryAfter, @Nullable String date, String body) {}
+
+  /**
+   * @param timeout for the whole exchange
+   */
+  Response post(URI url, Map<String, String> headers, byte[] body, Duration timeout)
+      throws IOException;
+}
