@@ -53,6 +53,7 @@ public final class Benchmarks {
     ALL.put("export", ExportBenchmark::measure);
     ALL.put("views", ViewBenchmark::measure);
     ALL.put("statements", StatementBenchmark::measure);
+    ALL.put("sinks", SinkBenchmark::measure);
   }
 
   private Benchmarks() {}

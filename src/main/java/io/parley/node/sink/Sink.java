@@ -4,6 +4,7 @@ import io.parley.concurrent.SerialTask;
 import io.parley.group.Group;
 import io.parley.group.GroupRefusedException;
 import io.parley.group.Members;
+import io.parley.group.Partition;
 import io.parley.node.error.ReplicationException;
 import io.parley.node.group.GroupLag;
 import io.parley.replica.ErasureCell;
@@ -12,6 +13,7 @@ import io.parley.sink.Target;
 import io.parley.sink.TargetException;
 import io.parley.view.index.RemovalSet;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -57,6 +59,9 @@ final class Sink {
   // For the task alone.
   private long nextIdle;
   private long nextErasure;
+
+  /** The log's entries and the group when nothing was left to deliver. */
+  private List<?> idleAt = List.of();
 
   Sink(Sinks.Parts parts, Setup setup, Executor threads) {
     this.parts = parts;
@@ -184,11 +189,21 @@ final class Sink {
       return false;
     }
     boolean storeIdle = isDue(nextIdle);
+    List<?> seen = List.of(parts.writer().state().entries(), group.cell().stamp());
+    Partition partition = group.partition(0);
+    if (!storeIdle
+        && seen.equals(idleAt)
+        && partition.toReplay().isEmpty()
+        && partition.toDiscard().isEmpty()) {
+      return false;
+    }
+    idleAt = List.of();
     nextIdle = storeIdle ? group.now() + IDLE : nextIdle;
     Delivery delivery =
         new Delivery(parts, name, group, target, () -> isSending() && setup.equals(used));
     try {
       boolean more = delivery.run(storeIdle);
+      idleAt = more ? List.of() : seen;
       // Unless it was stopped before its first request.
       if (!more || delivery.delivered() > 0) {
         outage.ifPresent(this::recovered);

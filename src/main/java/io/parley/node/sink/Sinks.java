@@ -98,7 +98,7 @@ public final class Sinks {
   private final Targets targets;
   private final Executor threads;
   private volatile Map<String, Sink> sinks = Map.of();
-  private volatile boolean stopped;
+  private boolean stopped;
 
   /**
    * @param threads gives each task a thread at once, because a target may block it
@@ -122,8 +122,11 @@ public final class Sinks {
   }
 
   private synchronized Map<String, Sink> refresh() {
+    if (stopped) {
+      return sinks;
+    }
     Map<String, Sink> next = new LinkedHashMap<>();
-    for (Definition one : stopped ? List.<Definition>of() : definitions.all(KIND)) {
+    for (Definition one : definitions.all(KIND)) {
       Sink sink = sinks.get(one.name());
       if (sink == null || !sink.setup().stored().equals(one)) {
         Setup setup = Setup.of(one, targets);

@@ -1,0 +1,129 @@
+package io.parley.node.sink;
+
+import io.parley.api.sink.WebhookBodies;
+import io.parley.group.Groups;
+import io.parley.identity.PrivateFile;
+import io.parley.local.LocalNetwork;
+import io.parley.node.DataServices;
+import io.parley.node.config.Settings;
+import io.parley.node.view.ViewNode;
+import io.parley.replica.FailedEntry;
+import io.parley.replica.RetentionLimits;
+import io.parley.replica.WriteBatch;
+import io.parley.retention.StreamPolicy;
+import io.parley.sink.webhook.Poster;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+
+/** A node of a local network whose sinks work in the caller's thread. */
+final class SinkNode {
+  static final String SECRET = "whsec_" + Base64.getEncoder().encodeToString(new byte[24]);
+  static final String URL = "https://receiver.test/hooks";
+
+  final ViewNode node;
+  private final LocalNetwork network;
+  private final Targets targets;
+  Sinks sinks;
+
+  SinkNode(String id, LocalNetwork network, Path secrets, Poster poster, DataSource database) {
+    this.network = network;
+    this.node = ViewNode.inMemory(id, network);
+    writeSecret(secrets, "hook", SECRET);
+    Map<String, String> settings =
+        Map.of(
+            "parley.sinks.urls",
+            URL,
+            "parley.sinks.secrets",
+            secrets.toString(),
+            "parley.sinks.data-sources",
+            "jdbc/dwh");
+    this.targets =
+        new Targets(
+            Settings.read(name -> Optional.ofNullable(settings.get(name)), id),
+            new WebhookBodies(),
+            () -> poster,
+            name -> database,
+            network::time);
+    restart();
+  }
+
+  static void writeSecret(Path folder, String name, String text) {
+    try {
+      Files.deleteIfExists(folder.resolve(name));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    new PrivateFile(name, folder.resolve(name), 1000).create(text);
+  }
+
+  /** Forgets all that is not stored. */
+  void restart() {
+    if (sinks != null) {
+      sinks.stop();
+    }
+    node.restartViews();
+    DataServices data = node.data;
+    sinks =
+        new Sinks(
+            new Sinks.Parts(
+                node.views,
+                node,
+                node.store,
+                data.groups(),
+                data.polls(),
+                data.groupLag(),
+                network::time),
+            targets,
+            Runnable::run);
+  }
+
+  boolean put(String name, String json) {
+    return node.write(sinks.putting(name, json.replace('\'', '"'))).created();
+  }
+
+  void rewind(String name) {
+    write(batch -> Groups.rewind(batch, Sinks.groupOf(name), 0, false));
+  }
+
+  void settleParked(String name, boolean discard) {
+    write(batch -> Groups.requestReplay(batch, Sinks.groupOf(name), null, discard));
+  }
+
+  void limit(RetentionLimits retention, RetentionLimits hardLimit) {
+    write(new StreamPolicy("**", retention, hardLimit, true)::write);
+  }
+
+  private void write(Consumer<WriteBatch> change) {
+    node.local.write(
+        batch -> {
+          change.accept(batch);
+          return true;
+        });
+  }
+
+  List<FailedEntry> parked(String name) {
+    return sinks.status(name).group().partition(0).parked();
+  }
+
+  boolean hasErased() {
+    return node.data.retention().erasures().stream().allMatch(sinks::hasApplied);
+  }
+
+  /** Lets seconds pass, in each of which these nodes tick. */
+  static void run(LocalNetwork network, int seconds, List<SinkNode> nodes) {
+    for (int i = 0; i < seconds; i++) {
+      network.round();
+      nodes.forEach(one -> one.sinks.supervise());
+      network.round();
+    }
+  }
+}
