@@ -22,14 +22,25 @@ public final class Secrets {
 
   /** Returns the file's absolute path. Creates the file with 256 random bits if it is missing. */
   public static Path file(Path path) throws IOException {
+    return file(path, "");
+  }
+
+  private static Path file(Path path, String prefix) throws IOException {
     if (Files.notExists(path)) {
       byte[] random = new byte[BYTES];
       new SecureRandom().nextBytes(random);
       Files.createFile(path, closed());
       Files.writeString(
-          path, Base64.getEncoder().encodeToString(random) + "\n", StandardCharsets.US_ASCII);
+          path,
+          prefix + Base64.getEncoder().encodeToString(random) + "\n",
+          StandardCharsets.US_ASCII);
     }
     return path.toAbsolutePath();
+  }
+
+  /** As {@link #file(Path)}, for a signing secret in the form of Standard Webhooks. */
+  public static Path webhook(Path path) throws IOException {
+    return file(path, "whsec_");
   }
 
   /** Writes the credentials that curl reads when {@code CURL_HOME} names the directory. */
