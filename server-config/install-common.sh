@@ -17,6 +17,10 @@ required() {
     echo "$value"
 }
 
+needs_postgresql_driver() {
+    [ "$database" = postgresql ] || [ -n "$(setting DWH_URL)" ]
+}
+
 port() {
     value=$(required "$1" 'a port')
     case $value in
@@ -232,6 +236,14 @@ common() {
             *) readable "$(setting "$name")" ;;
         esac
     done
+    case $(setting DWH_URL) in
+        '') ;;
+        jdbc:postgresql:*)
+            required DWH_USER 'the user of the database for sinks' > /dev/null
+            required DWH_PASSWORD 'the password of DWH_USER' > /dev/null
+            ;;
+        *) fail 'DWH_URL: got another kind of URL, want one that begins with jdbc:postgresql:' ;;
+    esac
     required PARLEY_DB_USER "the database's user" > /dev/null
     grep -q '^PARLEY_DB_PASSWORD=' "$settings" || fail "PARLEY_DB_PASSWORD: not set in $settings, want the line there"
     case $(required PARLEY_DB_URL 'a JDBC URL') in

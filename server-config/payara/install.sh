@@ -24,7 +24,7 @@ common "$@"
 
 [ -f "$home/glassfish/modules/glassfish.jar" ] || fail "HOME: got $home, want an unpacked Payara Server: there is no glassfish folder"
 [ -d "$libraries/payara-lib" ] || fail "LIBRARIES: no payara-lib in $libraries; mvn package makes it"
-if [ $database = postgresql ]; then
+if needs_postgresql_driver; then
     [ -d "$libraries/postgresql-lib" ] || fail "LIBRARIES: no postgresql-lib in $libraries; mvn package makes it"
 fi
 new=$base/server.new
@@ -39,7 +39,7 @@ copy "$home/glassfish/domains/domain1" "$new"
 for library in "$libraries"/payara-lib/*.jar; do
     put "$new/lib/$(basename "$library")" < "$library"
 done
-if [ $database = postgresql ]; then
+if needs_postgresql_driver; then
     for library in "$libraries"/postgresql-lib/*.jar; do
         put "$new/lib/$(basename "$library")" < "$library"
     done
@@ -109,6 +109,13 @@ pool=resources.jdbc-connection-pool.parley.property
     echo "set $pool.URL=\${ENV=PARLEY_DB_URL}"
     echo "set $pool.user=\${ENV=PARLEY_DB_USER}"
     echo "set $pool.password=\${ENV=PARLEY_DB_PASSWORD}"
+    if [ -n "$(setting DWH_URL)" ]; then
+        cat "$here"/sinks/*.asadmin
+        dwh=resources.jdbc-connection-pool.dwh.property
+        echo "set $dwh.URL=\${ENV=DWH_URL}"
+        echo "set $dwh.user=\${ENV=DWH_USER}"
+        echo "set $dwh.password=\${ENV=DWH_PASSWORD}"
+    fi
     listeners=configs.config.server-config.network-config.network-listeners.network-listener
     echo "set $listeners.http-listener-1.address=$http_address"
     if [ -n "$https_port" ]; then

@@ -48,6 +48,7 @@ install -m 600 /dev/null "$work/all.cli"
     if [ $database = postgresql ]; then
         cat "$here"/postgresql/*.cli
     fi
+    [ -z "$(setting DWH_URL)" ] || cat "$here"/sinks/*.cli
     echo "/interface=public:write-attribute(name=inet-address, value=\"$http_address\")"
     echo "/interface=management:write-attribute(name=inet-address, value=127.0.0.1)"
     echo "/socket-binding-group=standard-sockets/socket-binding=http:write-attribute(name=port, value=$http_port)"
@@ -68,7 +69,7 @@ install -m 600 /dev/null "$work/all.cli"
     echo 'stop-embedded-server'
 } > "$work/all.cli"
 
-if [ $database = postgresql ]; then
+if needs_postgresql_driver; then
     module=$home/modules/io/parley/postgresql/main
     driver=$(sed -n 's/.*path="\(.*\.jar\)".*/\1/p' "$here/postgresql/module.xml")
     [ -f "$libraries/postgresql-lib/$driver" ] || fail "LIBRARIES: no postgresql-lib/$driver in $libraries"
