@@ -33,6 +33,7 @@ public final class Cluster {
   private final boolean ownAdmin;
   private final List<NodeProcess> nodes;
   private final List<LocalPostgres> databases;
+  private final LocalSinks sinks;
   private boolean stopping;
 
   private Cluster(RunSettings settings, ServerProduct product, Path war, Path directory)
@@ -80,6 +81,8 @@ public final class Cluster {
       Secrets.curl(directory.resolve(".curlrc"), "admin", password);
     }
     this.databases = startDatabases(settings, directory);
+    this.sinks = new LocalSinks(settings, directory, System.getenv());
+    shared.putAll(sinks.settings());
     this.nodes =
         IntStream.range(0, settings.nodes())
             .mapToObj(
@@ -144,17 +147,19 @@ public final class Cluster {
       if (lock == null) {
         throw new RunFailure("another run command uses " + directory + "; end it first");
       }
-      ServerProduct product =
-          product(settings.server(), settings.database(), Path.of(arguments[0]));
+      ServerProduct product = product(settings, Path.of(arguments[0]), Path.of(arguments[1]));
       product.configure(Path.of(arguments[1]));
       new Cluster(settings, product, Path.of(arguments[2]), directory).run();
     }
   }
 
-  private static ServerProduct product(String name, Database database, Path home)
+  private static ServerProduct product(RunSettings settings, Path home, Path scripts)
       throws RunFailure {
+    String name = settings.server();
     try {
-      return ServerProduct.of(name, Installation.of(home).on(database));
+      Installation plain = Installation.of(home).on(settings.database());
+      return ServerProduct.of(
+          name, settings.hasDwh() ? plain.withSinks(scripts.resolve("sinks")) : plain);
     } catch (IllegalArgumentException e) {
       throw new RunFailure(e.getMessage() + " (" + RunSettings.SERVER + "=" + name + ")");
     }
@@ -349,6 +354,7 @@ public final class Cluster {
     stopping = true;
     stopNodes();
     databases.forEach(LocalPostgres::stop);
+    sinks.stop();
   }
 
   /** Ends every node: asks, waits, then kills. */

@@ -2,6 +2,7 @@ package io.parley.run;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * An unpacked server and what it runs with. The extra jars that it needs are next to it: Hibernate
@@ -11,8 +12,10 @@ import java.nio.file.Path;
  * @param javaHome the JDK that runs it
  * @param dedicated whether it runs only Parley; if not, it keeps all its features for other
  *     applications
+ * @param sinks a folder of scripts that add data sources for sinks
  */
-public record Installation(Path home, Path javaHome, Database database, boolean dedicated) {
+public record Installation(
+    Path home, Path javaHome, Database database, boolean dedicated, Optional<Path> sinks) {
   public Installation {
     if (!Files.isDirectory(home)) {
       throw new IllegalArgumentException("server: got " + home + ", want an unpacked server");
@@ -22,18 +25,33 @@ public record Installation(Path home, Path javaHome, Database database, boolean 
     }
   }
 
+  public Installation(Path home, Path javaHome, Database database, boolean dedicated) {
+    this(home, javaHome, database, dedicated, Optional.empty());
+  }
+
   /** An installation that uses the current JDK and H2. */
   public static Installation of(Path home) {
     return new Installation(home, Path.of(System.getProperty("java.home")), Database.H2, true);
   }
 
   Installation on(Database other) {
-    return new Installation(home, javaHome, other, dedicated);
+    return new Installation(home, javaHome, other, dedicated, sinks);
+  }
+
+  /** The same with the scripts of this folder, whose name becomes part of the configuration's. */
+  public Installation withSinks(Path scripts) {
+    return new Installation(home, javaHome, database, dedicated, Optional.of(scripts));
+  }
+
+  boolean needsPostgresDriver() {
+    return database == Database.POSTGRESQL || sinks.isPresent();
   }
 
   /** Part of the name of a server's configuration; empty for the usual one. */
   String suffix() {
-    return (dedicated ? "" : "-shared") + database.suffix();
+    return (dedicated ? "" : "-shared")
+        + database.suffix()
+        + sinks.map(folder -> "-" + folder.getFileName()).orElse("");
   }
 
   /** The program {@code java}. */

@@ -78,8 +78,8 @@ final class PayaraSetup {
     Path all = domain.resolve("lib");
     Directories.copyFiles(
         installation.libraries("payara"), installation.dedicated() ? all : all.resolve("applibs"));
-    if (installation.database() != Database.H2) {
-      Directories.copyFiles(installation.libraries(installation.database().id()), all);
+    if (installation.needsPostgresDriver()) {
+      Directories.copyFiles(installation.libraries("postgresql"), all);
     }
   }
 

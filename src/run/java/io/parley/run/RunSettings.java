@@ -25,6 +25,7 @@ import java.util.TreeSet;
  * @param hazelcastPort the Hazelcast port of the first node; the next ones count up from it
  * @param deadline how long the nodes may take until all are ready
  * @param demo whether to write sample data continuously
+ * @param dwh the database for sinks: {@value #NO_DWH}, {@value #LOCAL_DWH} or a JDBC URL
  * @param passedOn Parley's own settings, {@code parley.*}, that every node gets as they are
  */
 record RunSettings(
@@ -37,6 +38,7 @@ record RunSettings(
     int hazelcastPort,
     Duration deadline,
     boolean demo,
+    String dwh,
     SortedMap<String, String> passedOn) {
 
   static final String SERVER = "parley.run.server";
@@ -48,6 +50,10 @@ record RunSettings(
   static final String HAZELCAST_PORT = "parley.run.hazelcast.port";
   static final String DEADLINE = "parley.run.deadline";
   static final String DEMO = "parley.run.demo";
+  static final String DWH = "parley.run.dwh";
+
+  static final String NO_DWH = "none";
+  static final String LOCAL_DWH = "postgresql";
 
   /** A node takes up to 1 GiB: more of them on one machine show nothing new. */
   static final int MAX_NODES = 9;
@@ -66,7 +72,8 @@ record RunSettings(
           PORT_STEP,
           HAZELCAST_PORT,
           DEADLINE,
-          DEMO);
+          DEMO,
+          DWH);
 
   /** The settings that differ between nodes and so cannot be set for all at once. */
   private static final List<String> PER_NODE =
@@ -92,6 +99,13 @@ record RunSettings(
         throw new IllegalArgumentException(
             name + ": the run command sets it for PostgreSQL, want it left out");
       }
+    }
+    if (!dwh.equals(NO_DWH) && !dwh.equals(LOCAL_DWH) && !dwh.startsWith("jdbc:postgresql:")) {
+      // The rest of a URL may hold a password.
+      String shown = dwh.replaceFirst("(?s)^((?:jdbc:)?[^:]*:).+", "$1...");
+      throw new IllegalArgumentException(
+          "%s: got \"%s\", want %s, %s or a URL that begins with jdbc:postgresql:"
+              .formatted(DWH, shown, NO_DWH, LOCAL_DWH));
     }
     inRange(NODES, nodes, 1, MAX_NODES);
     inRange(HTTP_PORT, httpPort, 1, MAX_PORT);
@@ -143,7 +157,12 @@ record RunSettings(
         number(properties, HAZELCAST_PORT, 5701),
         duration(properties, DEADLINE, Duration.ofMinutes(10)),
         flag(properties, DEMO),
+        properties.getProperty(DWH, NO_DWH).strip(),
         passedOn);
+  }
+
+  boolean hasDwh() {
+    return !dwh.equals(NO_DWH);
   }
 
   /**

@@ -24,9 +24,9 @@ record Scripts(List<String> lines) {
 
   /**
    * Reads the scripts whose names end with {@code suffix}. The folder order is {@code needed}, then
-   * {@code dedicated} for a dedicated server, then the folder of a database other than H2. Within a
-   * folder, files are read in name order. A file such as {@code 45-http.payara6.asadmin} applies
-   * only to the server unpacked as {@code payara6}.
+   * {@code dedicated} for a dedicated server, then the folder of a database other than H2, then
+   * that for sinks. Within a folder, files are read in name order. A file such as {@code
+   * 45-http.payara6.asadmin} applies only to the server unpacked as {@code payara6}.
    */
   static Scripts read(Path directory, Installation installation, String suffix) throws IOException {
     String home = installation.home().getFileName().toString();
@@ -38,6 +38,9 @@ record Scripts(List<String> lines) {
     }
     if (installation.database() != Database.H2) {
       lines.addAll(lines(directory.resolve(installation.database().id()), names));
+    }
+    if (installation.sinks().isPresent()) {
+      lines.addAll(lines(installation.sinks().get(), names));
     }
     return new Scripts(lines);
   }

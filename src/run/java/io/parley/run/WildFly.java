@@ -55,13 +55,8 @@ record WildFly(Installation installation) implements ServerProduct {
       return;
     }
     System.out.println("Configuring " + home().getFileName() + " by " + directory);
-    if (installation.database() == Database.POSTGRESQL) {
-      Path module = Files.createDirectories(home().resolve(DRIVER));
-      Directories.copyFiles(installation.libraries("postgresql"), module);
-      Files.copy(
-          directory.resolve("postgresql").resolve("module.xml"),
-          module.resolve("module.xml"),
-          StandardCopyOption.REPLACE_EXISTING);
+    if (installation.needsPostgresDriver()) {
+      installDriver(directory.resolve("postgresql").resolve("module.xml"));
     }
     Files.deleteIfExists(marker);
     Files.copy(
@@ -84,6 +79,16 @@ record WildFly(Installation installation) implements ServerProduct {
       Files.delete(all);
     }
     scripts.markApplied(marker);
+  }
+
+  private void installDriver(Path descriptor) throws IOException {
+    Path module = Files.createDirectories(home().resolve(DRIVER));
+    Path installed = module.resolve("module.xml");
+    // Servers of another configuration may be loading the module.
+    if (Files.notExists(installed) || Files.mismatch(descriptor, installed) >= 0) {
+      Directories.copyFiles(installation.libraries("postgresql"), module);
+      Files.copy(descriptor, installed, StandardCopyOption.REPLACE_EXISTING);
+    }
   }
 
   private List<String> commandLine(Path script) throws IOException {
