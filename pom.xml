@@ -275,6 +275,12 @@
       <version>${slf4j.version}</version>
       <scope>runtime</scope>
     </dependency>
+    <!-- Posts the webhooks of sinks. -->
+    <dependency>
+      <groupId>org.apache.httpcomponents.client5</groupId>
+      <artifactId>httpclient5</artifactId>
+      <version>5.6.4</version>
+    </dependency>
 
     <!-- CSV, in the WAR and in parley-cli.jar. Also in src/cli/THIRD-PARTY.txt. -->
     <dependency>
@@ -374,11 +380,6 @@
       <artifactId>postgresql</artifactId>
       <version>${postgresql.version}</version>
       <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.httpcomponents.client5</groupId>
-      <artifactId>httpclient5</artifactId>
-      <version>5.6.4</version>
     </dependency>
     <dependency>
       <groupId>com.standardwebhooks</groupId>
@@ -1374,6 +1375,8 @@
             <it.preview.home>${servers}/wildfly-preview-${wildfly.version}</it.preview.home>
             <it.payara7.home>${servers}/payara7</it.payara7.home>
             <it.jdk>${it.jdk}</it.jdk>
+            <!-- The database for sinks, which the tests' JVM serves, would listen on every address. -->
+            <h2.bindAddress>127.0.0.1</h2.bindAddress>
             <it.war>${project.build.directory}/${project.build.finalName}.war</it.war>
             <it.nodes>${project.build.directory}/it/nodes</it.nodes>
           </systemPropertyVariables>
