@@ -28,8 +28,8 @@ public final class PostgresServer implements Closeable {
   /** All binaries and data stay in this folder. */
   private static final Path FOLDER = Path.of("target", "postgres").toAbsolutePath();
 
-  private static final String USER = "postgres";
-  private static final String PASSWORD = "of the tests";
+  public static final String USER = "postgres";
+  public static final String PASSWORD = "of the tests";
 
   /** The ways {@link #stop} can end the server, each with its signal. */
   public enum Stop {
@@ -54,10 +54,10 @@ public final class PostgresServer implements Closeable {
   private Process guard;
   private int databases;
 
-  private PostgresServer(PostgresBinaries binaries) throws IOException {
+  private PostgresServer(PostgresBinaries binaries, int port) throws IOException {
     this.binaries = binaries;
     this.directory = Files.createTempDirectory(FOLDER, "server");
-    this.port = freePort();
+    this.port = port;
   }
 
   /**
@@ -67,7 +67,12 @@ public final class PostgresServer implements Closeable {
    * @throws IOException if it does not start for any other reason
    */
   public static PostgresServer create() throws IOException {
-    PostgresServer server = new PostgresServer(binaries());
+    return create(freePort());
+  }
+
+  /** As {@link #create()}, on a port that the caller has reserved. */
+  public static PostgresServer create(int port) throws IOException {
+    PostgresServer server = new PostgresServer(binaries(), port);
     try {
       Path password = server.directory.resolve("password");
       Files.writeString(password, PASSWORD);

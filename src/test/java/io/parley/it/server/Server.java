@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.parley.it.support.Admin;
 import io.parley.it.support.NodeClient;
+import io.parley.it.support.SinkTargets;
 import io.parley.run.Database;
 import io.parley.run.NodeSpec;
 import io.parley.run.Secrets;
@@ -59,6 +60,9 @@ public final class Server {
     settings.putIfAbsent("parley.archive.url", archive().toString());
     if (setup.installation().database() == Database.H2) {
       settings.putIfAbsent("parley.backup.folder", Nodes.folder("backups").toString());
+    }
+    if (setup.installation().sinks().isPresent()) {
+      SinkTargets.settings().forEach(settings::putIfAbsent);
     }
     if (!settings.containsKey("parley.admin-password-file")) {
       // Otherwise each start would hash the password at full cost.
@@ -188,7 +192,7 @@ public final class Server {
     if (!war.equals(Deployments.WAR)) {
       // A released node refuses a setting that it does not know.
       settings.remove("parley.http.advertised");
-      settings.keySet().removeIf(key -> key.matches("parley\\.(archive|backup)\\..*"));
+      settings.keySet().removeIf(key -> key.matches("parley\\.(archive|backup|sinks)\\..*"));
     }
     return new NodeContainer.Launch(
         setup.server(),

@@ -27,9 +27,10 @@ public record ServerSetup(String product, Installation installation, Map<String,
     return of(tested);
   }
 
-  /** A product, with H2, on the JDK that runs this. */
+  /** A product, with H2 and the data sources for sinks, on the JDK that runs this. */
   public static ServerSetup of(String product) {
-    return new ServerSetup(product, Installation.of(home(product)), Map.of());
+    return new ServerSetup(
+        product, Installation.of(home(product)).withSinks(SinkScripts.folder()), Map.of());
   }
 
   /** A product of another version, unpacked where {@code it.<home>.home} says, on another JDK. */

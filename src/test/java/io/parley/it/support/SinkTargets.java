@@ -2,6 +2,7 @@ package io.parley.it.support;
 
 import io.parley.it.server.Nodes;
 import io.parley.it.server.Ports;
+import io.parley.postgres.PostgresServer;
 import io.parley.run.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,6 +33,10 @@ public final class SinkTargets {
   /** The H2 data source, for {@code sql.dataSource}. */
   public static final String DATA_SOURCE = "jdbc/dwh";
 
+  /** A data source whose database is there only after {@link #startPostgres}. */
+  public static final String POSTGRES_DATA_SOURCE = "jdbc/pg";
+
+  private static final int POSTGRES_PORT = Ports.reserved();
   private static final String USER = "parley";
   private static final String PASSWORD = UUID.randomUUID().toString();
   private static final Receiver RECEIVER = new Receiver(Ports.reserved());
@@ -97,15 +102,32 @@ public final class SinkTargets {
     }
   }
 
+  /** Starts the server behind {@link #POSTGRES_DATA_SOURCE}, whose database is {@code postgres}. */
+  public static PostgresServer startPostgres() throws IOException {
+    return PostgresServer.create(POSTGRES_PORT);
+  }
+
   /** The system properties that let a server's sinks deliver here. */
   public static Map<String, String> settings() {
     return Map.of(
-        "parley.sinks.urls", RECEIVER.url(),
-        "parley.sinks.secrets", secrets().toString(),
-        "parley.sinks.data-sources", DATA_SOURCE,
-        "dwh.url", H2,
-        "dwh.user", USER,
-        "dwh.password", PASSWORD);
+        "parley.sinks.urls",
+        RECEIVER.url(),
+        "parley.sinks.secrets",
+        secrets().toString(),
+        "parley.sinks.data-sources",
+        DATA_SOURCE + "," + POSTGRES_DATA_SOURCE,
+        "dwh.url",
+        H2,
+        "dwh.user",
+        USER,
+        "dwh.password",
+        PASSWORD,
+        "pg.url",
+        "jdbc:postgresql://127.0.0.1:" + POSTGRES_PORT + "/postgres",
+        "pg.user",
+        PostgresServer.USER,
+        "pg.password",
+        PostgresServer.PASSWORD);
   }
 
   private static String startH2() {
