@@ -6,6 +6,7 @@ import io.parley.api.text.Times;
 import io.parley.group.Group;
 import io.parley.group.Members;
 import io.parley.group.Partition;
+import io.parley.node.group.GroupLag;
 import io.parley.replica.FailedEntry;
 import io.parley.replica.GroupDefinition;
 import io.parley.replica.MemberCell;
@@ -44,6 +45,13 @@ public final class GroupJson {
                 .add("meanCheckpointMillis", totals.meanCheckpointMillis())
                 .add("stateBytes", totals.stateBytes())
                 .add("parked", totals.parked()));
+  }
+
+  public static JsonObjectBuilder lag(GroupLag.Lag lag) {
+    return Json.object()
+        .add("entries", lag.entries())
+        .add("seconds", lag.seconds())
+        .add("exact", lag.exact());
   }
 
   static JsonObjectBuilder member(Group group, MemberCell lease) {

@@ -45,8 +45,12 @@ public final class GroupMetrics {
 
   private static List<Figures> read(DataServices data, Rights rights) {
     try {
+      // A sink has metrics of its own, and its lag is no fault while it is paused.
       List<Group> groups =
-          data.groups().all().stream().filter(group -> GroupRights.mayRead(rights, group)).toList();
+          data.groups().all().stream()
+              .filter(group -> GroupRights.mayRead(rights, group))
+              .filter(group -> !data.groups().isOfSink(group.name()))
+              .toList();
       List<GroupLag.Report> lags = data.groupLag().of(groups);
       List<Set<Integer>> overruns = data.overruns().of(groups);
       return IntStream.range(0, groups.size())

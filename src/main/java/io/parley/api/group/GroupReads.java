@@ -76,12 +76,7 @@ public record GroupReads(DataServices data, Rights rights) {
     if (overrun) {
       json.add("overrun", true);
     }
-    return json.add(
-        "lag",
-        Json.object()
-            .add("entries", lag.entries())
-            .add("seconds", lag.seconds())
-            .add("exact", lag.exact()));
+    return json.add("lag", GroupJson.lag(lag));
   }
 
   /** Ordered by ref, which a further failure does not change. */

@@ -5,6 +5,7 @@ import io.parley.api.http.JsonFields;
 import io.parley.api.response.DataWrite;
 import io.parley.group.Group;
 import io.parley.node.DataServices;
+import io.parley.node.group.GroupService;
 import io.parley.node.writer.Operation;
 import io.parley.replica.WriteBatch;
 import jakarta.json.JsonObjectBuilder;
@@ -38,12 +39,24 @@ public record GroupRequest(
     return GroupRights.writable(data.groups(), rights, name);
   }
 
+  Group rewindable() {
+    return GroupRights.rewindable(data.groups(), rights, name);
+  }
+
+  /** A sink may have taken the name since the group was read. */
+  <T> Operation<T> unlessOfSink(Operation<T> change) {
+    return batch -> {
+      GroupService.requireNoSink(batch::named, name);
+      return change.stage(batch);
+    };
+  }
+
   JsonFields fields(String... known) {
     return body.read(List.of(known));
   }
 
   <T> CompletionStage<T> commit(Group group, Operation<T> change) {
-    return data.batches().commit(data.groups().changing(group, 0, change));
+    return data.batches().commit(data.groups().changing(group, 0, unlessOfSink(change)));
   }
 
   /** Commits a change that has no result, and holds {@code bytes} while it waits. */
@@ -54,10 +67,11 @@ public record GroupRequest(
                 .changing(
                     group,
                     bytes,
-                    batch -> {
-                      change.accept(batch);
-                      return GroupResponse.NO_CONTENT;
-                    }));
+                    unlessOfSink(
+                        batch -> {
+                          change.accept(batch);
+                          return GroupResponse.NO_CONTENT;
+                        })));
   }
 
   /** Commits a change under the key. For {@code request} see {@link DataWrite}. */

@@ -8,6 +8,7 @@ import io.parley.node.group.GroupService;
 import io.parley.replica.GroupCell;
 import io.parley.replica.GroupDefinition;
 import io.parley.replica.StreamPattern;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -26,13 +27,20 @@ public final class GroupRights {
 
   /** The group, if the caller may change it or be a member. */
   public static Group writable(GroupService groups, Rights rights, String name) {
+    Group group = rewindable(groups, rights, name);
+    groups.requireNoSink(name);
+    return group;
+  }
+
+  /** The group, if the caller may rewind it and settle its parked entries. It may be a sink's. */
+  static Group rewindable(GroupService groups, Rights rights, String name) {
     rights.requireWriteName(GroupCell.requireName("group", name));
     return withReadableStreams(rights, groups.get(name));
   }
 
   /** Whether a list may show the group. */
   public static boolean mayRead(Rights rights, Group group) {
-    return rights.mayReadName(group.name()) && readsStreams(rights, group.definition());
+    return rights.mayReadName(group.name()) && readsStreams(rights, group.definition().streams());
   }
 
   private static Group withReadableStreams(Rights rights, Group group) {
@@ -41,7 +49,7 @@ public final class GroupRights {
   }
 
   static void requireStreams(Rights rights, String name, GroupDefinition definition) {
-    if (!readsStreams(rights, definition)) {
+    if (!readsStreams(rights, definition.streams())) {
       throw new RequestException(
           ProblemKind.FORBIDDEN,
           "Group \"%s\" can match streams that the caller's readStreams do not allow."
@@ -49,9 +57,10 @@ public final class GroupRights {
     }
   }
 
-  private static boolean readsStreams(Rights rights, GroupDefinition definition) {
+  /** Whether the caller may read every stream that these patterns can match. */
+  public static boolean readsStreams(Rights rights, List<String> patterns) {
     return rights.readsAllStreams()
-        || definition.streams().stream().allMatch(pattern -> readsAll(rights, pattern));
+        || patterns.stream().allMatch(pattern -> readsAll(rights, pattern));
   }
 
   /** Tries the pattern as a name, in which only a wildcard matches the token {@code *}. */

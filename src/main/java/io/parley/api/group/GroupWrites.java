@@ -44,7 +44,7 @@ public final class GroupWrites {
     return request
         .data()
         .batches()
-        .commit(write)
+        .commit(new Write<>(request.unlessOfSink(write.operation()), write.bytes()))
         .thenApply(
             created ->
                 new GroupResponse(created ? 201 : 200, () -> GroupJson.summary(request.group())));
@@ -96,8 +96,16 @@ public final class GroupWrites {
   }
 
   public static CompletionStage<GroupResponse> rewind(GroupRequest request) {
-    Group group = request.group();
-    JsonFields fields = request.fields("start", "discardState");
+    return rewind(request, request.rewindable(), request.fields("start", "discardState"));
+  }
+
+  /** For a group that never has states to discard. */
+  public static CompletionStage<GroupResponse> rewindStateless(GroupRequest request) {
+    return rewind(request, request.rewindable(), request.fields("start"));
+  }
+
+  private static CompletionStage<GroupResponse> rewind(
+      GroupRequest request, Group group, JsonFields fields) {
     String start = GroupFields.start(fields);
     ToLongFunction<WriteBatch> from = GroupFields.timestamp(start);
     boolean discardState = fields.flag("discardState").orElse(false);
@@ -152,7 +160,7 @@ public final class GroupWrites {
   }
 
   private static CompletionStage<GroupResponse> settle(GroupRequest request, boolean discard) {
-    Group group = request.group();
+    Group group = request.rewindable();
     JsonFields fields = request.fields("refs", "all");
     boolean all = fields.flag("all").orElse(false);
     Set<EntryRef> refs = GroupFields.refs(fields, "refs");

@@ -10,10 +10,12 @@ import io.parley.group.internal.EntryTimes;
 import io.parley.merkle.Hash;
 import io.parley.node.config.Limit;
 import io.parley.node.erasure.ErasedErrors;
+import io.parley.node.error.MergeConflictException;
 import io.parley.node.state.CellService;
 import io.parley.node.state.WholeLog;
 import io.parley.node.writer.Operation;
 import io.parley.node.writer.Write;
+import io.parley.replica.CellKinds;
 import io.parley.replica.Entry;
 import io.parley.replica.EntryRef;
 import io.parley.replica.FailedEntry;
@@ -63,6 +65,41 @@ public final class GroupService {
   /** All groups, by name. */
   public List<Group> all() {
     return Group.all(store, time.getAsLong());
+  }
+
+  /**
+   * Whether a sink has this name for its group. Only a name with {@link #OF_SINK} costs a query.
+   */
+  public boolean isOfSink(String name) {
+    return isOfSink(store::named, name);
+  }
+
+  private static boolean isOfSink(Group.Cells cells, String name) {
+    var definitions = CellKinds.definitions();
+    // No sink's name is empty or begins with punctuation.
+    return name.startsWith(OF_SINK)
+        && name.length() > OF_SINK.length()
+        && Character.isLetterOrDigit(name.charAt(OF_SINK.length()))
+        && cells.named(definitions.kind(), definitions.cellName("sink", sinkOf(name))).stream()
+            .anyMatch(cell -> definitions.read(cell) != null);
+  }
+
+  private static String sinkOf(String group) {
+    return group.substring(OF_SINK.length());
+  }
+
+  /** Refuses a sink's group, because another member or definition could make it skip entries. */
+  public void requireNoSink(String name) {
+    requireNoSink(store::named, name);
+  }
+
+  /** As {@link #requireNoSink(String)}, and also sees a sink that is being created. */
+  public static void requireNoSink(Group.Cells cells, String name) {
+    if (isOfSink(cells, name)) {
+      throw new MergeConflictException(
+          "Group \"%s\" belongs to a sink, which alone may consume or change it. Use /sinks/%s"
+              .formatted(name, sinkOf(name)));
+    }
   }
 
   /** The entry as this node's database has it. */
