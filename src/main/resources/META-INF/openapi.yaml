@@ -35,6 +35,8 @@ tags:
   description: Consumer groups and their states. The caller must be able to read all streams that a group can match, and needs the right to its name
 - name: views
   description: Totals and searches over the entries of streams. Rights apply to each entry
+- name: sinks
+  description: Delivery to webhooks and SQL tables. A sink is hidden unless the caller may read all streams that it can match
 - name: counters
   description: Named counters that go up and down
 - name: registers
@@ -6020,6 +6022,405 @@ paths:
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sinks:
+    get:
+      operationId: listSinks
+      tags: [sinks]
+      summary: All sinks, by name
+      parameters:
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The sinks that the caller may see
+          content: {application/json: {schema: {$ref: '#/components/schemas/SinkList'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sinks/{sink}:
+    get:
+      operationId: getSink
+      tags: [sinks]
+      summary: One sink, with its lag and last error
+      parameters:
+      - $ref: '#/components/parameters/sink'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The sink as this node sees it
+          content: {application/json: {schema: {$ref: '#/components/schemas/Sink'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: putSink
+      tags: [sinks]
+      summary: Define a sink
+      description: Needs `parley-admin`, and is audited. The node's settings must allow its URL or data source. Its streams, view and table cannot change.
+      parameters:
+      - $ref: '#/components/parameters/sink'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SinkDefinition'}}}
+      responses:
+        '200':
+          description: Replaced or unchanged
+          content: {application/json: {schema: {$ref: '#/components/schemas/Sink'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '201':
+          description: Created
+          content: {application/json: {schema: {$ref: '#/components/schemas/Sink'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/Sink'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SinkConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+    delete:
+      operationId: deleteSink
+      tags: [sinks]
+      summary: Delete a sink with its cursor and parked entries
+      description: Needs `parley-admin`, and is audited. Its table stays.
+      parameters:
+      - $ref: '#/components/parameters/sink'
+      - {name: force, in: query, description: Deletes it even if its table may still have rows to erase, schema: {type: boolean}}
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '202': {description: Still replicating to `Parley-Nodes`, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '204': {description: Deleted, headers: {Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SinkConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/sinks/{sink}/pause:
+    post:
+      operationId: pauseSink
+      tags: [sinks]
+      summary: Stop delivering
+      description: Needs `parley-admin`, and is audited. Retention still waits for the sink.
+      parameters:
+      - $ref: '#/components/parameters/sink'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Paused
+          content: {application/json: {schema: {$ref: '#/components/schemas/Sink'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/Sink'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SinkConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/sinks/{sink}/resume:
+    post:
+      operationId: resumeSink
+      tags: [sinks]
+      summary: Deliver again
+      description: Needs `parley-admin`, and is audited. It also ends a backoff.
+      parameters:
+      - $ref: '#/components/parameters/sink'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: Resumed
+          content: {application/json: {schema: {$ref: '#/components/schemas/Sink'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/Sink'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SinkConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/sinks/{sink}/rewind:
+    post:
+      operationId: rewindSink
+      tags: [sinks]
+      summary: Deliver from a new start
+      description: Needs `parley-admin`, and is audited. A table keeps each entry once.
+      parameters:
+      - $ref: '#/components/parameters/sink'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SinkRewind'}}}
+      responses:
+        '200':
+          description: Rewound
+          content: {application/json: {schema: {$ref: '#/components/schemas/Sink'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/Sink'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SinkConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/sinks/{sink}/test:
+    post:
+      operationId: testSink
+      tags: [sinks]
+      summary: Send a sample entry from this node
+      description: Needs `parley-admin`, and is audited. The sample has the stream `parley.test`, and its row in a table is rolled back. A test can take two minutes.
+      parameters:
+      - $ref: '#/components/parameters/sink'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: The result, also of a test that has failed
+          content: {application/json: {schema: {$ref: '#/components/schemas/SinkTestResult'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sinks/{sink}/parked:
+    get:
+      operationId: listSinkParked
+      tags: [sinks]
+      summary: The entries that the target has refused, and their errors
+      parameters:
+      - $ref: '#/components/parameters/sink'
+      - $ref: '#/components/parameters/limit'
+      - $ref: '#/components/parameters/after'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      responses:
+        '200':
+          description: A page
+          content: {application/json: {schema: {$ref: '#/components/schemas/ParkedPage'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /api/v1/sinks/{sink}/parked/replay:
+    post:
+      operationId: replaySinkParked
+      tags: [sinks]
+      summary: Deliver parked entries again
+      description: Needs `parley-admin`, and is audited.
+      parameters:
+      - $ref: '#/components/parameters/sink'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/ParkedSelection'}}}
+      responses:
+        '200':
+          description: Requested
+          content: {application/json: {schema: {$ref: '#/components/schemas/ParkedCount'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/ParkedCount'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SinkConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
+  /api/v1/sinks/{sink}/parked/discard:
+    post:
+      operationId: discardSinkParked
+      tags: [sinks]
+      summary: Give up on parked entries
+      description: Needs `parley-admin`, and is audited. The entries stay in the log.
+      parameters:
+      - $ref: '#/components/parameters/sink'
+      - $ref: '#/components/parameters/nodes'
+      - $ref: '#/components/parameters/idempotencyKey'
+      - $ref: '#/components/parameters/prefer'
+      - $ref: '#/components/parameters/target'
+      - $ref: '#/components/parameters/cursor'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/ParkedSelection'}}}
+      responses:
+        '200':
+          description: Discarded
+          content: {application/json: {schema: {$ref: '#/components/schemas/ParkedCount'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '202':
+          description: Still replicating to `Parley-Nodes`
+          content: {application/json: {schema: {$ref: '#/components/schemas/ParkedCount'}}}
+          headers:
+            Parley-Cursor: {$ref: '#/components/headers/Parley-Cursor'}
+            Parley-Served-By: {$ref: '#/components/headers/Parley-Served-By'}
+            Parley-Nodes: {$ref: '#/components/headers/Parley-Nodes'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '406': {$ref: '#/components/responses/NotAcceptable'}
+        '409': {$ref: '#/components/responses/SinkConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '421': {$ref: '#/components/responses/Misdirected'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/LimitReached'}
 components:
   schemas:
     Status:
@@ -6048,7 +6449,7 @@ components:
                 description: Where clients reach that node, if it advertises an address
         features:
           type: array
-          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry; `archive`: archive policies; `views`: views, and policies by pattern; `statements`: periods and their statements'
+          description: 'What older nodes lack. `keys`: Idempotency-Key on every data write; `target`: Parley-Target; `watch-markers`: `synced` and `reset`; `streams`: streams, keys and identities; `groups`: consumer groups; `receipts`: signed heads, tiles and receipts; `retention`: retention, erasure, resets and expiry; `archive`: archive policies; `views`: views, and policies by pattern; `statements`: periods and their statements; `sinks`: delivery to webhooks and tables'
           items:
             type: string
         ready:
@@ -6849,7 +7250,7 @@ components:
       required: [node, kind, detail]
       properties:
         node: {$ref: '#/components/schemas/NodeId'}
-        kind: {type: string, description: '`unreachable`, `unreported`, `replication`, `entries`, `groups`, `views`, `states`, `responses`, `files`, `postgresql` or `archive`. Later releases may add others'}
+        kind: {type: string, description: '`unreachable`, `unreported`, `replication`, `entries`, `groups`, `views`, `states`, `responses`, `files`, `postgresql`, `archive` or `sinks`. Later releases may add others'}
         detail: {type: string, description: A sentence for an administrator}
     ErasureReason:
       type: string
@@ -8261,6 +8662,82 @@ components:
         policyConflict: {type: boolean, description: True if no limits apply because a policy was deleted while another node changed a wider one; otherwise absent}
         lockedBy: {type: string, description: The wider pattern that forbids erasure}
         inherit: {type: boolean, description: False if the pattern exempts its streams from all limits; otherwise absent}
+    SinkDefinition:
+      type: object
+      description: Either `streams` or `view`, and either `webhook` or `sql`. A view goes only with `sql`
+      additionalProperties: false
+      properties:
+        streams: {type: array, items: {$ref: '#/components/schemas/StreamOrPattern'}}
+        view: {type: string, description: The view whose fields and values become the table's columns}
+        webhook: {$ref: '#/components/schemas/SinkWebhook'}
+        sql: {$ref: '#/components/schemas/SinkTable'}
+        start: {type: string, description: '`beginning` (the default), `now` or an RFC 3339 time. It counts only at creation, and is not shown'}
+        paused: {type: boolean, description: 'It counts only at creation, and is not shown'}
+    SinkWebhook:
+      type: object
+      description: Callers other than administrators see only `format`, `batch` and the origin of `url`
+      required: [url]
+      additionalProperties: false
+      properties:
+        url: {type: string, description: Must begin with a prefix in `parley.sinks.urls`}
+        secret: {type: string, description: The name of the file in `parley.sinks.secrets` with the signing secrets. A `PUT` needs it}
+        format: {type: string, enum: [json, cloudevents], description: '`json` by default'}
+        batch: {type: integer, minimum: 1, maximum: 1000, description: 'The most entries in a request; 1 by default. Above 1, the body is an array'}
+        headers: {type: object, additionalProperties: {type: string}, description: 'For each extra header, the name of the secret file with its value'}
+        timeout: {type: string, description: From 100 ms to 2 minutes; 15 s by default, example: PT15S}
+    SinkTable:
+      type: object
+      required: [dataSource, table]
+      additionalProperties: false
+      properties:
+        dataSource: {type: string, description: A name in `parley.sinks.data-sources`}
+        schema: {type: string, description: The connection's by default}
+        table: {type: string}
+    Sink:
+      type: object
+      required: [name, definition, defined, state, group, lag, parked]
+      properties:
+        name: {type: string}
+        definition: {$ref: '#/components/schemas/SinkDefinition'}
+        defined: {$ref: '#/components/schemas/Time'}
+        state: {type: string, enum: [running, waiting, paused, failing], description: '`waiting`: no node has taken it yet'}
+        node: {type: string, description: The node that delivers now}
+        group: {type: string, description: The consumer group that has its cursor}
+        start: {type: string, format: date-time, description: Absent if it delivers from the beginning}
+        lag: {$ref: '#/components/schemas/GroupLag'}
+        parked: {type: integer}
+        error: {$ref: '#/components/schemas/SinkFailure'}
+        problem: {type: string, description: Why the responding node cannot deliver or erase}
+        overrun: {type: string, format: date-time, description: When entries were last found to have expired or been lost before their delivery}
+    SinkFailure:
+      type: object
+      description: The last delivery that has failed
+      required: [message, node, time, since, current]
+      properties:
+        message: {type: string}
+        node: {type: string}
+        time: {$ref: '#/components/schemas/Time'}
+        since: {type: string, format: date-time, description: The time of the outage's first failure}
+        current: {type: boolean, description: False once a delivery has succeeded. `tries` and `retry` are then absent}
+        tries: {type: integer, format: int64, description: The failures in a row}
+        retry: {type: string, format: date-time, description: When the next try is due}
+    SinkList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Sink'}}
+    SinkRewind:
+      type: object
+      required: [start]
+      properties:
+        start: {type: string, description: '`beginning`, `now` or an RFC 3339 time'}
+    SinkTestResult:
+      type: object
+      required: [ok, message, millis]
+      properties:
+        ok: {type: boolean}
+        message: {type: string}
+        millis: {type: integer, format: int64}
     GroupName:
       type: string
       description: The name of a group, a member, a state or a view
@@ -8774,7 +9251,11 @@ components:
             $ref: '#/components/schemas/Problem'
     GroupConflict:
       description: '`stale-epoch`: the group was rewound or created again. `not-owner`: the member is not live, or does not hold the partition.
-        `state-missing`: this node does not keep a state with that root; upload it again. `merge-conflict`: the request contradicts the group''s settings or state.'
+        `state-missing`: this node does not keep a state with that root; upload it again. `merge-conflict`: the request contradicts the group''s settings or state, or the group belongs to a sink.'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    SinkConflict:
+      description: '`merge-conflict`: the streams, view or table would change, the table or the group''s name is taken, the table may still have rows to erase,
+        or the Idempotency-Key was used for another request. `stale-epoch`: the sink was created again during the request.'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     ClosingConflict:
       description: '`period-open`: the period has not ended. `period-waiting`: the nodes in `missing` have not reported. `merge-conflict`: no statement can follow the view''s others.'
@@ -9105,6 +9586,7 @@ components:
         format: int64
         minimum: 1
     view: {name: view, in: path, required: true, schema: {$ref: '#/components/schemas/GroupName'}}
+    sink: {name: sink, in: path, required: true, description: At most 100 characters, schema: {$ref: '#/components/schemas/GroupName'}}
     period: {name: period, in: path, required: true, description: 'A month such as `2027-01`, or a day such as `2027-01-05`', schema: {type: string}}
     statementNumber: {name: number, in: path, required: true, schema: {type: integer, minimum: 1}}
     lineBy: {name: by, in: query, description: 'Splits each key further: `stream` and names of fields, separated by commas', schema: {type: string}}

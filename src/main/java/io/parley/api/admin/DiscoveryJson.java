@@ -12,7 +12,16 @@ import org.jspecify.annotations.NullMarked;
 public final class DiscoveryJson {
   private DiscoveryJson() {}
 
+  /** For the in-memory cluster, which has no sinks. */
   public static JsonObjectBuilder of(NodeStatus node) {
+    return of(node, false);
+  }
+
+  static JsonObjectBuilder ofServer(NodeStatus node) {
+    return of(node, node.acceptsViews());
+  }
+
+  private static JsonObjectBuilder of(NodeStatus node, boolean sinks) {
     Map<String, String> addresses = node.httpAddresses();
     JsonArrayBuilder nodes = Json.array();
     addresses.forEach((id, address) -> nodes.add(with(address, Json.object().add("node", id))));
@@ -32,6 +41,9 @@ public final class DiscoveryJson {
     }
     if (node.acceptsViews()) {
       features.add("views").add("statements");
+    }
+    if (sinks) {
+      features.add("sinks");
     }
     return with(addresses.getOrDefault(node.state().current().node(), ""), Json.object())
         .add("nodes", nodes)

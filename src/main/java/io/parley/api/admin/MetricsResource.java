@@ -6,6 +6,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.parley.access.Rights;
 import io.parley.api.group.GroupMetrics;
 import io.parley.api.route.RequestContext;
+import io.parley.api.sink.SinkMetrics;
 import io.parley.api.statement.StatementMetrics;
 import io.parley.api.view.ViewMetrics;
 import io.parley.node.DataServices;
@@ -13,6 +14,7 @@ import io.parley.node.NodeStatus;
 import io.parley.node.Service;
 import io.parley.node.retention.CleanerTask;
 import io.parley.node.retention.WipeStatus;
+import io.parley.node.sink.Sinks;
 import io.parley.node.state.StreamService;
 import io.parley.node.statement.Statements;
 import io.parley.node.view.Views;
@@ -47,6 +49,7 @@ public class MetricsResource {
   @Inject private Service<WipeStatus> wipe;
   @Inject private Service<Views> views;
   @Inject private Service<Statements> statements;
+  @Inject private Service<Sinks> sinks;
   @Inject private Service<PrometheusMeterRegistry> nodeMetrics;
 
   /** One scrape. */
@@ -90,6 +93,7 @@ public class MetricsResource {
     // These are read from the database, and a scrape must not wait for one that is down.
     if (node.ready()) {
       GroupMetrics.register(registry, data.get(), rights);
+      SinkMetrics.register(registry, sinks.get(), rights);
       retention.addWipe(wipe.get());
     }
     return registry.scrape(SCRAPE_FORMAT);

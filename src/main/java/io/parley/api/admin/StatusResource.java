@@ -40,7 +40,7 @@ public class StatusResource {
         Json.object()
             .add("node", node.state().current().node())
             .add("origin", node.state().current().toString())
-            .addAll(DiscoveryJson.of(node))
+            .addAll(DiscoveryJson.ofServer(node))
             .add("ready", problems.isEmpty())
             .add("joined", node.joined())
             .add("damaged", monitor.get().damaged())

@@ -56,6 +56,9 @@ public final class Routes {
           // The 202 of a closing could not tell whether a replication level was reached.
           path("views/*/periods/**", READER).cells().uncached(),
           path("views/**", READER).accepts(NODES).cells().uncached().indexed(),
+          // A test stores nothing that could replicate.
+          path("sinks/*/test", READER),
+          path("sinks/**", READER).accepts(NODES).cells().uncached().indexed(),
           group("groups/*/members/*/poll", "POST").readOnly(),
           group("groups/*/members/**", "PUT", "DELETE", "POST").accepts(NODES),
           group("groups/*/partitions/*/states", "POST")

@@ -12,6 +12,7 @@ import io.parley.it.api.ApiClient.Answer;
 import io.parley.it.api.ApiTest;
 import io.parley.it.support.Admin;
 import io.parley.it.support.Eventually;
+import io.parley.it.support.SinkTargets;
 import io.parley.it.support.Tokens;
 import io.parley.tlog.Policy;
 import io.parley.tlog.ProvedEntry;
@@ -211,6 +212,32 @@ class RightsIT extends ApiTest {
           !call(some, "GET", "/metrics", null).is(200).text().contains("parley_view_periods"));
     } finally {
       call(null, "DELETE", view, null);
+    }
+  }
+
+  @Test
+  void aSinkNeedsAllItsStreams() {
+    String sink = "/sinks/" + id;
+    String definition = "{'streams':['%s.*'],'paused':true,'webhook':{'url':'%s','secret':'%s'}}";
+    String all = Tokens.restricted("readStreams=" + id + ".*");
+    String some = Tokens.restricted("readStreams=" + own);
+    try {
+      call(
+              null,
+              "PUT",
+              sink,
+              definition.formatted(id, SinkTargets.hook().url(), SinkTargets.SECRET))
+          .is(201);
+      for (String path : List.of(sink, sink + "/parked")) {
+        call(all, "GET", path, null).is(200);
+        call(some, "GET", path, null).is(404);
+      }
+      for (String path : List.of("/sinks", "/metrics")) {
+        assertTrue(call(all, "GET", path, null).is(200).text().contains('"' + id + '"'), path);
+        assertFalse(call(some, "GET", path, null).is(200).text().contains('"' + id + '"'), path);
+      }
+    } finally {
+      call(null, "DELETE", sink, null);
     }
   }
 

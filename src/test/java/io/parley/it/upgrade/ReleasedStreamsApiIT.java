@@ -4,6 +4,8 @@ import static io.parley.it.support.Eventually.eventually;
 
 import io.parley.it.Tier;
 import io.parley.it.api.ApiTest;
+import io.parley.it.support.Receiver;
+import io.parley.it.support.SinkTargets;
 import io.parley.released.Released;
 import io.parley.tlog.Tile;
 import jakarta.json.JsonObject;
@@ -12,7 +14,10 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** As {@link ReleasedApiIT}, for streams, CloudEvents, signed logs, policies, views and erasure. */
+/**
+ * As {@link ReleasedApiIT}, for streams, CloudEvents, signed logs, policies, views, sinks and
+ * erasure.
+ */
 @NullMarked
 @Tag(Tier.DEFAULT)
 class ReleasedStreamsApiIT extends ApiTest {
@@ -31,6 +36,7 @@ class ReleasedStreamsApiIT extends ApiTest {
     policies(shapes);
     views(shapes);
     statements(shapes);
+    sinks(shapes);
     erasures(shapes);
     shapes.assertCoverSince(Released.FORMAT_3, "responses-of-streams.txt");
   }
@@ -162,6 +168,39 @@ class ReleasedStreamsApiIT extends ApiTest {
       shapes.value("the columns of a statement", csv.substring(1, csv.indexOf('\r')));
     } finally {
       shapes.call("DELETE", "/views/@.s", null, null);
+    }
+  }
+
+  private static void sinks(ResponseShapes shapes) {
+    Receiver.Hook hook = SinkTargets.hook();
+    String definition =
+        "{'streams':['@.k'],'paused':true,'webhook':{'url':'%s','secret':'%s'}}"
+            .formatted(hook.url(), SinkTargets.SECRET);
+    shapes.json("POST", "/streams/@.k/entries", "{}", "Parley-Key", "k");
+    try {
+      shapes.json("PUT", "/sinks/@", definition).is(201);
+      shapes.json("PUT", "/sinks/@", definition).is(200);
+      shapes.getOwn("/sinks");
+      shapes.call("POST", "/sinks/@/pause", null, null).is(200);
+      shapes.call("POST", "/sinks/@/test", null, null).is(200);
+      shapes.json("POST", "/sinks/@/rewind", "{'start':'2020-01-01T00:00:00Z'}").is(200);
+      hook.respondWith(422);
+      shapes.call("POST", "/sinks/@/resume", null, null).is(200);
+      eventually(
+          "the entry is parked",
+          () -> shapes.peek("/sinks/@").json(),
+          sink -> sink.getInt("parked") == 1);
+      shapes.get("/sinks/@/parked");
+      hook.respondWith(503);
+      shapes.json("POST", "/sinks/@/parked/replay", "{'all':true}").is(200);
+      eventually(
+          "the sink fails",
+          () -> shapes.peek("/sinks/@").json(),
+          sink -> sink.containsKey("error"));
+      shapes.get("/sinks/@");
+      shapes.json("POST", "/sinks/@/parked/discard", "{'all':true}").is(200);
+    } finally {
+      shapes.call("DELETE", "/sinks/@", null, null);
     }
   }
 

@@ -48,7 +48,8 @@ final class ResponseShapes {
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
 
   /** Labels whose values callers choose. */
-  private static final Set<String> CHOSEN = Set.of("group", "name", "partition", "stream", "view");
+  private static final Set<String> CHOSEN =
+      Set.of("group", "name", "partition", "sink", "stream", "view");
 
   private final ApiClient node;
   private final Map<String, String> placeholders = new HashMap<>();
