@@ -221,6 +221,34 @@ groups:
         annotations:
           summary: "A statement is overdue at {{ $labels.instance }}. GET /status says which."
 
+      - alert: ParleySinkFailing
+        expr: parley_sinks_failing > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "A sink cannot deliver or erase. GET /sinks at {{ $labels.instance }} says why."
+
+      # A sink's group has no parley_group_ metrics, so the alerts for groups do not repeat these three.
+      - alert: ParleySinkLag
+        expr: min by (sink) (parley_sink_lag_seconds) > 300 unless on (sink) parley_sink_paused == 1
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Sink {{ $labels.sink }} lags by {{ $value | humanizeDuration }}."
+
+      - alert: ParleySinkParked
+        expr: max by (sink) (parley_sink_parked) > 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Sink {{ $labels.sink }} has {{ $value }} parked entries. Replay or discard them."
+
+      - alert: ParleySinkOverrun
+        expr: time() - max by (sink) (parley_sink_overrun_timestamp_seconds > 0) < 86400
+        labels: {severity: ticket}
+        annotations:
+          summary: "Entries expired or were lost before sink {{ $labels.sink }} delivered them."
+
       - alert: ParleyBackupFailed
         expr: parley_backup_failure > 0
         labels: {severity: ticket}

@@ -234,6 +234,65 @@ tests:
             exp_annotations: {summary: "A statement is overdue at n1. GET /status says which."}
       - {eval_time: 21m, alertname: ParleyPeriodOverdue, exp_alerts: []}
 
+  - name: a sink fails, for long or briefly
+    interval: 1m
+    input_series:
+      - {series: 'parley_sinks_failing{instance="n1"}', values: 1x10 0}
+      - {series: 'parley_sinks_failing{instance="n2"}', values: 0x7 1x2 0}
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: ParleySinkFailing
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: n1}
+            exp_annotations: {summary: "A sink cannot deliver or erase. GET /sinks at n1 says why."}
+      - {eval_time: 11m, alertname: ParleySinkFailing, exp_alerts: []}
+
+  - name: a sink lags, another is paused, and a third lags only at a node that is cut off
+    interval: 1m
+    input_series:
+      - {series: 'parley_sink_lag_seconds{instance="n1",sink="hook"}', values: 0+60x15 0x5}
+      - {series: 'parley_sink_paused{instance="n1",sink="hook"}', values: 0x20}
+      - {series: 'parley_sink_lag_seconds{instance="n1",sink="paused"}', values: 0+60x20}
+      - {series: 'parley_sink_paused{instance="n1",sink="paused"}', values: 1x20}
+      - {series: 'parley_sink_lag_seconds{instance="n1",sink="dwh"}', values: 2x20}
+      - {series: 'parley_sink_lag_seconds{instance="n2",sink="dwh"}', values: 0+60x20}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: ParleySinkLag, exp_alerts: []}
+      - eval_time: 11m
+        alertname: ParleySinkLag
+        exp_alerts:
+          - exp_labels: {severity: ticket, sink: hook}
+            exp_annotations: {summary: "Sink hook lags by 11m 0s."}
+      - {eval_time: 16m, alertname: ParleySinkLag, exp_alerts: []}
+
+  - name: a sink parks entries, which are then replayed
+    interval: 1m
+    input_series:
+      - {series: 'parley_sink_parked{instance="n1",sink="hook"}', values: 0x4 3x4 0x4}
+      - {series: 'parley_sink_parked{instance="n2",sink="hook"}', values: 0x4 2x4 0x4}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: ParleySinkParked, exp_alerts: []}
+      - eval_time: 6m
+        alertname: ParleySinkParked
+        exp_alerts:
+          - exp_labels: {severity: ticket, sink: hook}
+            exp_annotations: {summary: "Sink hook has 3 parked entries. Replay or discard them."}
+      - {eval_time: 10m, alertname: ParleySinkParked, exp_alerts: []}
+
+  - name: a sink's overrun counts for a day
+    interval: 5m
+    input_series:
+      - {series: 'parley_sink_overrun_timestamp_seconds{instance="n1",sink="hook"}', values: 0 0 600x300}
+      - {series: 'parley_sink_overrun_timestamp_seconds{instance="n1",sink="dwh"}', values: 0x302}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: ParleySinkOverrun, exp_alerts: []}
+      - eval_time: 24h5m
+        alertname: ParleySinkOverrun
+        exp_alerts:
+          - exp_labels: {severity: ticket, sink: hook}
+            exp_annotations: {summary: "Entries expired or were lost before sink hook delivered them."}
+      - {eval_time: 24h10m, alertname: ParleySinkOverrun, exp_alerts: []}
+
   - name: backups fail and become overdue, until one succeeds
     interval: 1m
     input_series:
