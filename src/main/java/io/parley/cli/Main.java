@@ -9,6 +9,7 @@ import io.parley.cli.admin.UsersCommand;
 import io.parley.cli.group.GroupsCommand;
 import io.parley.cli.log.AppendCommand;
 import io.parley.cli.log.TailCommand;
+import io.parley.cli.sink.SinksCommand;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Terminal;
@@ -58,6 +59,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       CloseCommand.class,
       StatementCommand.class,
       GroupsCommand.class,
+      SinksCommand.class,
       EraseCommand.class,
       ExportCommand.class,
       ImportCommand.class,

@@ -7,7 +7,7 @@ import io.parley.cli.support.Units;
 import java.time.Duration;
 
 /** Groups as people read them. */
-final class GroupTables {
+public final class GroupTables {
   private static final String OVERRUN = "entries expired before they were handled";
 
   private GroupTables() {}
@@ -84,11 +84,13 @@ final class GroupTables {
     return table;
   }
 
-  private static String lag(Fields part) {
+  /** The lag of a group, a partition or a sink, in entries. */
+  public static String lag(Fields part) {
     return Units.number(part.object("lag").number("entries")) + inexact(part);
   }
 
-  private static String oldest(Fields part) {
+  /** The same as the age of the oldest entry; empty without lag. */
+  public static String oldest(Fields part) {
     Fields lag = part.object("lag");
     return lag.number("entries") == 0
         ? ""

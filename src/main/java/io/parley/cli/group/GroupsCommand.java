@@ -11,11 +11,21 @@ import picocli.CommandLine.Command;
     subcommands = {
       GroupsCommand.ListAll.class,
       GroupsCommand.Show.class,
-      GroupsCommand.Parked.class,
+      ParkedCommand.ListAll.class,
       ParkedChange.Replay.class,
       ParkedChange.Discard.class
     })
-public final class GroupsCommand extends GroupList {
+public final class GroupsCommand extends GroupList implements ParkedCommand.Owner {
+  @Override
+  public String kind() {
+    return "group";
+  }
+
+  @Override
+  public long countParked(Fields group) {
+    return group.object("statistics").number("parked");
+  }
+
   @Command(name = "list", description = "Lists groups (the default).")
   static final class ListAll extends GroupList {}
 
@@ -31,16 +41,6 @@ public final class GroupsCommand extends GroupList {
             terminal().print("");
             GroupTables.partitions(group).print(terminal());
           });
-      return Exit.OK;
-    }
-  }
-
-  @Command(name = "parked", description = "Lists a group's parked entries, with their errors.")
-  static final class Parked extends OneGroup {
-    @Override
-    protected Exit run() {
-      Fields parked = parked();
-      print(parked, () -> GroupTables.parked(parked).flush(terminal()));
       return Exit.OK;
     }
   }

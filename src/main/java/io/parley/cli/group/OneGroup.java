@@ -1,7 +1,6 @@
 package io.parley.cli.group;
 
 import io.parley.cli.remote.Api;
-import io.parley.cli.remote.Fields;
 import io.parley.cli.remote.NodeCommand;
 import picocli.CommandLine.Parameters;
 
@@ -12,9 +11,5 @@ abstract class OneGroup extends NodeCommand {
 
   final String path() {
     return "/groups/" + Api.segment("GROUP", name);
-  }
-
-  final Fields parked() {
-    return api().list(path() + "/parked", "");
   }
 }

@@ -5,26 +5,24 @@ import io.parley.cli.remote.Fields;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Exit;
 import io.parley.cli.support.Units;
-import java.net.http.HttpRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Replays or discards parked entries. */
-abstract class ParkedChange extends OneGroup {
-  @Parameters(index = "1..*", paramLabel = "ENTRY", description = "As groups parked lists it.")
+public abstract class ParkedChange extends ParkedCommand {
+  @Parameters(index = "1..*", paramLabel = "ENTRY", description = "As the command parked lists it.")
   List<String> entries = new ArrayList<>();
 
-  @Option(names = "--all", description = "All parked entries of the group.")
+  @Option(names = "--all", description = "All of its parked entries.")
   boolean all;
 
   @Command(name = "replay", description = "Delivers parked entries again.")
-  static final class Replay extends ParkedChange {
+  public static final class Replay extends ParkedChange {
     @Override
     protected Exit run() {
       Fields result = send("replay", selection());
@@ -34,7 +32,7 @@ abstract class ParkedChange extends OneGroup {
   }
 
   @Command(name = "discard", description = "Gives up parked entries. They stay in the log.")
-  static final class Discard extends ParkedChange {
+  public static final class Discard extends ParkedChange {
     @Option(
         names = {"-y", "--yes"},
         description = "Do not ask before discarding all.")
@@ -44,7 +42,7 @@ abstract class ParkedChange extends OneGroup {
     protected Exit run() {
       Fields selection = selection();
       if (all && !yes) {
-        long count = api().get(path()).object("statistics").number("parked");
+        long count = owner().countParked(api().get(path()));
         if (count == 0) {
           // An entry that is parked just now must not go without a question.
           selection = Fields.of("refs", List.of());
@@ -87,7 +85,8 @@ abstract class ParkedChange extends OneGroup {
       if (ref == null) {
         throw new CommandException(
             Exit.REFUSED,
-            "nothing was changed; \"%s\" is not parked in the group %s".formatted(entry, name));
+            "nothing was changed; \"%s\" is not parked in the %s %s"
+                .formatted(entry, owner().kind(), name));
       }
       refs.add(ref);
     }
@@ -96,10 +95,6 @@ abstract class ParkedChange extends OneGroup {
 
   final Fields send(String action, Fields selection) {
     // Without the key, a retry would fail, or also take the entries that were parked in between.
-    HttpRequest.Builder request =
-        api()
-            .request("POST", path() + "/parked/" + action, "application/json", selection.toString())
-            .header("Idempotency-Key", UUID.randomUUID().toString());
-    return api().retrying(() -> api().send(request)).body();
+    return api().postOnce(path() + "/parked/" + action, selection);
   }
 }

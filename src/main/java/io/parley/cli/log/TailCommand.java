@@ -10,14 +10,12 @@ import io.parley.cli.support.Exit;
 import io.parley.cli.support.OutputFile;
 import io.parley.cli.support.OutputOptions;
 import io.parley.cli.support.ProgressBar;
+import io.parley.cli.support.Times;
 import io.parley.cli.view.CsvDownload;
-import io.parley.text.internal.DurationText;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -236,24 +234,7 @@ public final class TailCommand extends NodeCommand {
   }
 
   private static @Nullable Instant time(String option, @Nullable String text) {
-    if (text == null) {
-      return null;
-    }
-    try {
-      return text.contains("-")
-          ? OffsetDateTime.parse(text.contains(":") ? text.replace(' ', 'T') : text + "T00:00Z")
-              .toInstant()
-          : DurationText.parse(text, DurationText.UNLIMITED).before(Instant.now());
-    } catch (DateTimeException e) {
-      throw new CommandException(
-          Exit.USAGE,
-          "%s: got \"%s\", want %s"
-              .formatted(
-                  option,
-                  text,
-                  DurationText.want(e, "a form such as 2026-01-31T12:00:00Z, 2026-01-31 or 2h")),
-          e);
-    }
+    return text == null ? null : Times.parse(option, text, Times.FORMS);
   }
 
   /** Returns the cursor from which the feed continues. */

@@ -21,6 +21,7 @@ import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -134,6 +135,14 @@ public final class Api {
     return retrying(() -> send(request(method, path, "application/json", body.toString()))).body();
   }
 
+  /** Posts a change that must not happen twice. Its retries have the same idempotency key. */
+  public Fields postOnce(String path, Fields body) {
+    HttpRequest.Builder request =
+        request("POST", path, "application/json", body.toString())
+            .header("Idempotency-Key", UUID.randomUUID().toString());
+    return retrying(() -> send(request)).body();
+  }
+
   /** Deletes, with retries. */
   public Fields delete(String path) {
     return retrying(() -> send(request(path).DELETE())).body();
@@ -168,8 +177,13 @@ public final class Api {
 
   /** Sends once, and reads JSON. */
   public Reply send(HttpRequest.Builder request) {
+    return send(request, Duration.ZERO);
+  }
+
+  /** The same for a request that may keep the node busy for {@code work} beyond the timeout. */
+  public Reply send(HttpRequest.Builder request, Duration work) {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
-    HttpResponse<Void> response = stream(request, bytes -> collect(body, bytes));
+    HttpResponse<Void> response = stream(request, work, bytes -> collect(body, bytes));
     String text = response.statusCode() == 204 ? "{}" : body.toString(UTF_8);
     return new Reply(
         response.statusCode(),
@@ -194,6 +208,11 @@ public final class Api {
    * a {@link CommandException}.
    */
   public HttpResponse<Void> stream(HttpRequest.Builder request, Consumer<byte[]> sink) {
+    return stream(request, Duration.ZERO, sink);
+  }
+
+  private HttpResponse<Void> stream(
+      HttpRequest.Builder request, Duration work, Consumer<byte[]> sink) {
     ByteArrayOutputStream problem = new ByteArrayOutputStream();
     CompletableFuture<HttpResponse<Void>> result = new CompletableFuture<>();
     BodyHandler<Void> handler =
@@ -204,7 +223,7 @@ public final class Api {
           reached = true;
           return receiver(sink, result);
         };
-    active(Duration.ZERO);
+    active(work);
     CompletableFuture<HttpResponse<Void>> call = client.sendAsync(request.build(), handler);
     try {
       HttpResponse<Void> response = await(result.applyToEither(call, same -> same));

@@ -11,7 +11,7 @@ public enum Exit {
   UNLINKED(5, "With --strict: the link to an earlier head is pruned"),
   BEHIND(4, "The source lacks entries or logs that an earlier audit or the statement saw"),
   USAGE(2, "Wrong arguments, or a local file that cannot be used"),
-  FAILED(1, "Verification failed"),
+  FAILED(1, "Verification failed, or a test did not pass"),
   BUG(70, "Internal error");
 
   public final int code;
@@ -31,7 +31,8 @@ public enum Exit {
     return switch (this) {
       case UNLINKED -> command.equals("audit");
       case BEHIND -> Set.of("audit", "recompute").contains(command);
-      case FAILED -> Set.of("verify", "audit", "recompute", "export", "import").contains(command);
+      case FAILED ->
+          Set.of("verify", "audit", "recompute", "export", "import", "sinks").contains(command);
       case REFUSED -> !Set.of("verify", "audit").contains(command);
       case NOT_READY ->
           Set.of(

@@ -1,22 +1,14 @@
 package io.parley.cli.view;
 
-import com.google.gson.Strictness;
-import com.google.gson.stream.JsonReader;
+import io.parley.cli.remote.DefinitionFile;
 import io.parley.cli.remote.Fields;
 import io.parley.cli.support.CommandException;
 import io.parley.cli.support.Table;
-import io.parley.cli.support.Terminal;
-import io.parley.cli.support.UserFiles;
-import java.io.EOFException;
-import java.io.IOException;
-import java.io.StringReader;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,15 +25,12 @@ import picocli.CommandLine.Parameters;
       "For statements, add \"period\":\"month\". With \"grace\":\"P3D\", each closes by itself.%n"
     })
 final class DefineCommand extends OneView {
-  private static final Path STANDARD_INPUT = Path.of("-");
-  private static final Pattern LINE = Pattern.compile(" at (line [0-9]+) ");
-
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "FILE",
       description = "The definition in JSON (default: standard input).")
-  Path file = STANDARD_INPUT;
+  Path file = DefinitionFile.STANDARD_INPUT;
 
   @Option(
       names = "--dry-run",
@@ -61,7 +50,7 @@ final class DefineCommand extends OneView {
     }
     String path = path();
     // The node gets the text itself, so that it alone decides what the definition means.
-    String text = read();
+    String text = DefinitionFile.read(file, terminal());
     if (dryRun) {
       Fields trial =
           put(path + "?dryRun=true&limit=" + Objects.requireNonNullElse(count, 20), text);
@@ -71,37 +60,6 @@ final class DefineCommand extends OneView {
       Fields view = put(path, text);
       print(view, outcome(before, view));
     }
-  }
-
-  private String read() {
-    if (!file.equals(STANDARD_INPUT)) {
-      return UserFiles.parse(file, DefineCommand::requireObject);
-    }
-    if (terminal().interactive() && Terminal.console().isPresent()) {
-      terminal().error("Type the definition in JSON. Ctrl+D ends.");
-    }
-    return UserFiles.parseInput(terminal(), DefineCommand::requireObject);
-  }
-
-  private static String requireObject(String text) {
-    if (Fields.parse(text).isPresent()) {
-      return text;
-    }
-    try (JsonReader reader = new JsonReader(new StringReader(text))) {
-      reader.setStrictness(Strictness.STRICT);
-      reader.skipValue();
-      // This fails if anything follows the value.
-      var unused = reader.peek();
-    } catch (EOFException e) {
-      throw new IllegalArgumentException("the JSON ends early; a } or ] is missing", e);
-    } catch (IOException e) {
-      Matcher line = LINE.matcher(CommandException.reason(e));
-      throw new IllegalArgumentException(
-          (line.find() ? line.group(1) + ": " : "")
-              + "not valid JSON; look for a missing or extra comma, a comment, or quotes other than \"",
-          e);
-    }
-    throw new IllegalArgumentException("want a JSON object, such as {\"streams\":[\"sales\"]}");
   }
 
   private Fields put(String path, String text) {

@@ -1,0 +1,176 @@
+package io.parley.cli.sink;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.parley.cli.remote.Fields;
+import io.parley.cli.support.CommandException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** A sink's definition as options. The node checks the values, and fills in the defaults. */
+final class DefinitionOptions {
+  @Option(
+      names = "--stream",
+      paramLabel = "STREAM",
+      split = ",",
+      description = "Deliver the entries of these streams, given as names or patterns.")
+  List<String> streams = new ArrayList<>();
+
+  @Option(names = "--view", paramLabel = "VIEW", description = "Write this view's rows to a table.")
+  @Nullable String view;
+
+  @Option(
+      names = "--webhook",
+      paramLabel = "URL",
+      description =
+          "Post to this URL. If it holds a token, use JSON, because other users can see arguments.")
+  @Nullable String url;
+
+  @Option(
+      names = "--secret",
+      paramLabel = "NAME",
+      description = "Sign with the secrets in this file of the nodes' folder parley.sinks.secrets.")
+  @Nullable String secret;
+
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      description = "Post json or cloudevents (default: json).")
+  @Nullable String format;
+
+  @Option(
+      names = "--batch",
+      paramLabel = "N",
+      description = "The most entries in a request. Above 1, its body is an array (default: 1).")
+  @Nullable Integer batch;
+
+  @Option(
+      names = "--header",
+      paramLabel = "HEADER=NAME",
+      description =
+          "Send a header whose value is in this file of parley.sinks.secrets. Repeat it for others.")
+  List<String> headers = new ArrayList<>();
+
+  @Option(
+      names = "--webhook-timeout",
+      paramLabel = "DURATION",
+      description = "How long the receiver may take (default: 15s).")
+  @Nullable String timeout;
+
+  @Option(names = "--table", paramLabel = "TABLE", description = "Write to this SQL table.")
+  @Nullable String table;
+
+  @Option(
+      names = "--data-source",
+      paramLabel = "NAME",
+      description = "The table's database, as parley.sinks.data-sources names it.")
+  @Nullable String dataSource;
+
+  @Option(
+      names = "--schema",
+      paramLabel = "SCHEMA",
+      description = "The table's schema (default: that of the connection).")
+  @Nullable String schema;
+
+  @Option(
+      names = "--start",
+      paramLabel = "START",
+      description = "Where a new sink begins: " + Start.HELP + " (default: beginning).")
+  @Nullable String start;
+
+  @Option(names = "--paused", description = "Create it paused, so that you can test it first.")
+  boolean paused;
+
+  boolean anyGiven() {
+    return !streams.isEmpty() || anyOf(view, start) || paused || forWebhook() || forTable();
+  }
+
+  Fields definition() {
+    if (streams.isEmpty() == (view == null)) {
+      throw CommandException.usage("give either --stream or --view");
+    }
+    if (forWebhook() && forTable()) {
+      throw CommandException.usage("give the options of either a webhook or a table, not both");
+    }
+    if (!forWebhook() && !forTable()) {
+      throw CommandException.usage("give --webhook and --secret, or --table and --data-source");
+    }
+    JsonObject json =
+        (view == null ? Fields.of("streams", streams) : Fields.of("view", view)).json();
+    if (forWebhook()) {
+      json.add("webhook", webhook());
+    } else {
+      json.add("sql", sql());
+    }
+    if (start != null) {
+      json.addProperty("start", Start.parse("--start", start));
+    }
+    if (paused) {
+      json.addProperty("paused", true);
+    }
+    return new Fields(json);
+  }
+
+  private boolean forWebhook() {
+    return anyOf(url, secret, format, batch, timeout) || !headers.isEmpty();
+  }
+
+  private boolean forTable() {
+    return anyOf(table, dataSource, schema);
+  }
+
+  private static boolean anyOf(@Nullable Object... values) {
+    return Stream.of(values).anyMatch(Objects::nonNull);
+  }
+
+  private JsonObject webhook() {
+    if (view != null) {
+      throw CommandException.usage("--view needs a table; give a webhook --stream");
+    }
+    if (url == null || secret == null) {
+      throw CommandException.usage(
+          "a webhook needs --webhook URL, and --secret with the name of a file in the nodes' folder parley.sinks.secrets");
+    }
+    JsonObject json = Fields.of("url", url, "secret", secret).json();
+    json.addProperty("format", format);
+    json.addProperty("batch", batch);
+    json.addProperty("timeout", timeout);
+    json.asMap().values().removeIf(JsonElement::isJsonNull);
+    if (!headers.isEmpty()) {
+      json.add("headers", headerFiles());
+    }
+    return json;
+  }
+
+  /** The errors do not quote the argument, which may be a token. */
+  private JsonObject headerFiles() {
+    JsonObject files = new JsonObject();
+    for (String header : headers) {
+      String[] parts = header.split("=", 2);
+      if (parts.length < 2 || !parts[0].matches("[\\w-]+")) {
+        throw CommandException.usage(
+            "--header: got another text, want HEADER=NAME with the name of a file in the nodes' folder parley.sinks.secrets");
+      }
+      if (files.has(parts[0])) {
+        throw CommandException.usage("--header: got a header twice, want each once");
+      }
+      files.addProperty(parts[0], parts[1]);
+    }
+    return files;
+  }
+
+  private JsonObject sql() {
+    if (table == null || dataSource == null) {
+      throw CommandException.usage("a table needs --table and --data-source");
+    }
+    JsonObject json = Fields.of("dataSource", dataSource, "table", table).json();
+    if (schema != null) {
+      json.addProperty("schema", schema);
+    }
+    return json;
+  }
+}
