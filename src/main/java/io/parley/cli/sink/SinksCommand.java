@@ -85,7 +85,8 @@ public final class SinksCommand extends SinkList implements ParkedCommand.Owner 
         "In a table, the row is rolled back. A test may take two minutes.%n"
       })
   static final class TestDelivery extends OneSink {
-    private static final Duration LONGEST = Duration.ofMinutes(2);
+    /** The node waits this long, a little more than the longest timeout of a webhook. */
+    private static final Duration LONGEST = Duration.ofSeconds(150);
 
     @Override
     protected Exit run() {
