@@ -3,9 +3,11 @@ import {el} from '../dom.js';
 import {List} from '../list.js';
 import {table} from '../table.js';
 import {count, number, seconds, size, span} from '../text.js';
-import {button, empty, facts, field, heading, hint, input, loading, notice, panel, stat, timestamp} from '../ui.js';
+import {button, empty, facts, heading, hint, input, keyed, loading, notice, panel, stat, timestamp} from '../ui.js';
 import {parkedPanel} from './parked.js';
-import {lagEntries, lagText, movePanel, partitionPanel} from './partitions.js';
+import {lagStat, movePanel, partitionPanel} from './partitions.js';
+import {sinkLink, sinksOf} from './sinks/links.js';
+import {startFields, startOf} from './start.js';
 
 /** @import {View} from '../view.js' */
 /** @import {Parked} from './parked.js' */
@@ -47,15 +49,19 @@ export function group(view, name) {
   let moves = [];
   /** @type {string | undefined} */
   let refusal;
+  /** @type {Map<string, string>} */
+  let sinks = new Map();
 
   function draw() {
-    const head = heading(name, `Consumer group, as seen from ${view.user.node}`, el('a', {href: '#groups'}, 'All groups'), now && tools(view, api, now));
+    const sink = sinks.get(name);
+    const head = heading(name, `Consumer group, as seen from ${view.user.node}`, el('a', {href: '#groups'}, 'All groups'), now && !sink && tools(view, api, now));
     if (!now) {
       view.show(head, refusal ? notice('bad', refusal) : loading());
       return;
     }
     view.show(
       head,
+      sink && keyed('/sink', notice('info', 'This group has the cursor of the sink ', sinkLink(sink), '. Pause, rewind or delete it there.')),
       now.overrun && notice('warning', 'Entries have expired before this group processed them. It continues with what remains.'),
       stats(now),
       el('div', {class: 'columns', 'data-key': '/members'}, memberPanel(now.members), settingsPanel(now)),
@@ -68,7 +74,7 @@ export function group(view, name) {
   draw();
   const poll = view.every(2000, async () => {
     try {
-      [now, {items: moves}] = await Promise.all([api.read(''), api.read('/moves'), parked.load()]);
+      [now, {items: moves}, sinks] = await Promise.all([api.read(''), api.read('/moves'), sinksOf(view, [name]), parked.load()]);
     } catch (failure) {
       // A deleted or forbidden group is no outage, so it gets no banner.
       if (!(failure instanceof Refusal && [400, 403, 404].includes(failure.status))) {
@@ -87,7 +93,7 @@ function stats({lag, partitions, statistics}) {
   return el(
     'div',
     {class: 'stats', 'data-key': '/stats'},
-    stat('Lag', lagEntries(lag), lag.entries === 1 ? 'entry' : 'entries', hint(lag.entries > 0 ? `${span(lag.seconds)} behind` : lagText(lag))),
+    lagStat(lag),
     stat('Live members', number(members), '', hint(count(moves, 'partition move'))),
     stat('Checkpoints', number(checkpoints), '', hint(checkpoints > 0 ? `${number(Math.round(meanCheckpointMillis))} ms on average` : 'None yet')),
     stat('State', size(stateBytes), '', hint(`In ${count(partitions, 'partition')}`)),
@@ -152,19 +158,14 @@ function remove(view, {name}) {
 
 /** @type {(view: View, api: GroupApi, group: Group) => void} */
 function rewind(view, api, {name, assignments, statistics}) {
-  const time = input('time', {type: 'datetime-local', step: 1, max: '9999-01-01T00:00', disabled: true});
-  const onchange = (/** @type {{target: HTMLSelectElement}} */ event) => time.toggleAttribute('disabled', event.target.value !== 'time');
-  const starts = Object.entries({beginning: 'The beginning', time: 'A time', now: 'Now (skip all existing entries)'});
   const consent = el('label', {}, input('discardState', {type: 'checkbox'}), `Discard the group’s state (${size(statistics.stateBytes)})`);
   const content = [
     el('p', {}, 'All partitions lose their cursors and checkpoints, and start again. Parked entries from before the new start stay parked. This cannot be undone.'),
-    field('Start from', el('select', {name: 'start', onchange}, starts.map(([value, label]) => el('option', {value}, label)))),
-    field('Time', time, 'Local time, inclusive'),
+    startFields(),
     assignments.some(one => one.checkpoint?.states.length) && el('fieldset', {}, consent),
   ];
   view.dialog({title: `Rewind ${name}`, verb: 'Rewind', danger: true, content}, async form => {
-    const start = form.has('time') ? new Date(String(form.get('time'))).toISOString() : form.get('start');
-    await api.change('POST', '/rewind', {start, discardState: form.has('discardState')});
+    await api.change('POST', '/rewind', {start: startOf(form), discardState: form.has('discardState')});
     return `Rewound ${name}.`;
   });
 }

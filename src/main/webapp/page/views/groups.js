@@ -5,6 +5,7 @@ import {number, size} from '../text.js';
 import {badge, empty, heading, panel} from '../ui.js';
 import {group} from './group.js';
 import {lagText, parkedCount} from './partitions.js';
+import {sinkLink, sinksOf} from './sinks/links.js';
 
 /** @import {View} from '../view.js' */
 /** @import {Summary} from './group.js' */
@@ -22,26 +23,35 @@ export function groups(view) {
 
   /** @type {List<Summary>} */
   const list = new List(view, 'groups', draw);
+  /** @type {Map<string, string>} */
+  let sinks = new Map();
 
   function draw() {
     view.show(
       heading('Groups', 'Consumers that share the partitions of some streams'),
-      panel({title: 'Consumer groups'}, list.content(groupTable(list.items), noGroups(view))),
+      panel({title: 'Consumer groups'}, list.content(groupTable(list.items, sinks), noGroups(view))),
     );
   }
 
   draw();
-  view.every(2000, () => list.load());
+  view.every(2000, async () => {
+    await list.load();
+    sinks = await sinksOf(view, list.items.map(one => one.name));
+    draw();
+  });
 }
 
-/** @param {Summary[]} summaries */
-const groupTable = summaries =>
+/** @param {string} [sink] */
+const sinkTag = sink => sink && el('span', {class: 'tag'}, sinkLink(sink, 'Open sink'));
+
+/** @type {(summaries: Summary[], sinks: Map<string, string>) => HTMLElement} */
+const groupTable = (summaries, sinks) =>
   table(summaries, {
     label: 'Groups',
     key: one => one.name,
     stacked: true,
     columns: [
-      ['Name', one => el('a', {href: `#groups?${new URLSearchParams({group: one.name})}`}, one.name)],
+      ['Name', one => [el('a', {href: `#groups?${new URLSearchParams({group: one.name})}`}, one.name), sinkTag(sinks.get(one.name))]],
       ['Streams', one => one.streams.join(' '), 'fill wide'],
       ['Members', one => (one.statistics.members > 0 ? number(one.statistics.members) : badge('warning', 'None')), 'number'],
       ['Partitions', one => number(one.partitions), 'number'],

@@ -19,15 +19,22 @@ import {verifyButton} from '../verify.js';
 /** @param {{count: number}} response */
 const affected = response => count(response.count, 'entry', 'entries');
 
+const OWNERS = {
+  group: {description: 'Set aside after repeated failures', verb: 'process'},
+  sink: {description: 'Set aside because the target refused them', verb: 'deliver'},
+};
+
 /**
- * A group's parked entries.
+ * The parked entries of a group or a sink.
  * @param {View} view
  * @param {GroupApi} api
  * @param {List<Parked>} list
  * @param {() => void} draw
+ * @param {keyof typeof OWNERS} [owner]
  * @returns {(total: number) => HTMLElement} renders the panel
  */
-export function parkedPanel(view, api, list, draw) {
+export function parkedPanel(view, api, list, draw, owner = 'group') {
+  const {description, verb} = OWNERS[owner];
   const isAdmin = view.user.may('parley-admin');
 
   /** @param {Selection} selection */
@@ -35,7 +42,7 @@ export function parkedPanel(view, api, list, draw) {
 
   /** @type {(selection: Selection, title: string, what: string) => () => void} */
   const discard = (selection, title, what) => () => {
-    const content = el('p', {}, `The group will not process ${what} unless you rewind it. Nothing is deleted from the log.`);
+    const content = el('p', {}, `The ${owner} will not ${verb} ${what} unless you rewind it. Nothing is deleted from the log.`);
     const task = async () => `Discarded ${affected(await api.change('POST', '/parked/discard', selection))}.`;
     view.dialog({title, verb: 'Discard', danger: true, content}, task);
   };
@@ -53,11 +60,13 @@ export function parkedPanel(view, api, list, draw) {
   /** @type {Column<Parked>[]} */
   const columns = [
     ['Time', one => timestamp(one.time)],
-    ['Partition', one => number(one.partition), 'number'],
     ['Key', one => el('span', {class: 'abbreviated', title: one.key}, one.key ?? '–')],
     ['Tries', one => number(one.tries), 'number'],
     ['Error', one => el('span', {class: 'excerpt'}, one.replay && [badge('info', 'Replay pending'), ' '], one.error.split('\n')[0]), 'fill wide'],
   ];
+  if (owner === 'group') {
+    columns.splice(1, 0, ['Partition', one => number(one.partition), 'number']);
+  }
   if (isAdmin) {
     columns.push(['Actions', actions, 'actions unbroken']);
   }
@@ -81,7 +90,7 @@ export function parkedPanel(view, api, list, draw) {
       button('Discard all', discard({all: true}, 'Discard all parked entries', `its parked entries (now ${number(total)})`), {class: 'danger'}),
     ];
     const rows = table(list.items, {label: 'Parked entries', key: one => one.ref, stacked: true, columns, details});
-    return panel({title: 'Parked entries', description: 'Set aside after repeated failures', tools}, list.content(rows, empty('No parked entries')));
+    return panel({title: 'Parked entries', description, tools}, list.content(rows, empty('No parked entries')));
   };
 }
 

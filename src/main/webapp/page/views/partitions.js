@@ -3,7 +3,7 @@
 import {el, show} from '../dom.js';
 import {table} from '../table.js';
 import {count, number, size, span} from '../text.js';
-import {badge, button, empty, field, hint, notice, panel, timestamp, toolbar} from '../ui.js';
+import {badge, button, empty, field, hint, notice, panel, stat, timestamp, toolbar} from '../ui.js';
 import {messageOf} from '../view.js';
 
 /** @import {Column} from '../table.js' */
@@ -37,7 +37,7 @@ const MOVE_COLUMNS = [
 const partitionName = partition => el('strong', {class: 'partition'}, partition);
 
 /** @param {Lag} lag */
-export const lagEntries = ({entries, exact}) => `${number(entries)}${exact ? '' : '+'}`;
+const lagEntries = ({entries, exact}) => `${number(entries)}${exact ? '' : '+'}`;
 
 /** @param {Lag} lag */
 export function lagText(lag) {
@@ -46,6 +46,10 @@ export function lagText(lag) {
   }
   return `${lagEntries(lag)} ${lag.entries === 1 ? 'entry' : 'entries'}, ${span(lag.seconds)}`;
 }
+
+/** @param {Lag} lag */
+export const lagStat = lag =>
+  stat('Lag', lagEntries(lag), lag.entries === 1 ? 'entry' : 'entries', hint(lag.entries > 0 ? `${span(lag.seconds)} behind` : lagText(lag)));
 
 /** @param {number} parked */
 export const parkedCount = parked => (parked > 0 ? badge('bad', number(parked)) : '0');

@@ -38,6 +38,7 @@ class PageIT extends ClusterTest {
           Map.entry("streams", "for the page"),
           Map.entry("views", "0-of-the-page"),
           Map.entry("groups", "0-of-the-page"),
+          Map.entry("sinks", "As seen from n1"),
           Map.entry("log", "for the page"),
           Map.entry("counters", "activity"),
           Map.entry("registers", "0-of-the-page"),

@@ -1,0 +1,76 @@
+/** What an administrator can do with a sink. */
+
+import {Refusal, path, send} from '../../client.js';
+import {el} from '../../dom.js';
+import {number} from '../../text.js';
+import {button, keyed} from '../../ui.js';
+import {startFields, startOf} from '../start.js';
+import {edit} from './form.js';
+
+/** @import {View} from '../../view.js' */
+/** @import {GroupApi} from '../group.js' */
+/** @import {Sink} from './status.js' */
+
+/** @type {(view: View, api: GroupApi, sink: Sink) => unknown[]} */
+export function adminTools(view, api, sink) {
+  const {name, state, error, definition: {streams, webhook} = {}} = sink;
+
+  /** @type {(label: string, onclick: (event: Event) => unknown, attributes?: object) => HTMLElement} keyed, so that none turns into another under the focus */
+  const tool = (label, onclick, attributes) => keyed(label, button(label, onclick, attributes));
+
+  /** @type {(where: string, message: string) => (event: Event) => unknown} */
+  const post = (where, message) => view.action(() => api.change('POST', where).then(() => message));
+
+  const isPaused = state === 'paused';
+  return [
+    !isPaused && error?.current && tool('Retry now', post('/resume', `Asked ${name} to try again.`), {class: 'primary'}),
+    keyed('/pause', isPaused ? button('Resume', post('/resume', `Resumed ${name}.`), {class: 'primary'}) : button('Pause', post('/pause', `Paused ${name}.`))),
+    tool('Test', view.action(() => test(api)), {title: 'Sends one made-up entry from this node. A table does not keep it.'}),
+    webhook && tool('Edit', () => edit(view, api, {name, streams, webhook})),
+    tool('Rewind', () => rewind(view, api, sink), {class: 'danger'}),
+    tool('Delete', () => remove(view, sink), {class: 'danger'}),
+  ];
+}
+
+/** @param {GroupApi} api */
+async function test(api) {
+  const {ok, message, millis} = await api.change('POST', '/test');
+  if (!ok) {
+    throw new Error(`The test failed. ${message}`);
+  }
+  return `The test passed in ${number(millis)} ms. ${message}`;
+}
+
+/** @type {(view: View, api: GroupApi, sink: Sink) => void} */
+function rewind(view, api, {name, definition}) {
+  const effect = definition?.sql ? 'The table keeps its rows, and gets no entry twice.' : 'The receiver gets entries that it already has a second time.';
+  const content = [
+    el('p', {}, `The sink delivers everything from the new start again. ${effect}`),
+    el('p', {}, 'It skips earlier entries that it has not delivered yet.'),
+    startFields(),
+  ];
+  view.dialog({title: `Rewind ${name}`, verb: 'Rewind', danger: true, content}, async form => {
+    await api.change('POST', '/rewind', {start: startOf(form)});
+    return `Rewound ${name}.`;
+  });
+}
+
+/** @type {(view: View, sink: Sink) => void} */
+function remove(view, {name, definition}) {
+  const where = path('sinks', name);
+  const content = [
+    el('p', {}, 'The sink stops, and loses its cursor and parked entries. This cannot be undone. The entries stay in their streams.'),
+    definition?.sql && el('p', {}, 'The table stays, and later erasures no longer delete rows from it.'),
+  ];
+  view.dialog({title: `Delete ${name}`, verb: 'Delete', danger: true, content}, async () => {
+    await send('DELETE', where).catch(async failure => {
+      if (!(failure instanceof Refusal && failure.problem.type === 'urn:parley:problem:merge-conflict')) {
+        throw failure;
+      }
+      const consequence = 'If you force it, rows of erased entries may stay in the table until you delete them.';
+      await view.confirm('Force deletion', [el('p', {}, failure.message), el('p', {}, consequence)]);
+      await send('DELETE', `${where}?force=true`);
+    });
+    location.hash = '#sinks';
+  });
+}
