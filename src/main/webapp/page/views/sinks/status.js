@@ -49,7 +49,7 @@ export function targetOf({definition: {webhook, sql} = {}}) {
   if (sql) {
     return `${sql.schema ? `${sql.schema}.` : ''}${sql.table} in ${sql.dataSource}`;
   }
-  return webhook ? webhook.url.replace(/^(\w+:\/\/[^/?]*).*/, '$1') : 'Unknown';
+  return webhook ? webhook.url.replace(/^(\w+:\/\/[^/?]*).*/, '$1') : 'an unknown target';
 }
 
 /** @type {(key: string, tone: Tone, title: string, ...paragraphs: unknown[]) => HTMLElement} */
