@@ -6,7 +6,6 @@ import io.parley.access.Role;
 import io.parley.api.definition.DefinitionType;
 import io.parley.api.definition.Definitions;
 import io.parley.api.group.GroupRights;
-import io.parley.node.error.UnknownNameException;
 import io.parley.node.sink.SinkStatus;
 import io.parley.node.sink.Sinks;
 import io.parley.node.view.DefinitionService;
@@ -59,15 +58,6 @@ record SinkType(Sinks sinks, Caller caller, @Nullable String only, boolean force
 
   @Override
   public Write<Definition> deleting(String name) {
-    try {
-      return sinks.deleting(name, force);
-    } catch (UnknownNameException e) {
-      // A request that is repeated under its idempotency key succeeds without staging this.
-      return new Write<>(
-          batch -> {
-            throw e;
-          },
-          0);
-    }
+    return sinks.deleting(name, force);
   }
 }

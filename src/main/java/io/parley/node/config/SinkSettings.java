@@ -29,9 +29,12 @@ public final class SinkSettings {
           SinkSettings::words);
 
   public static final Setting<Optional<Path>> SECRETS =
-      Setting.file(
+      new Setting<>(
           "parley.sinks.secrets",
-          "A folder with a file for each secret that a webhook names, and with nothing else.");
+          "",
+          "the path of a folder",
+          "A folder with a file for each secret that a webhook names, and with nothing else.",
+          text -> text.isEmpty() ? Optional.empty() : Optional.of(Path.of(text)));
 
   static final List<Setting<?>> ALL = List.of(URLS, DATA_SOURCES, SECRETS);
 

@@ -254,6 +254,12 @@ final class Sink {
     return !setup.mayHaveTable() || erased.has(erasure);
   }
 
+  /** Whether its table may have a row that was written and then erased. */
+  boolean owesErasures() {
+    return parts.views().removals().erasures().all().stream()
+        .anyMatch(one -> one.timestamp() > setup.stored().time() && !hasApplied(one));
+  }
+
   /** As of the last {@link #supervise}. */
   Optional<String> warning() {
     return Optional.ofNullable(warning);

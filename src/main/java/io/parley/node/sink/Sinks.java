@@ -266,11 +266,8 @@ public final class Sinks {
    * @param force whether to do so although the table still has rows to erase
    */
   public Write<Definition> deleting(String name, boolean force) {
-    Sink sink = get(name);
-    long defined = sink.setup().stored().time();
-    if (!force
-        && parts.views().removals().erasures().all().stream()
-            .anyMatch(one -> one.timestamp() > defined && !sink.hasApplied(one))) {
+    Sink sink = refresh().get(name);
+    if (!force && sink != null && sink.owesErasures()) {
       throw new MergeConflictException(
           "sink \"%s\": its table may still have erased entries. Try again, or force the deletion and remove the rows yourself"
               .formatted(name));
