@@ -4,7 +4,7 @@ import io.parley.crdt.VersionVector;
 import io.parley.export.Exporter;
 import io.parley.export.ImportResult;
 import io.parley.export.Importer;
-import io.parley.run.JvmOptions;
+import io.parley.run.NodeSpec.JvmOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package io.parley.bench;
 
-import io.parley.run.JvmOptions;
+import io.parley.run.NodeSpec.JvmOptions;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

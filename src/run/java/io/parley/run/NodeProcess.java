@@ -1,5 +1,6 @@
 package io.parley.run;
 
+import io.parley.run.NodeSpec.JvmOptions;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.HttpURLConnection;
