@@ -29,6 +29,8 @@ public record SinkDefinition(
   public sealed interface Destination permits Webhook, Sql {}
 
   /**
+   * A URL to post to.
+   *
    * @param secret the name of the file with the signing secrets
    * @param batch the most entries in a request; above 1, the body is an array
    * @param headers by a header's name, the name of the file with its value
@@ -49,6 +51,8 @@ public record SinkDefinition(
   }
 
   /**
+   * A table of a server's data source.
+   *
    * @param schema null: the connection's
    */
   public record Sql(String dataSource, @Nullable String schema, String table)
@@ -70,6 +74,8 @@ public record SinkDefinition(
    */
   public record Request(SinkDefinition definition, OptionalLong start, boolean paused) {
     /**
+     * Reads the body of a request.
+     *
      * @param views gives a view's definition by its name
      * @throws InvalidInputException naming the field that is wrong
      */

@@ -77,6 +77,7 @@ public final class SinkTask {
     return poster;
   }
 
+  @SuppressWarnings("BanJNDI") // Only names from the node's own settings get here.
   private static DataSource lookUp(String name) throws NamingException {
     if (InitialContext.doLookup(name) instanceof DataSource source) {
       return source;

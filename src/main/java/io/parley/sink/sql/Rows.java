@@ -7,7 +7,6 @@ import io.parley.replica.Entry;
 import io.parley.replica.ErasureCell;
 import io.parley.replica.Identity;
 import io.parley.sink.Message;
-import io.parley.sink.sql.Column.Type;
 import io.parley.view.DefinitionJson;
 import io.parley.view.EntryReader;
 import io.parley.view.EventTime;
@@ -52,24 +51,27 @@ final class Rows {
   Rows(@Nullable ViewDefinition view) {
     this.view = view;
     this.reader = view == null ? null : new EntryReader(view);
-    add("time", Type.TIME, row -> EventTime.instant(row.reading().time()).atOffset(ZoneOffset.UTC));
-    add(STREAM, Type.NAME, row -> row.entry().stream());
-    add("key", Type.TEXT, row -> row.reading().key());
+    add(
+        "time",
+        Column.Type.TIME,
+        row -> EventTime.instant(row.reading().time()).atOffset(ZoneOffset.UTC));
+    add(STREAM, Column.Type.NAME, row -> row.entry().stream());
+    add("key", Column.Type.TEXT, row -> row.reading().key());
     if (view == null) {
       addEntry();
     } else {
       addView(view);
     }
-    add(ORIGIN, Type.NAME, row -> row.entry().origin().toString());
-    add("sequence", Type.INTEGER, row -> row.entry().sequence());
-    add(ID, Type.NAME, Source::id);
-    add(VERSION, Type.INTEGER, row -> row.entry().version());
-    add(APPENDED, Type.INTEGER, row -> row.entry().timestamp());
-    add(DIGEST, Type.NAME, row -> row.entry().digest().hex());
-    add(KEY_HASH, Type.NAME, row -> hashOf(row.entry().attributes().key()));
+    add(ORIGIN, Column.Type.NAME, row -> row.entry().origin().toString());
+    add("sequence", Column.Type.INTEGER, row -> row.entry().sequence());
+    add(ID, Column.Type.NAME, Source::id);
+    add(VERSION, Column.Type.INTEGER, row -> row.entry().version());
+    add(APPENDED, Column.Type.INTEGER, row -> row.entry().timestamp());
+    add(DIGEST, Column.Type.NAME, row -> row.entry().digest().hex());
+    add(KEY_HASH, Column.Type.NAME, row -> hashOf(row.entry().attributes().key()));
   }
 
-  private void add(String name, Type type, Function<Source, @Nullable Object> value) {
+  private void add(String name, Column.Type type, Function<Source, @Nullable Object> value) {
     columns.add(new Column(name, type, value));
   }
 
@@ -78,16 +80,19 @@ final class Rows {
   }
 
   private void addEntry() {
-    add("id", Type.TEXT, row -> identity(row).map(Identity::id).orElse(null));
-    add("source", Type.TEXT, row -> identity(row).map(Identity::source).orElse(null));
+    add("id", Column.Type.TEXT, row -> identity(row).map(Identity::id).orElse(null));
+    add("source", Column.Type.TEXT, row -> identity(row).map(Identity::source).orElse(null));
     add(
         "source_sequence",
-        Type.INTEGER,
+        Column.Type.INTEGER,
         row -> identity(row).map(Identity::sequence).filter(number -> number > 0).orElse(null));
-    add("writer", Type.TEXT, row -> row.entry().attributes().writer());
-    add("media_type", Type.TEXT, row -> row.entry().mediaType());
-    add("payload", Type.TEXT, Source::text);
-    add("payload_bytes", Type.BYTES, row -> row.text() == null ? row.entry().payload() : null);
+    add("writer", Column.Type.TEXT, row -> row.entry().attributes().writer());
+    add("media_type", Column.Type.TEXT, row -> row.entry().mediaType());
+    add("payload", Column.Type.TEXT, Source::text);
+    add(
+        "payload_bytes",
+        Column.Type.BYTES,
+        row -> row.text() == null ? row.entry().payload() : null);
   }
 
   private static Optional<Identity> identity(Source row) {
@@ -97,17 +102,20 @@ final class Rows {
   private void addView(ViewDefinition view) {
     for (int i = 0; i < view.fields().size(); i++) {
       int field = i;
-      add(view.fields().get(i).name(), Type.TEXT, row -> text(row.reading().fields().get(field)));
+      add(
+          view.fields().get(i).name(),
+          Column.Type.TEXT,
+          row -> text(row.reading().fields().get(field)));
     }
     for (int i = 0; i < view.values().size(); i++) {
       int value = i;
       Measure measure = view.values().get(i);
       if (measure.kind() == Measure.Kind.COUNT) {
-        add(measure.name(), Type.INTEGER, row -> 1L);
+        add(measure.name(), Column.Type.INTEGER, row -> 1L);
       } else if (measure.kind().readsNumbers()) {
-        add(measure.name(), Type.DECIMAL, row -> decimal(row.reading().values().get(value)));
+        add(measure.name(), Column.Type.DECIMAL, row -> decimal(row.reading().values().get(value)));
       } else {
-        add(measure.name(), Type.TEXT, row -> text(row.reading().values().get(value)));
+        add(measure.name(), Column.Type.TEXT, row -> text(row.reading().values().get(value)));
       }
     }
   }

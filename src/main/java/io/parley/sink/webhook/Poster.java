@@ -9,11 +9,15 @@ import org.jspecify.annotations.Nullable;
 /** Sends one request. Thread-safe. */
 public interface Poster {
   /**
+   * What the receiver has responded.
+   *
    * @param body its beginning
    */
   record Response(int status, @Nullable String retryAfter, @Nullable String date, String body) {}
 
   /**
+   * Posts a body, and follows no redirect.
+   *
    * @param timeout for the whole exchange
    */
   Response post(URI url, Map<String, String> headers, byte[] body, Duration timeout)
